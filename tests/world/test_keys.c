@@ -188,6 +188,7 @@ static void a_backup_with_the_newest_card(void **state) {
                       key);
         world_must(world, node, "restore %s --card %s --key %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000",
                    backup, card, key);
+        assert_int_equal(strstr(world_blamed(world), "root.key, root-next.key, ops.key are obsolete") != NULL, i > 0);
     }
     world_close(world);
 }

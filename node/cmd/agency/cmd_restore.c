@@ -15,6 +15,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 static enum outcome whole(const struct invocation *invocation, const char *path) {
     char store[DIR_PATH_MAX], why[256];
@@ -116,6 +117,41 @@ static void next_tell(const struct invocation *invocation) {
     buf_free(&out);
 }
 
+static bool any_shared(const uint8_t (*one)[SIGN_PUBLIC_BYTES], size_t one_count, const uint8_t (*other)[SIGN_PUBLIC_BYTES],
+                       size_t other_count) {
+    for (size_t i = 0; i < one_count; i++)
+        for (size_t k = 0; k < other_count; k++)
+            if (memcmp(one[i], other[k], SIGN_PUBLIC_BYTES) == 0) return true;
+    return false;
+}
+
+static void name_add(struct buf *names, const char *dir, const char *name) {
+    char path[DIR_PATH_MAX];
+    if (dir_path(path, dir, name) == OK && access(path, F_OK) == 0)
+        buf_put_format(names, "%s%s", names->size > 0 ? ", " : "", name);
+}
+
+/* Warns of the restored key files that a rotation has replaced since the backup. */
+static void obsolete_tell(const struct invocation *invocation, const struct invocation *there, const struct agency *now) {
+    struct card_file old = {0};
+    struct buf names = {0};
+    const struct agency *then = &old.card.agency;
+    if (setup_own_card(there, &old) == OUTCOME_SUCCESS && then->generation != now->generation) {
+        name_add(&names, invocation->dir, DIR_ROOT_KEY);
+        name_add(&names, invocation->dir, DIR_ROOT_NEXT);
+        if (!any_shared(then->ops_public, then->ops_count, now->ops_public, now->ops_count))
+            name_add(&names, invocation->dir, DIR_OPS_KEY);
+    }
+    if (names.size > 0)
+        command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "warning: the agency's keys were rotated after this backup, so the restored %.*s are obsolete. Keep the files that "
+            "`comity root rotate` wrote: only they can sign now and rotate again",
+            (int)names.size, (const char *)names.data);
+    buf_free(&names);
+    card_file_free(&old);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const char *path = invocation->arguments[0];
     struct invocation there = *invocation; /* whose keys sign, and whose store key is kept */
@@ -138,6 +174,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = files_bring(invocation, &adding, old, path);
     if (outcome == OUTCOME_SUCCESS)
         node_told(invocation, "restored", adding.node.id, &adding.request.agency, sealed ? "stopped" : "request");
+    if (outcome == OUTCOME_SUCCESS) obsolete_tell(invocation, &there, &adding.card.card.agency);
     if (outcome == OUTCOME_SUCCESS && sealed && !invocation->json) next_tell(invocation);
     secret_free(old);
     buf_free(&sealed_file);
