@@ -61,6 +61,8 @@ VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES 
 VERB(ASK_GRANT, "discard", "grant discard", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
 /* Lets one person do the named actions again, for which the setting `two_persons` required two. Reply: empty. */
 VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_one_person)
+/* Reply: a document {acts}: the actions that need two persons here, whatever the policy file says now; with commas between. */
+VERB(ASK_GRANT, "two-persons", "grant two-persons", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_two_persons)
 
 /* --- open matters (node/engine/matters/matters.h), limited to the caller's labels, groups and output channel --- */
 VERBS(133, ASK_MATTER)

@@ -10,6 +10,7 @@
 #include "node/engine/trust/invitations.h"
 #include "node/engine/trust/preshared_ask.h"
 #include "node/engine/ingest/tallies.h"
+#include "node/engine/matters/matters.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/policy/accounts.h"
@@ -92,7 +93,7 @@ static const struct module list[] = {
      .work = groups_pump,
      .arrived = groups_arrived,
      .matters = group_matters},
-    {.name = "group history", STATE(group_errands), .free = group_history_free},
+    {.name = "group history", STATE(group_errands), .free = group_history_free, .matters = group_history_matters},
     {.name = "post status",
      STATE(post_store),
      .load = post_store_load,
@@ -132,6 +133,7 @@ static const struct module list[] = {
      .due_ms = suspensions_due_ms,
      .matters = suspensions_matters},
     {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},
+    {.name = "acknowledgements", STATE(forgetting), .work = matters_forget},
     {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},
     {.name = "subscriptions", STATE(subscriptions), .load = subscriptions_load, .free = subscriptions_free},
     {.name = "group names", .load = group_names_load},

@@ -4,9 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The first moments of a certificate lie in the past, so that a partner whose clock is behind accepts it. */
-#define EARLY_MS (3600ull * 1000)
-
 void newnode_draw(struct keyfile *out, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t now_ms, struct random *random) {
     *out = (struct keyfile){.kind = KEYFILE_NODE, .prekey_next_id = 1};
     memcpy(out->agency_id, agency_id, AGENCY_ID_BYTES);
@@ -17,7 +14,7 @@ void newnode_draw(struct keyfile *out, const uint8_t agency_id[static AGENCY_ID_
 }
 
 void newnode_dates(struct agency_node *node, uint64_t now_ms) {
-    node->not_before_ms = now_ms > EARLY_MS ? now_ms - EARLY_MS : 0;
+    node->not_before_ms = now_ms > NEWNODE_EARLY_MS ? now_ms - NEWNODE_EARLY_MS : 0;
     node->not_after_ms = now_ms + AGENCY_NODE_DAYS * NEWNODE_DAY_MS;
 }
 

@@ -35,13 +35,18 @@ enum err web_identity_fingerprint(char out[static WEB_IDENTITY_FINGERPRINT_MAX],
     return good ? OK : ERR_FORMAT;
 }
 
-uint64_t web_identity_ends_s(struct bytes certificate) {
+struct web_term web_identity_term(struct bytes certificate) {
     gnutls_x509_crt_t crt;
     gnutls_datum_t pem = datum_of(certificate);
-    if (gnutls_x509_crt_init(&crt) != 0) return 0;
-    time_t ends = gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) == 0 ? gnutls_x509_crt_get_expiration_time(crt) : -1;
+    struct web_term term = {0};
+    if (certificate.size == 0 || gnutls_x509_crt_init(&crt) != 0) return term;
+    if (gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) == 0) {
+        const time_t begins = gnutls_x509_crt_get_activation_time(crt), ends = gnutls_x509_crt_get_expiration_time(crt);
+        term.begins_ms = begins > 0 ? 1000 * (uint64_t)begins : 0;
+        term.ends_ms = ends > 0 ? 1000 * (uint64_t)ends : 0;
+    }
     gnutls_x509_crt_deinit(crt);
-    return ends > 0 ? (uint64_t)ends : 0;
+    return term;
 }
 
 static void names_put(struct web_names *names, const char *host) {

@@ -20,7 +20,11 @@ enum err web_identity_clients(const struct config *config, struct buf *client_ca
 /* Of the first certificate of a PEM text. ERR_FORMAT. */
 enum err web_identity_fingerprint(char out[static WEB_IDENTITY_FINGERPRINT_MAX], struct bytes certificate) MUST_USE;
 
-/* When it ends, in seconds since 1970; 0 when it is none. */
-uint64_t web_identity_ends_s(struct bytes certificate);
+/* The time in which a certificate is valid. */
+struct web_term {
+    uint64_t begins_ms, ends_ms;
+};
+/* Of the first certificate of a PEM text; zeros if there is none. */
+struct web_term web_identity_term(struct bytes certificate);
 
 #endif

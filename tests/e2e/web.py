@@ -87,10 +87,10 @@ class Authority:
         made = self._builder(self.subject, self.secret, 30).add_extension(x509.BasicConstraints(True, None), critical=True)
         self.certificate = self._write(name + ".crt", made.sign(self.secret, hashes.SHA256()).public_bytes(serialization.Encoding.PEM))
 
-    def _builder(self, subject, key, days):
+    def _builder(self, subject, key, days, begins=-10):
         now = datetime.datetime.utcnow()
         return (x509.CertificateBuilder().subject_name(subject).issuer_name(self.subject).public_key(key.public_key())
-                .serial_number(x509.random_serial_number()).not_valid_before(now - datetime.timedelta(days=10))
+                .serial_number(x509.random_serial_number()).not_valid_before(now + datetime.timedelta(days=begins))
                 .not_valid_after(now + datetime.timedelta(days=days)))
 
     def _write(self, name, data):
@@ -99,10 +99,10 @@ class Authority:
             file.write(data)
         return path
 
-    def client(self, name, days=10, server=False):
+    def client(self, name, days=10, server=False, begins=-10):
         key = ec.generate_private_key(ec.SECP256R1())
         use = ExtendedKeyUsageOID.SERVER_AUTH if server else ExtendedKeyUsageOID.CLIENT_AUTH
-        builder = self._builder(x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)]), key, days)
+        builder = self._builder(x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)]), key, days, begins)
         made = builder.add_extension(x509.ExtendedKeyUsage([use]), critical=False).sign(self.secret, hashes.SHA256())
         secret = key.private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
         return Identity(name, self._write(name + ".crt", made.public_bytes(serialization.Encoding.PEM)), self._write(name + ".key", secret),

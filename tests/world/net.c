@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 /* The simulated network: it plays every node's network process and the connections, as the engines see them
    (node/control/frame.h). */
+#include "node/net/reach.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -66,7 +67,10 @@ static void dial(struct world *world, size_t from, const struct frame *frame) {
     for (size_t to = 0; to < world->node_count && frame->body.size >= CURVE_KEY_BYTES; to++) {
         const struct world_node *node = &world->nodes[to];
         if (!node->engine || world->cut[from][to] || memcmp(frame->body.data, node->curve_public, CURVE_KEY_BYTES) != 0) continue;
-        if (!allowed(node, dialler->curve_public)) break;
+        if (!allowed(node, dialler->curve_public)) {
+            tell(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text(reach_text(REACH_NOT_ADMITTED)));
+            return;
+        }
         struct world_link *link = link_new(world);
         *link = (struct world_link){.node = {from, to}, .number = {(uint32_t)frame->tag, world->link_next += 2}};
         end_up(world, link, 0);

@@ -195,6 +195,11 @@ static void test_suspended_partner(void **state) {
     world_stop(world, A);
     world_start(world, A);
     world_run(world, MINUTE);
+    for (size_t i = 0; i < 2; i++) {
+        const char *const lines[][2] = {{"trust list --json", "trust list"}, {"peers --json", "peers"}};
+        assert_true(says(world, A, lines[i][0], "\"suspended\":true") && strstr(world_said(world), "\"suspended\":false"));
+        assert_true(says(world, A, lines[i][1], "SUSPENDED"));
+    }
     world_publish(world, A, "after.example", "green", "all");
     world_refused(world, A, "suspended", "publish %s --tlp green --to c", world_file(world, "one.txt", "named.example\n"));
     world_run(world, 10 * SECOND);
@@ -206,6 +211,7 @@ static void test_suspended_partner(void **state) {
     world_run(world, MINUTE);
     assert_false(world_finds(world, C, "before.example"));
     world_must(world, A, "grant confirm %s", grant(world, A, "c", "id"));
+    assert_false(says(world, A, "trust list", "SUSPENDED") || says(world, A, "peers", "SUSPENDED"));
     world_publish(world, A, "again.example", "green", "all");
     world_run(world, 10 * SECOND);
     assert_true(world_finds(world, C, "again.example"));
@@ -231,22 +237,65 @@ static void test_suspended_partner_introduces_nobody(void **state) {
     world_close(world);
 }
 
-/* The policy of an honest node pinned d on the word of a planted introducer. Removing the introducer does not settle that. */
+/* The policy of an honest node pinned d on the word of a planted introducer, and e on the word of d. Both are suspended, at every
+   node, until a person confirms them. */
 static void test_partner_introduced_before_the_revocation(void **state) {
     (void)state;
-    struct world *world = world_open_where(4, 12, a_lacks_c_and_d);
-    const size_t stolen = sibling(world);
-    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c]}\n");
+    struct world *world = world_open_where(5, 12, a_lacks_c_and_d);
+    const size_t stolen = sibling(world), third = sibling(world);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c, d]}\n");
     world_must(world, stolen, "trust add %s/../c.card --as c --yes", world_dir(world, A));
     world_run(world, 5 * MINUTE);
     world_must(world, C, "introduce d --to a");
+    world_run(world, 5 * MINUTE);
+    world_must(world, D, "introduce e --to a");
     world_run(world, MINUTE);
-    assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
     revoke_at_a(world, stolen, "--stolen");
-    world_must(world, A, "trust remove c");
-    world_run(world, 10 * SECOND);
+    world_run(world, MINUTE);
+    world_publish(world, third, "after.example", "green", "all");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "after.example"));
+    assert_false(world_finds(world, D, "after.example") || world_finds(world, E, "after.example"));
+    assert_string_equal(grant(world, A, "e", "state"), "suspended");
+    world_must(world, third, "grant confirm %s", grant(world, third, "d", "id"));
+    world_run(world, MINUTE);
+    policy_start(world, A, "version: 1\n");
+    assert_string_equal(grant(world, A, "d", "state"), "active");
+    assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
+    world_close(world);
+}
+
+/* The thief planted the rule, and not the introducer. */
+static void test_partner_pinned_by_a_planted_rule(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 16, a_lacks_c);
+    const size_t stolen = sibling(world);
+    policy_start(world, stolen, "version: 1\nintroductions: {accept: 1 of [b]}\n");
+    world_stop(world, stolen);
+    world_stop(world, A);
+    world_start(world, A);
+    world_must(world, B, "introduce c --to a");
+    world_run(world, 2 * MINUTE);
+    assert_string_equal(grant(world, A, "c", "state"), "active");
+    world_start(world, stolen);
+    revoke_at_a(world, stolen, "--stolen");
+    assert_string_equal(grant(world, A, "c", "state"), "suspended");
+    world_close(world);
+}
+
+/* Rule and introducer are honest, so the partner is only named. A later change of the rule is not blamed on the thief. */
+static void test_partner_of_an_honest_introducer(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 17, a_lacks_c);
+    const size_t stolen = sibling(world);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [b]}\n");
+    world_must(world, B, "introduce c --to a");
+    world_run(world, MINUTE);
+    revoke_at_a(world, stolen, "--stolen");
+    policy_start(world, A, "version: 1\n");
+    assert_string_equal(grant(world, A, "c", "state"), "active");
     assert_true(says(world, A, "matter list --json", "trust-unchecked-"));
-    world_must(world, A, "trust accept d");
+    world_must(world, A, "trust accept c");
     assert_false(says(world, A, "matter list --json", "trust-unchecked-"));
     world_close(world);
 }
@@ -432,6 +481,10 @@ static void test_two_persons_stay(void **state) {
     world_refused(world, second, "two_persons: [close]", "group close harbour");
     policy_start(world, A, "version: 1\n");
     assert_true(says(world, second, "policy show", "two_persons: [close]"));
+    assert_true(says(world, second, "policy show --json", "\"two_persons_still\":[]"));
+    assert_true(says(world, A, "policy show --json", "\"two_persons_still\":[\"close\"]"));
+    assert_true(says(world, A, "policy check --json", "\"two_persons_still\":[\"close\"]"));
+    assert_true(says(world, A, "policy show", "one-person close") && says(world, A, "policy check", "one-person close"));
     assert_true(says(world, A, "matter list --json", "signature-two-persons-"));
     assert_int_equal(world_ask(world, A, "grant one-person close,nonesuch"), 1);
     assert_false(says(world, A, "matter list --json", "signature-act-"));
@@ -475,6 +528,8 @@ int main(void) {
                                        world_test(test_suspended_partner),
                                        world_test(test_suspended_partner_introduces_nobody),
                                        world_test(test_partner_introduced_before_the_revocation),
+                                       world_test(test_partner_pinned_by_a_planted_rule),
+                                       world_test(test_partner_of_an_honest_introducer),
                                        world_test(test_partner_introduced_after_the_revocation),
                                        world_test(test_stolen_policy),
                                        world_test(test_stolen_policy_after_an_invalid_one),

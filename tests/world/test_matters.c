@@ -1,7 +1,11 @@
 /* Open matters (the operator's to-do list) across several agencies: what a partner waits for, what expires, and alarms about
    trust. */
 #include "node/base/dir.h"
-#include "tests/world/world.h"
+#include "node/access/access_files.h"
+#include "node/engine/matters/matters.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -151,10 +155,114 @@ static void new_node_waits(void **state) {
     world_close(world);
 }
 
+static size_t sibling(struct world *world) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void revoke_at_a(struct world *world, size_t node, const char *options) {
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+    world_must(world, A, "node revoke %s %s --key %s/root.key", id, options, world_dir(world, A));
+    world_run(world, MINUTE);
+}
+
+/* The first of A's matters whose id begins like this. */
+static struct matter_row matter_at_a(struct world *world, const char *begin) {
+    struct principal login;
+    struct matters matters = {0};
+    struct matter_row row = {0};
+    principal_of_login(&login, 1000);
+    assert_int_equal(
+        matters_collect(world->nodes[A].engine, &(struct matters_question){.principal = &login, .limit = 50}, &matters), OK);
+    for (size_t i = matters.count; i-- > 0;)
+        if (strncmp(matters.rows[i].matter.id, begin, strlen(begin)) == 0) row = matters.rows[i];
+    matters_free(&matters);
+    return row;
+}
+
+static void acknowledgement_send(struct world *world, size_t node, const char *key) {
+    struct buf text = {0};
+    assert_int_equal(acknowledgement_write(&text, &(struct acknowledgement){.at_ms = 1}), OK);
+    access_say(world->nodes[node].engine, ACCESS_MATTER, bytes_of_text(key), bytes_of_buf(&text), false);
+    buf_free(&text);
+    world->nodes[node].awake = true;
+    world_run(world, 10 * SECOND);
+}
+
+/* Another node's acknowledgement counts only for the words that it saw, never for an alarm about trust, and not after a theft. */
+static void acknowledged_elsewhere(void **state) {
+    struct world *world = *state = world_open(2, 22);
+    char key[MATTER_ID_BYTES];
+    const size_t second = sibling(world);
+    world_join(world, "--from %s --key %s/root.key", world_dir(world, second), world_dir(world, A));
+    const uint64_t added_ms = world_now_ms(world);
+    world_join(world, "--from %s", world_dir(world, B));
+    world_run(world, MINUTE);
+    struct matter alarm = matter_at_a(world, "trust-record-").matter, news = matter_at_a(world, "trust-node-").matter;
+    assert_in_range(news.since_ms, added_ms, world_now_ms(world));
+    alarm.urgent = false;
+    assert_true(matter_common(key, &alarm));
+    acknowledgement_send(world, second, key);
+    acknowledgement_send(world, second, alarm.id);
+    acknowledgement_send(world, second, news.id);
+    assert_true(lists(world, A, alarm.id) && lists(world, A, news.id));
+    world_must(world, second, "matter acknowledge %s", news.id);
+    world_run(world, 10 * SECOND);
+    assert_false(lists(world, A, news.id));
+    revoke_at_a(world, second, "--stolen");
+    assert_true(lists(world, A, news.id));
+    world_close(world);
+}
+
+/* An acknowledged warning is open again when it comes true, and when it returns after more than a month. */
+static void acknowledged_too_early(void **state) {
+    struct world *world = *state = world_open(2, 23);
+    struct engine_settings *settings = &world->nodes[A].engine->settings;
+    settings->web_ends_ms = world_now_ms(world) + HOUR;
+    settings->web_begins_ms = world_now_ms(world) + 40 * DAY;
+    world_must(world, A, "matter acknowledge certificate-web");
+    world_must(world, A, "matter acknowledge certificate-web-early");
+    assert_null(strstr(world_must(world, A, "status"), "web certificate"));
+    settings->web_begins_ms = 0;
+    world_sleep(world, 2 * HOUR);
+    assert_non_null(strstr(world_must(world, A, "status"), "URGENT: the web certificate ended"));
+    assert_null(strstr(world_said(world), ", until "));
+    world_sleep(world, 31 * DAY);
+    settings->web_begins_ms = world_now_ms(world) + DAY;
+    assert_non_null(strstr(world_must(world, A, "status"), "the web certificate is not valid before"));
+    world_close(world);
+}
+
+/* A revoked node is sent nothing. It notices that it is refused, and the command of its matter tells it why. */
+static void revoked_while_running(void **state) {
+    struct world *world = *state = world_open(2, 24);
+    const size_t second = sibling(world);
+    world_stop(world, A);
+    world_stop(world, B);
+    world_run(world, MINUTE);
+    assert_false(lists(world, second, "problem-not-admitted"));
+    world_start(world, A);
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    revoke_at_a(world, second, "");
+    world_run(world, 5 * MINUTE);
+    assert_true(lists(world, second, "problem-not-admitted"));
+    assert_non_null(strstr(world_must(world, second, "peers"), "revoked"));
+    world_must(world, second, "trust update %s/card", world_dir(world, A));
+    (void)world_ask(world, second, "status --json");
+    assert_non_null(strstr(world_said(world), "\"cause\":\"revoked-here\""));
+    assert_false(lists(world, second, "problem-not-admitted"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(partners_wait),         world_test(partners_warn),  world_test(stolen_ops_key),
-        world_test(stolen_after_rotation), world_test(new_node_waits),
+        world_test(partners_wait),          world_test(partners_warn),         world_test(stolen_ops_key),
+        world_test(stolen_after_rotation),  world_test(new_node_waits),        world_test(acknowledged_elsewhere),
+        world_test(acknowledged_too_early), world_test(revoked_while_running),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

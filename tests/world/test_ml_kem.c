@@ -103,9 +103,9 @@ static void test_required(void **state) {
     world_close(world);
 }
 
-/* Three agencies; a requires ML-KEM for TLP:AMBER. */
-static struct world *world_requiring(uint64_t seed) {
-    struct world *world = world_open(3, seed);
+/* Agencies of which a requires ML-KEM for TLP:AMBER. */
+static struct world *world_requiring(size_t agencies, uint64_t seed) {
+    struct world *world = world_open(agencies, seed);
     world_stop(world, A);
     assert_int_equal(
         dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text("version: 1\nlabels:\n  TLP:AMBER: {ml_kem: yes}\n"), 0600), OK);
@@ -132,7 +132,7 @@ static bool waiting_named(struct world *world) {
 
 /* b's key goes missing while objects are in the outbox. Only b's copy of the object that needs the key waits. */
 static void test_outbox_waits_for_the_key(void **state) {
-    struct world *world = *state = world_requiring(61);
+    struct world *world = *state = world_requiring(3, 61);
     struct engine *engine = world->nodes[A].engine;
     engine->signing_away = true;
     world_publish(world, A, "amber.example", "amber", "b,c");
@@ -156,7 +156,7 @@ static void test_outbox_waits_for_the_key(void **state) {
 /* b's key goes missing between two steps of sending its copies, with a block half filled. The operator hears of it, the copy that
    needs no key arrives, and the others survive a crash. */
 static void test_copies_wait_for_the_key(void **state) {
-    struct world *world = *state = world_requiring(62);
+    struct world *world = *state = world_requiring(3, 62);
     struct engine *engine = world->nodes[A].engine;
     char value[32];
     for (int i = 0; i < 20; i++) { /* more pages than one step takes */
@@ -188,8 +188,33 @@ static void test_copies_wait_for_the_key(void **state) {
     world_close(world);
 }
 
+/* A group's history waits for a newcomer's key. Another newcomer, and labels that need no key, do not wait. */
+static void test_history_waits_for_the_key(void **state) {
+    struct world *world = *state = world_requiring(4, 63);
+    world_must(world, A, "group create harbour --history all");
+    world_must(world, A, "group add harbour d");
+    world_run(world, MINUTE);
+    world_publish(world, A, "amber.example", "amber", "group:harbour");
+    world_publish(world, A, "green.example", "green", "group:harbour");
+    key_toggle(world);
+    world_must(world, A, "group add harbour b c");
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, C, "amber.example") && world_finds(world, B, "green.example"));
+    assert_false(world_finds(world, B, "amber.example"));
+    assert_non_null(strstr(world_must(world, A, "matter list --json"), "delivery-group-"));
+    key_toggle(world);
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, B, "amber.example"));
+    assert_null(strstr(world_must(world, A, "matter list --json"), "delivery-group-"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_shared), world_test(test_crashes), world_test(test_required),
-                                       world_test(test_outbox_waits_for_the_key), world_test(test_copies_wait_for_the_key)};
+    const struct CMUnitTest tests[] = {world_test(test_shared),
+                                       world_test(test_crashes),
+                                       world_test(test_required),
+                                       world_test(test_outbox_waits_for_the_key),
+                                       world_test(test_copies_wait_for_the_key),
+                                       world_test(test_history_waits_for_the_key)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

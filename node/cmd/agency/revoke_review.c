@@ -43,6 +43,7 @@ void revoke_review(const struct invocation *invocation, const uint8_t node_id[st
         buf_put_text(&out, "Decide about each suspended grant: `comity grant confirm ID` or `comity grant discard ID`.\n");
     else
         buf_put_format(&out, "These grants stay in force. `comity node revoke %.8s --stolen` suspends those of that node.\n", hex);
+    buf_put_text(&out, "\nThe revoked node is not told. If it still runs, stop it.\n");
     buf_put_format(&out,
                    "\nNodes share secrets. %s those that it had, at each remaining node:\n"
                    "  the web key      delete " DIR_WEB_KEY " and " DIR_WEB_CERT ", restart, give tools the new " DIR_WEB_CERT

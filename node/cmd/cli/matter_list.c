@@ -1,5 +1,6 @@
 #include "node/cmd/cli/matter_list.h"
 
+#include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/control/requests_node.h"
 #include "node/control/matter.h"
@@ -72,6 +73,8 @@ static void moment_put(struct buf *out, const char *before, uint64_t ms) {
     buf_put_format(out, "%s%.10s %.5s", before, text, text + 11); /* print the date and the time without seconds */
 }
 
+static bool overdue(struct bytes matter) { return document_number(matter, "deadline_ms") <= clock_wall_ms(); }
+
 void matter_words(struct buf *out, struct bytes matter) {
     uint64_t seen_ms = document_number(matter, "acknowledged_ms");
     text_put(out, document_string(matter, "id"));
@@ -80,7 +83,7 @@ void matter_words(struct buf *out, struct bytes matter) {
         terminal_cell(out, "URGENT");
     }
     moment_put(out, "  since ", document_number(matter, "since_ms"));
-    moment_put(out, "  until ", document_number(matter, "deadline_ms"));
+    moment_put(out, overdue(matter) ? "  overdue since " : "  until ", document_number(matter, "deadline_ms"));
     buf_put_text(out, "\n      ");
     text_put(out, document_string(matter, "cause"));
     buf_put_text(out, "\n      ");
@@ -108,7 +111,7 @@ static void pressing_put(void *context, struct bytes matter) {
     pressing->shown++;
     buf_put_text(pressing->out, document_flag(matter, "urgent") ? "  * URGENT: " : "  * ");
     text_put(pressing->out, document_string(matter, "cause"));
-    moment_put(pressing->out, ", until ", document_number(matter, "deadline_ms"));
+    moment_put(pressing->out, overdue(matter) ? ", overdue since " : ", until ", document_number(matter, "deadline_ms"));
     buf_put_text(pressing->out, ": `");
     text_put(pressing->out, document_string(matter, "command"));
     buf_put_text(pressing->out, "`\n");

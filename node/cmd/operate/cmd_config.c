@@ -37,12 +37,17 @@ static void certificate_warning(char out[static WARNING_BYTES], const struct con
     out[0] = 0;
     if (!config->web_listen[0] || !path[0]) return;
     enum err err = dir_read_path(&file, path, WEB_PEM_BYTES_MAX);
-    uint64_t now_ms = clock_wall_ms(), ends_ms = err == OK ? 1000 * web_identity_ends_s(bytes_of_buf(&file)) : 0;
+    const struct web_term term = err == OK ? web_identity_term(bytes_of_buf(&file)) : (struct web_term){0};
+    const uint64_t now_ms = clock_wall_ms(), ends_ms = term.ends_ms;
     buf_free(&file);
-    moment_text(moment, ends_ms);
+    moment_text(moment, term.begins_ms > now_ms ? term.begins_ms : ends_ms);
     if (ends_ms == 0)
         snprintf(out, WARNING_BYTES, "web.certificate (%s) could not be checked: %s", path,
                  err == OK ? "it is no certificate in PEM form" : err_text(err));
+    else if (term.begins_ms > now_ms)
+        snprintf(out, WARNING_BYTES,
+                 "web.certificate (%s) is not valid before %s, and tools refuse it until then: check the clock, or replace it",
+                 path, moment);
     else if (ends_ms <= now_ms + SOON_MS)
         snprintf(out, WARNING_BYTES, "web.certificate (%s) %s on %.10s, and tools refuse an expired one: replace it", path,
                  ends_ms <= now_ms ? "ended" : "ends", moment);

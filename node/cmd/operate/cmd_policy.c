@@ -2,11 +2,61 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/formats/json/document_map.h"
 #include "node/base/dir.h"
+#include "node/base/fields.h"
+#include "node/client/link.h"
+#include "node/control/requests_node.h"
+#include "node/formats/json/document.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
 #include "node/cmd/cli/setup.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#define ANSWER_MS 10000
+
+/* The acts that still need two persons although the file does not name them. Only the running node knows them. */
+struct still_two {
+    bool known;
+    char acts[64]; /* with commas between; "": none */
+};
+
+static struct still_two still_two_ask(const struct invocation *invocation, const struct policy_settings *settings) {
+    struct still_two out = {0};
+    struct buf document = {0};
+    struct link_end end;
+    const struct link_question question = {ASK(GRANT, ask_verb, asked_text("two-persons")), .timeout_ms = ANSWER_MS,
+                                           .part = link_document, .context = &document};
+    out.known = link_once(invocation->dir, &question, &end) == OK && end.err == OK;
+    for (struct bytes rest = document_string(bytes_of_buf(&document), "acts"); out.known && rest.size > 0;) {
+        const struct bytes act = fields_split(&rest, ',');
+        const size_t size = strlen(out.acts);
+        if (!policy_names_has(&settings->two_persons, act))
+            snprintf(out.acts + size, sizeof out.acts - size, "%s%.*s", size > 0 ? "," : "", (int)act.size, (const char *)act.data);
+    }
+    buf_free(&document);
+    return out;
+}
+
+static void still_two_json(struct json_out *json, const struct still_two *still) {
+    if (!still->known) {
+        json_out_keys(json, KEY_NIL("two_persons_still"));
+        return;
+    }
+    json_out_key(json, "two_persons_still");
+    json_out_array(json);
+    for (struct bytes rest = bytes_of_text(still->acts); rest.size > 0;) json_out_string(json, fields_split(&rest, ','));
+    json_out_array_end(json);
+}
+
+static void still_two_text(struct buf *out, const char *before, const struct still_two *still) {
+    if (!still->known)
+        buf_put_format(out, "%sNo running node was asked: a two_persons that was deleted from the file may still be in force.\n",
+                       before);
+    else if (still->acts[0])
+        buf_put_format(out, "%sAlso in force: two_persons: [%s], until two persons end it with `comity grant one-person %s`.\n",
+                       before, still->acts, still->acts);
+}
 
 static enum outcome show(const struct invocation *invocation) {
     static struct policy_settings settings;
@@ -14,11 +64,13 @@ static enum outcome show(const struct invocation *invocation) {
     bool found;
     enum outcome outcome = setup_policy(invocation, &settings, &found);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    const struct still_two still = still_two_ask(invocation, &settings);
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
         json_out_keys(&json, found ? KEY("file", DIR_POLICY) : KEY_NIL("file"));
         yaml_table_write(&json, policy_table(), &settings, false);
+        still_two_json(&json, &still);
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
@@ -26,6 +78,7 @@ static enum outcome show(const struct invocation *invocation) {
                        found ? "the settings of " DIR_POLICY ", and the defaults for the rest"
                              : "the defaults; there is no " DIR_POLICY);
         if (!settings.green_to_communities) buf_put_text(&out, "# No communities: TLP:GREEN may go to every pinned agency.\n");
+        still_two_text(&out, "# ", &still);
         yaml_table_print(&out, policy_table(), &settings);
     }
     command_print_buf(&out);
@@ -53,6 +106,7 @@ static size_t strangers_list(const struct invocation *invocation, const struct p
 static void check_print(const struct invocation *invocation, const char *path, const struct policy_settings *settings) {
     struct buf out = {0}, strangers = {0};
     bool node = dir_state(invocation->dir) == DIR_NODE;
+    const struct still_two still = node ? still_two_ask(invocation, settings) : (struct still_two){0};
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
@@ -61,12 +115,14 @@ static void check_print(const struct invocation *invocation, const char *path, c
         json_out_array(&json);
         if (node) strangers_list(invocation, settings, &json, NULL);
         json_out_array_end(&json);
+        still_two_json(&json, &still);
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
         buf_put_format(&out, "%s is valid. A running node reads it when it starts again.\n", path);
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
             buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
+        if (node) still_two_text(&out, "", &still);
     }
     command_print_buf(&out);
     buf_free(&out);

@@ -73,7 +73,7 @@ static enum outcome listen_resolve(const struct invocation *invocation, const ch
 
 /* Nothing where the configuration enables no web process. */
 static enum outcome web_settings_make(const struct invocation *invocation, const char *dir, const struct config *config,
-                                      const struct agency *own, enum log_level level, struct buf *out, uint64_t *ends_ms) {
+                                      const struct agency *own, enum log_level level, struct buf *out, struct web_term *term) {
     struct web_settings web = {.log_level = level};
     char text[CONFIG_TEXT_MAX + 8];
     bool serves = config->web_listen[0] != 0;
@@ -95,7 +95,7 @@ static enum outcome web_settings_make(const struct invocation *invocation, const
     snprintf(web.dir, sizeof web.dir, "%s", dir);
     snprintf(web.url, sizeof web.url, "%s", config->web_url);
     web.certificate = bytes_of_buf(&certificate);
-    *ends_ms = certificate.size > 0 ? 1000 * web_identity_ends_s(web.certificate) : 0;
+    *term = web_identity_term(web.certificate);
     web.key = bytes_of_buf(&key);
     web.client_ca = bytes_of_buf(&client_ca);
     if (err == OK) err = web_settings_write(out, &web);
@@ -162,7 +162,7 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
                                   const struct agency *own, struct keyd_settings key, struct settings *out) {
     struct net_settings net;
     struct engine_settings engine;
-    uint64_t web_ends_ms = 0;
+    struct web_term web_term = {0};
     enum log_level level = LOG_LEVEL_INFO;
     log_level_of(config->log_level, &level);
     log_format_set(strcmp(config->log_format, "json") == 0 ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);
@@ -171,14 +171,15 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     net.log_level = key.log_level = level;
     enum outcome outcome = listen_resolve(invocation, "listen", config->listen, net.listen);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &web_ends_ms);
+    outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &web_term);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = live_settings_make(invocation, dir, config, level, &out->live);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = hooks_make(invocation, dir, level, &out->hook);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     engine_settings_of_config(&engine, config, dir);
-    engine.web_ends_ms = web_ends_ms;
+    engine.web_begins_ms = web_term.begins_ms;
+    engine.web_ends_ms = web_term.ends_ms;
     out->key_memory = secret_new(KEY_SETTINGS_BYTES_MAX);
     out->key = (struct buf){.data = out->key_memory, .capacity = KEY_SETTINGS_BYTES_MAX, .size_max = KEY_SETTINGS_BYTES_MAX};
     enum err err = out->key_memory ? dir_path(key.key_path, dir, DIR_NODE_KEY) : ERR_MEMORY;

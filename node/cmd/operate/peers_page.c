@@ -41,10 +41,12 @@ static void bytes_cell(struct buf *out, struct bytes document, struct bytes node
 static void in_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_in"); }
 static void out_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_out"); }
 
-/* The "why" cell: misbehaviour that no network fault explains, and the reason why there is no link. */
+/* The "why" cell: a suspension, misbehaviour that no network fault explains, and the reason why there is no link. */
 static void why_cell(struct buf *out, struct bytes node, struct bytes document) {
     uint64_t refused_s = document_number(node, "refused_for_s");
     struct bytes misdeed = document_string(node, "misdeed"), why = document_string(row_of(document, "unlinked", node), "why");
+    if (document_flag(node, "suspended"))
+        buf_put_format(out, "SUSPENDED, gets no new objects: `comity grant list`%s", misdeed.size + why.size > 0 ? "; " : "");
     if (misdeed.size > 0) {
         buf_put(out, misdeed);
         buf_put_text(out, ", ");

@@ -1,5 +1,6 @@
 /* comity trust: which agencies this node believes, and under which names. */
 #include "node/identity/card_text.h"
+#include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/links_known.h"
@@ -243,11 +244,35 @@ struct listing {
     struct buf out;
     struct json_out json;
     struct links_known links;
+    struct buf peers; /* the running node's answer to `comity peers`; empty: no node runs */
     bool as_json;
     uint64_t now_ms;
     size_t count;
     size_t stale; /* cards that are shown as they were pinned */
 };
+
+struct suspension_search {
+    const char *name;
+    bool found;
+};
+
+static void suspension_look(void *context, struct bytes node) {
+    struct suspension_search *search = context;
+    search->found |= document_flag(node, "suspended") && bytes_equal_text(document_string(node, "agency"), search->name);
+}
+
+static bool suspended(const struct listing *listing, const char *name) {
+    struct suspension_search search = {.name = name};
+    if (listing->peers.size > 0) document_each(bytes_of_buf(&listing->peers), "nodes", suspension_look, &search);
+    return search.found;
+}
+
+static void peers_ask(struct listing *listing) {
+    struct link_end end;
+    const struct link_question question = {
+        .type = FRAME_ASK_PEERS, .timeout_ms = CARD_MS, .part = link_document, .context = &listing->peers};
+    if (link_once(listing->dir, &question, &end) != OK || end.err != OK) buf_clear(&listing->peers);
+}
 
 static void list_json(struct listing *listing, const char *name, enum err error, const struct card *card, bool current) {
     struct json_out *json = &listing->json;
@@ -262,7 +287,8 @@ static void list_json(struct listing *listing, const char *name, enum err error,
     struct trust_origin origin;
     trust_origin_read(&origin, listing->dir, name);
     json_out_keys(json, origin.introducers[0] ? KEY("introduced_by", origin.introducers) : KEY_NIL("introduced_by"),
-                  KEY("accepted_by_policy", origin.by_policy));
+                  KEY("accepted_by_policy", origin.by_policy),
+                  listing->peers.size > 0 ? KEY("suspended", suspended(listing, name)) : KEY_NIL("suspended"));
     json_out_object_end(json);
 }
 
@@ -277,6 +303,8 @@ static void list_text(struct listing *listing, const char *name, enum err error,
     agency_fingerprint(fingerprint, agency->id);
     log_escape(safe, sizeof safe, bytes_of_text(agency->name));
     buf_put_format(out, "%-20s %s  %s\n", name, fingerprint, safe);
+    if (suspended(listing, name))
+        buf_put_format(out, "%-20s SUSPENDED after the theft of a node, and gets no new objects: `comity grant list`\n", "");
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
         const char *problem = card_node_problem(card, node, listing->now_ms);
@@ -321,6 +349,7 @@ static enum outcome list(const struct invocation *invocation) {
     card_file_free(&own);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     links_ask(&listing.links, invocation, true);
+    peers_ask(&listing);
     listing.json = json_out_of(&listing.out);
     if (listing.as_json) json_out_array(&listing.json);
     enum err err = trust_files_each(invocation->dir, list_visit, &listing);
@@ -330,14 +359,15 @@ static enum outcome list(const struct invocation *invocation) {
     } else if (err == OK && listing.count == 0) {
         buf_put_text(&listing.out, "No agency is pinned: comity trust add FILE --as NAME\n");
     } else if (listing.stale > 0) {
-        buf_put_text(&listing.out,
-                     "These cards are shown as they were pinned. Newer certificates and revocations show while the node runs.\n");
+        buf_put_text(&listing.out, "These cards are shown as they were pinned. Newer certificates, revocations and suspensions "
+                                   "show while the node runs.\n");
     }
     if (err == OK)
         command_print_buf(&listing.out);
     else
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s/trust: %s", invocation->dir, err_text(err));
     links_free(&listing.links);
+    buf_free(&listing.peers);
     buf_free(&listing.out);
     return outcome;
 }

@@ -35,6 +35,20 @@ static void web_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
     visitor->visit(visitor->context, &matter);
 }
 
+static void web_early_tell(const struct matter_visitor *visitor, uint64_t begins_ms) {
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
+    char moment[MOMENT_TEXT_BYTES];
+    if (begins_ms <= visitor->now_ms) return;
+    moment_text(moment, begins_ms);
+    matter_id(&matter, MATTER_CERTIFICATE, "web-early");
+    matter_cause(&matter,
+                 "the web certificate is not valid before %s, and tools refuse it until then: check the clock, or replace it and "
+                 "restart the node",
+                 moment);
+    matter_command(&matter, "comity check-config");
+    visitor->visit(visitor->context, &matter);
+}
+
 static void self_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
     struct matter matter = {.source = secrecy_of_agency(), .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
     char end[END_BYTES];
@@ -96,5 +110,6 @@ void certificate_matters(struct engine *engine, const struct matter_visitor *vis
             silence_tell(engine, visitor, node);
         }
     }
+    web_early_tell(visitor, engine->settings.web_begins_ms);
     web_tell(visitor, engine->settings.web_ends_ms);
 }

@@ -4,6 +4,7 @@
 #include "node/control/requests_node.h"
 #include "node/engine/policy/policy_difference.h"
 #include "node/engine/runtime/id_choice.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_pins.h"
@@ -47,6 +48,7 @@ static void row_send(const struct engine *engine, struct client *client, const s
 static void grant_send(const struct engine *engine, struct client *client, uint64_t kind, struct bytes key, struct bytes text) {
     struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text};
     struct origin_row row;
+    if (kind == ACCESS_PIN && partner_suspended(engine, key.data)) return; /* it has the row of its suspension */
     bool created = kind == ACCESS_LIMIT || (kind == ACCESS_POLICY && text.size == 0);
     for (size_t i = 0; (i = origin_next(engine, i, kind, key, &row)) != SIZE_MAX; i++) {
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
@@ -141,4 +143,14 @@ enum err grants_ask_one_person(struct engine *engine, struct client *client, con
     return server_refuse(client, err,
                          "nothing was changed: first delete these acts from two_persons in " DIR_POLICY
                          ", and check the file with `comity policy check`");
+}
+
+enum err grants_ask_two_persons(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct policy_names *names = &engine->policy.two_persons;
+    struct buf acts = {0}, document = {0};
+    for (size_t i = 0; i < names->count; i++) buf_put_format(&acts, "%s%s", i > 0 ? "," : "", names->names[i]);
+    document_map(&document, KEY("acts", bytes_of_buf(&acts)));
+    document.failed |= acts.failed;
+    buf_free(&acts);
+    return server_document(client, frame->tag, &document);
 }

@@ -19,7 +19,9 @@
 
 static const char *what_to_do(enum reach reach) {
     switch (reach) {
-    case REACH_NOT_ADMITTED: return ". Give them `comity card`, for `comity trust add`";
+    case REACH_NOT_ADMITTED:
+        return ". If it does not know this node: give it `comity card`, for `comity trust add`. A revoked node is refused in the "
+               "same way: see `comity node list` at another node";
     case REACH_REFUSED:
     case REACH_SILENT:
     case REACH_NO_NAME: return ". If it has moved: `comity trust update` with its new card";
@@ -103,6 +105,34 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
         SAY(out, "waits",
             "it only dials out, and has not connected since this node started. If this node has moved: give it the new `comity "
             "card`");
+}
+
+/* A revoked node is sent nothing, not even its revocation. It can only notice that nodes which once served it now refuse it. */
+void missing_matters(const struct engine *engine, const struct matter_visitor *visitor) {
+    const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
+    struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
+    size_t refusing = 0;
+    if (!self || self->revoked) return;
+    for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
+        struct gossip_peer_view view;
+        struct gossip_log_view log;
+        struct missing missing;
+        gossip_peer_view(engine->gossip, i, &view);
+        gossip_log_view(engine->gossip, i, &log);
+        if (view.linked && !view.self) return;
+        missing_link(engine, &view, &missing);
+        refusing += log.head > 0 && strcmp(missing.cause, reach_word(REACH_NOT_ADMITTED)) == 0;
+    }
+    if (refusing == 0) return;
+    matter_id(&matter, MATTER_PROBLEM, "not-admitted");
+    matter_cause(
+        &matter,
+        "this node has no link, and is refused by %zu node%s whose data it holds: it was revoked (a node is not told that), "
+        "or it is new to them, or they removed this agency. What it publishes reaches nobody. The agency's newest card, from "
+        "another of its nodes, shows a revocation",
+        refusing, refusing == 1 ? "" : "s");
+    matter_command(&matter, "comity trust update CARD");
+    visitor->visit(visitor->context, &matter);
 }
 
 /* --- for status --- */

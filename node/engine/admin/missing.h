@@ -8,14 +8,18 @@
 struct client;
 struct engine;
 struct frame;
+struct matter_visitor;
 
 struct missing {
     const char *cause; /* why there is no link, as a keyword for programs; "": no link is missing */
-    char text[400];    /* why there is no link, for people; includes the remedy, if there is one */
+    char text[500];    /* why there is no link, for people; includes the remedy, if there is one */
 };
 
 /* Explains the missing link to a node in the core's list. The cause is "" for this node itself and for linked nodes. */
 void missing_link(const struct engine *engine, const struct gossip_peer_view *view, struct missing *out);
+
+/* Reports an open matter if this node has no link and is refused, as a revoked node is. */
+void missing_matters(const struct engine *engine, const struct matter_visitor *visitor);
 
 /* FRAME_ASK_LINKS: array of 1: all (bool). The reply is a document that supplements the status and peers documents:
    - "unlinked": an array of maps: agency, agency_linked (another node of that agency is linked), cause, node, why.

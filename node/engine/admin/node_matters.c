@@ -1,6 +1,7 @@
 #include "node/engine/admin/node_matters.h"
 
 #include "node/engine/admin/certificate_matters.h"
+#include "node/engine/admin/missing.h"
 #include "node/engine/admin/second_person.h"
 #include "node/engine/publish/forked.h"
 #include "node/engine/recall/orders.h"
@@ -140,6 +141,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     splits(engine, visitor);
     forks(engine, visitor);
     disk(engine, visitor);
+    missing_matters(engine, visitor);
     second_person_matters(engine, visitor);
     forked(engine, visitor);
     recalls_overdue(engine, visitor);

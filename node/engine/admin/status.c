@@ -1,4 +1,5 @@
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
@@ -314,7 +315,8 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
                  KEY("misdeed_ago_s", view.misdeed == OK ? 0 : (monotonic_ms - view.misdeed_ms) / 1000),
                  KEY("misdeeds", view.misdeeds), KEY_HEX("node", view.node_id, NODE_ID_BYTES),
                  KEY("refused_for_s", refused ? (view.refused_until_ms - monotonic_ms) / 1000 : 0),
-                 KEY("state", node_state(&view, now_ms, monotonic_ms)), KEY("valid_until", until));
+                 KEY("state", node_state(&view, now_ms, monotonic_ms)), KEY("suspended", partner_suspended(engine, view.agency_id)),
+                 KEY("valid_until", until));
 }
 
 enum err status_peers(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -16,7 +16,7 @@ static void key_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *id
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_MATTER "%s", hex);
 }
 
-SCHEMA(acknowledgement, IS(1), CHARS(id), CHARS(by), UINT(at_ms), CHARS(note));
+SCHEMA_EITHER(acknowledgement, 5, NULL, IS(1), CHARS(id), CHARS(by), UINT(at_ms), CHARS(note), UINT(seen));
 
 static enum err row_read(void *context, const char *key, struct bytes value) {
     struct acknowledgements *out = context;

@@ -16,6 +16,8 @@ struct acknowledgement {
     char by[PRINCIPAL_TEXT_BYTES]; /* who acknowledged the matter, such as "login 1000" */
     uint64_t at_ms;
     char note[ACKNOWLEDGEMENT_NOTE_BYTES_MAX + 1];
+    uint64_t
+        seen; /* matter_seen() of the matter that the person saw; 0: an earlier release stored this, or it is for another node */
 };
 SCHEMA_FOR(acknowledgement);
 

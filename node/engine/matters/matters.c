@@ -3,7 +3,6 @@
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
-#include "node/engine/sharing/suspensions.h"
 #include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>
@@ -78,24 +77,36 @@ static void row_add(struct collecting *collecting, const struct matter_row *row)
     out->rows[out->count++] = *row;
 }
 
-/* --- at other nodes of the agency --- */
+/* --- acknowledgements --- */
+
+uint64_t matter_seen(const struct matter *matter) {
+    uint8_t hash[HASH_BYTES], facts[10] = {matter->urgent, matter->once};
+    put_be64(facts + 2, matter->deadline_ms);
+    hash_of(hash, "comity-matter-seen", bytes_of(facts, sizeof facts), bytes_of(matter->agency_id, AGENCY_ID_BYTES));
+    return get_be64(hash) | 1;
+}
+
+bool matter_id_is_common(const struct matter *matter) {
+    return matter->kind == MATTER_TRUST || matter->kind == MATTER_SIGNATURE || matter->kind == MATTER_AGREEMENT;
+}
 
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter) {
     uint8_t hash[HASH_BYTES], facts[8 + AGENCY_ID_BYTES];
-    if (suspensions_matter_is(matter->id)) return false;
+    if (matter->kind == MATTER_TRUST && matter->urgent) return false;
     switch (matter->kind) {
     case MATTER_TRUST:
     case MATTER_SIGNATURE:
-    case MATTER_AGREEMENT: snprintf(out, MATTER_ID_BYTES, "%s", matter->id); return true;
+    case MATTER_AGREEMENT:
     case MATTER_ALERT:
     case MATTER_REQUEST:
-    case MATTER_PERMISSION: break; /* these matters' ids differ between nodes, so hash their contents instead */
+    case MATTER_PERMISSION: break;
     default: return false;
     }
     put_be64(facts, matter->deadline_ms);
     memcpy(facts + 8, matter->agency_id, AGENCY_ID_BYTES);
     hash_of(hash, "comity-matter-common", bytes_of(facts, sizeof facts), bytes_of_text(matter->cause));
     hash_of(hash, "comity-matter-common", bytes_of(hash, sizeof hash), bytes_of_text(matter->command));
+    if (matter_id_is_common(matter)) hash_of(hash, "comity-matter-common", bytes_of(hash, sizeof hash), bytes_of_text(matter->id));
     hex_encode(out, bytes_of(hash, 16));
     return true;
 }
@@ -118,6 +129,7 @@ static void take(void *context, const struct matter *matter) {
     struct matters *out = collecting->out;
     struct matter_row row = {.matter = *matter};
     struct acknowledgement *known = acknowledgements_find(&collecting->acknowledgements, matter->id);
+    if (known && known->seen != 0 && known->seen != matter_seen(matter)) known = NULL;
     if (matter->source.tlp == TLP_NONE) row.matter.source = secrecy_unknown();
     if (!sees(collecting, &row.matter.source)) return;
     bool done = known || acknowledged_there(collecting->engine, matter, &row.acknowledged);

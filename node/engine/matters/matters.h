@@ -6,6 +6,7 @@
 
 #include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/answer.h"
+#include "node/engine/runtime/state.h"
 
 #define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is due this long before its deadline */
 #define MATTERS_ROWS_MAX 500                   /* most matters in one answer */
@@ -47,7 +48,20 @@ struct matters {
 enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out) MUST_USE;
 void matters_free(struct matters *matters);
 
-/* Computes the key by which other nodes of the agency identify the same matter. False: the matter is local to this node. */
+/* A digest of the facts that an acknowledgement is about; never 0. If a matter becomes urgent, or its deadline or partner changes,
+   it is open again although its id is the same. */
+uint64_t matter_seen(const struct matter *matter);
+/* Has the matter the same id at all nodes of the agency? */
+bool matter_id_is_common(const struct matter *matter);
+/* Computes the key by which other nodes of the agency identify the same matter with the same words. False: only an acknowledgement
+   at this node counts. That is so for alarms about trust, which another node of the agency may have caused. */
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter);
+
+/* matters_ask.c: deletes old acknowledgements of closed matters, so that they do not cover the next matter with the same id. */
+struct forgetting {
+    uint64_t due_ms; /* monotonic; 0: not planned yet */
+};
+MODULE_STATE(forgetting);
+void matters_forget(struct engine *engine);
 
 #endif

@@ -14,7 +14,8 @@
 #include <string.h>
 
 /* An acknowledgement outlives its matter by this long, because the matter may come back. */
-#define FORGET_MS (30ull * 24 * 3600 * 1000)
+#define FORGET_MS       (30ull * 24 * 3600 * 1000)
+#define FORGET_EVERY_MS (6ull * 3600 * 1000)
 
 static void row_put(const struct engine *engine, struct buf *out, const struct matter_row *row) {
     static const uint8_t none[AGENCY_ID_BYTES];
@@ -134,24 +135,36 @@ static void meet(void *context, const struct matter *matter) {
     if (known) meeting->met[known - meeting->acknowledgements->list] = true;
 }
 
-/* Deletes old acknowledgements of matters that are no longer open. */
-static void forget(struct engine *engine, struct store_batch *batch, uint64_t now_ms) {
+void matters_forget(struct engine *engine) {
+    struct forgetting *state = forgetting_of(engine);
+    const uint64_t now_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
     struct acknowledgements old = {0};
     struct meeting meeting = {.acknowledgements = &old};
     const struct matter_visitor visitor = {meet, &meeting, now_ms, NULL};
-    if (acknowledgements_read(&old, engine->store) == OK && old.count > 0) meeting.met = calloc(old.count, sizeof *meeting.met);
-    if (meeting.met) modules_matters(engine, &visitor);
-    for (size_t i = 0; meeting.met && i < old.count; i++)
+    /* Just after a start, some modules do not know their matters yet. */
+    const bool starts = state->due_ms == 0;
+    if (monotonic_ms < state->due_ms) return;
+    state->due_ms = monotonic_ms + FORGET_EVERY_MS;
+    if (!starts && acknowledgements_read(&old, engine->store) == OK && old.count > 0)
+        meeting.met = calloc(old.count, sizeof *meeting.met);
+    struct store_batch *batch = meeting.met ? store_batch_new(engine->store) : NULL;
+    if (batch) modules_matters(engine, &visitor);
+    for (size_t i = 0; batch && i < old.count; i++)
         if (!meeting.met[i] && old.list[i].at_ms + FORGET_MS < now_ms) acknowledgement_drop(batch, old.list[i].id);
+    if (batch) store_commit(engine->store, batch, 0);
     free(meeting.met);
     acknowledgements_free(&old);
 }
 
-static void nodes_tell(struct engine *engine, const struct matter *matter, const struct acknowledgement *said) {
+static void nodes_tell(struct engine *engine, const struct matter *matter, struct acknowledgement said) {
     char key[MATTER_ID_BYTES];
     struct buf text = {0};
-    if (matter_common(key, matter) && acknowledgement_write(&text, said) == OK)
+    said.seen = 0; /* the key says what was seen, and release 0.2.0 cannot read this field */
+    if (matter_common(key, matter) && acknowledgement_write(&text, &said) == OK) {
         access_say(engine, ACCESS_MATTER, bytes_of_text(key), bytes_of_buf(&text), false);
+        /* Release 0.2.0 looks for the bare id. */
+        if (matter_id_is_common(matter)) access_say(engine, ACCESS_MATTER, bytes_of_text(matter->id), bytes_of_buf(&text), false);
+    }
     buf_free(&text);
 }
 
@@ -167,14 +180,13 @@ enum err matters_ask_acknowledge(struct engine *engine, struct client *client, c
     if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
-    *said = (struct acknowledgement){.at_ms = engine_wall_ms(engine)};
+    *said = (struct acknowledgement){.at_ms = engine_wall_ms(engine), .seen = matter_seen(&row.matter)};
     snprintf(said->id, sizeof said->id, "%s", row.matter.id);
     principal_text(said->by, &client->principal);
     if (note.size > 0) memcpy(said->note, note.data, note.size);
-    forget(engine, batch, said->at_ms);
     acknowledgement_put(batch, said);
     store_commit(engine->store, batch, 0);
-    nodes_tell(engine, &row.matter, said);
+    nodes_tell(engine, &row.matter, *said);
     store_wait(engine->store);
     return answer_row(engine, client, frame, &row);
 }

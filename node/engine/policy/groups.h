@@ -54,6 +54,9 @@ struct group_known {
     uint64_t history_cursor, history_until; /* current and final store position of the scan that sends new members old objects */
     bool history_apart;   /* some old objects are withheld from some new members, so each also needs its own scan */
     size_t history_alone; /* 1-based index into `newcomers` of the member that the current scan serves; 0: all */
+    bool history_lacks[GROUPS_NEWCOMERS_MAX]; /* the current scan could not give this new member everything, for want of a key */
+    unsigned history_labels;                  /* the labels (bits of enum tlp) of the objects that waited for a key */
+    uint64_t history_look_ms; /* all remaining new members wait for a key, and are checked again then (monotonic); 0: they do not */
 };
 
 /* A group's data besides its member list. Stored under "secret/group-more/" and 16 bytes of the id, unless it is all empty. */

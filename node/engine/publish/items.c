@@ -1,5 +1,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/returning.h"
 #include "node/formats/stix/restated.h"
@@ -11,6 +12,11 @@
 
 static void refuse(struct item_verdict *verdict, enum err err, const char *rule, const char *reason) {
     *verdict = (struct item_verdict){.err = err, .rule = rule, .reason = reason};
+}
+
+bool items_key_missing(const struct item_verdict *verdict) {
+    return verdict->err == ERR_DENIED && verdict->rule &&
+           (strcmp(verdict->rule, SEALING_RULE_ML_KEM) == 0 || strcmp(verdict->rule, SEALING_RULE_PRESHARED) == 0);
 }
 
 /* Checks the item's form, the policy, and earlier publications. */

@@ -9,6 +9,8 @@ struct item_verdict {
     enum err err; /* OK: accepted; ERR_EXISTS: already published; ERR_BUSY: not decided yet; any other: refused */
     const char *rule, *reason;
 };
+/* Was the item refused only as long as a key is missing that the policy file requires? */
+bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                        struct item_verdict *verdict) MUST_USE;

@@ -260,11 +260,6 @@ static bool record_open(struct engine *engine) {
     return true;
 }
 
-static bool key_refused(const struct item_verdict *verdict) {
-    return verdict->err == ERR_DENIED && verdict->rule &&
-           (strcmp(verdict->rule, SEALING_RULE_ML_KEM) == 0 || strcmp(verdict->rule, SEALING_RULE_PRESHARED) == 0);
-}
-
 /* OK: all of the record's items are in drafts. ERR_DENIED: a required key has gone missing since the record was opened. */
 static enum err record_feed(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
@@ -274,7 +269,7 @@ static enum err record_feed(struct engine *engine) {
         struct items_row row;
         if (!items_body_next(&row, &outbox->items_left)) break;
         enum err err = items_publish(engine, &outbox->publication, row.encoded, row.flags, &verdict);
-        if (err == OK && key_refused(&verdict)) err = ERR_DENIED;
+        if (err == OK && items_key_missing(&verdict)) err = ERR_DENIED;
         if (err != OK) {
             outbox->items_left = before;
             return err;

@@ -15,8 +15,8 @@ struct engine_settings {
     char dir[512];
     /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
     char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];
-    uint64_t web_ends_ms;  /* when the web process's TLS certificate expires; 0: it has none */
-    enum tlp live_pub_max; /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
+    uint64_t web_begins_ms, web_ends_ms; /* when the web process's TLS certificate is valid; 0: it has none */
+    enum tlp live_pub_max;               /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

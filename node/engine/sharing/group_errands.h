@@ -15,4 +15,8 @@ struct group_errands {
 };
 MODULE_STATE(group_errands);
 
+struct matter_visitor;
+/* Reports an open matter for each new member whose copy of a group's history waits for a key. */
+void group_history_matters(struct engine *engine, const struct matter_visitor *visitor);
+
 #endif

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/group_errands.h"
 #include "node/engine/ownlog/recipients.h"
@@ -12,9 +13,11 @@
 /* History for newcomers: if a group shares its history, each author's node seals its own objects of the group again, to the
    newcomers only, once it learns of them. It walks over the pages in small steps and skips objects that the newcomers already have.
    An object that the author withheld from some agencies ('group:G - x') stays withheld from them; if that differs between
-   newcomers, each newcomer gets a separate walk. PROTOCOL.md 5.7 */
+   newcomers, each newcomer gets a separate walk. A newcomer that lacks a key stays one, and gets another walk when the key is
+   there. PROTOCOL.md 5.7 */
 
-#define PAGES_MAX 16 /* pages per step */
+#define PAGES_MAX 16             /* pages per step */
+#define LOOK_MS   (30 * 1000ull) /* pause between two checks for a missing key */
 
 void group_history_add(struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     if (exchange_among(known->newcomers, known->newcomer_count, agency_id)) return;
@@ -22,6 +25,7 @@ void group_history_add(struct group_known *known, const uint8_t agency_id[static
     if (known->newcomer_count == GROUPS_NEWCOMERS_MAX) return;
     memcpy(known->newcomers[known->newcomer_count++], agency_id, AGENCY_ID_BYTES);
     known->history_begun = false;
+    known->history_look_ms = 0;
 }
 
 /* Is it this newcomer's turn? */
@@ -30,18 +34,20 @@ static bool served(const struct group_known *known, size_t newcomer) {
 }
 
 /* Selects the newcomers whose turn it is, who are still members, and who can be sealed to now. False: there are none. */
-static bool audience_open(struct engine *engine, const struct group_known *known, struct publication *publication) {
+static bool audience_open(struct engine *engine, struct group_known *known, struct publication *publication) {
     uint64_t now_ms = engine_wall_ms(engine);
     *publication = (struct publication){.named = true, .group_set = true, .copy = true};
     memcpy(publication->group_id, known->id, HASH_BYTES);
     if (audience_add(&publication->audience, engine->gossip, 0, now_ms) != OK) return false;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        bool newcomer = false;
-        for (size_t k = 0; k < known->newcomer_count; k++)
-            newcomer = newcomer || (served(known, k) && memcmp(known->newcomers[k], id, AGENCY_ID_BYTES) == 0);
-        if (!newcomer || group_standing(engine, known, id) != ROSTER_MEMBER) continue;
-        if (audience_add(&publication->audience, engine->gossip, i, now_ms) != OK) continue;
+        size_t k = 0;
+        while (k < known->newcomer_count && memcmp(known->newcomers[k], id, AGENCY_ID_BYTES) != 0) k++;
+        if (k == known->newcomer_count || !served(known, k) || group_standing(engine, known, id) != ROSTER_MEMBER) continue;
+        if (audience_add(&publication->audience, engine->gossip, i, now_ms) != OK) {
+            known->history_lacks[k] = true;
+            continue;
+        }
         buf_put_raw(&publication->agencies, id, AGENCY_ID_BYTES);
         publication->recipients++;
     }
@@ -67,10 +73,20 @@ static bool let(struct engine *engine, struct group_known *known, uint64_t block
     bool all = lets == (known->history_alone == 0 ? known->newcomer_count : 1);
     if (exclusion_copy(bytes_of_buf(&word))) all = false, lets = 0; /* the walk also visits the page of the original */
     if (lets > 0 && !all) known->history_apart = true;
-    /* Objects without exclusions were already sent in the walk for all newcomers. */
-    bool already = known->history_alone > 0 && word.size == 0;
+    /* Objects without exclusions were already sent in the walk for all newcomers, unless one of these lacked a key. */
+    bool already = known->history_alone > 0 && word.size == 0 && known->history_labels == 0;
     buf_free(&word);
     return all && !already;
+}
+
+/* An object was refused for a missing key. Among several newcomers, separate walks show who lacks it, and serve the others. */
+static void key_missed(struct group_known *known, struct bytes encoded) {
+    struct item item;
+    if (item_decode(&item, encoded) == OK) known->history_labels |= 1u << item.tlp;
+    if (known->history_alone == 0 && known->newcomer_count > 1)
+        known->history_apart = true;
+    else
+        known->history_lacks[known->history_alone > 0 ? known->history_alone - 1 : 0] = true;
 }
 
 /* Sends the items of one own page from the cursor on. ERR_BUSY: retry later. */
@@ -84,6 +100,7 @@ static enum err page_serve(struct engine *engine, struct group_known *known, con
         struct item_verdict verdict;
         if (cursor < known->history_cursor || !belongs(known, encoded)) continue;
         err = items_publish(engine, &group_errands_of(engine)->history, encoded, false, &verdict);
+        if (err == OK && items_key_missing(&verdict)) key_missed(known, encoded);
         if (err == OK) known->history_cursor = cursor + 1;
     }
     buf_free(&copy);
@@ -107,10 +124,16 @@ static enum err walk(struct engine *engine, struct group_known *known) {
     return OK;
 }
 
+/* Ends the walks. Newcomers that lack something stay. */
 static void done(struct engine *engine, struct group_known *known) {
+    const bool running = group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
+    size_t kept = 0;
     publisher_drop(engine, &group_errands_of(engine)->history);
     group_errands_of(engine)->serving = NULL;
-    known->newcomer_count = 0;
+    for (size_t k = 0; running && k < known->newcomer_count; k++)
+        if (known->history_lacks[k]) memmove(known->newcomers[kept++], known->newcomers[k], AGENCY_ID_BYTES);
+    known->newcomer_count = kept;
+    known->history_look_ms = kept > 0 ? engine_monotonic_ms(engine) + LOOK_MS : 0;
     group_keep_now(engine, known);
 }
 
@@ -121,7 +144,12 @@ static bool walk_begin(struct engine *engine, struct group_known *known, size_t 
     known->history_begun = true;
     known->history_over = false;
     known->history_cursor = 1;
-    if (alone == 0) known->history_until = store_cursor_next(engine->store), known->history_apart = false;
+    if (alone == 0) {
+        known->history_until = store_cursor_next(engine->store);
+        known->history_apart = false;
+        known->history_labels = 0;
+        memset(known->history_lacks, 0, sizeof known->history_lacks);
+    }
     return audience_open(engine, known, &group_errands_of(engine)->history);
 }
 
@@ -163,10 +191,48 @@ void group_history_again(struct engine *engine, const struct group_known *known)
     group_errands_of(engine)->serving = NULL;
 }
 
+static bool key_awaited(struct engine *engine, const struct group_known *known, const uint8_t *agency_id) {
+    if (!engine_agency(engine, agency_id) || group_standing(engine, known, agency_id) != ROSTER_MEMBER) return false;
+    return recipients_unreachable(engine, agency_id) || sealing_awaits_key(engine, agency_id) ||
+           sealing_awaits_kem(engine, agency_id, known->history_labels);
+}
+
+/* Do all newcomers still lack their key? Other groups are served meanwhile. */
+static bool waits(struct engine *engine, struct group_known *known) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (known->history_look_ms != 0 && known->history_look_ms <= now_ms) {
+        bool all = group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
+        for (size_t k = 0; all && k < known->newcomer_count; k++) all = key_awaited(engine, known, known->newcomers[k]);
+        known->history_look_ms = all ? now_ms + LOOK_MS : 0;
+    }
+    if (known->history_look_ms != 0) engine_wake_at(engine, known->history_look_ms);
+    return known->history_look_ms != 0;
+}
+
+void group_history_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        for (size_t k = 0; known->history_look_ms != 0 && k < known->newcomer_count; k++) {
+            struct matter matter = {.source = secrecy_unknown()}; /* the objects that wait may have any label */
+            const char *why = recipients_unreachable(engine, known->newcomers[k]);
+            char group[9], agency[9];
+            hex_encode(group, bytes_of(known->id, 4));
+            hex_encode(agency, bytes_of(known->newcomers[k], 4));
+            memcpy(matter.agency_id, known->newcomers[k], AGENCY_ID_BYTES);
+            matter_id(&matter, MATTER_DELIVERY, "group-%s-%s", group, agency);
+            matter_cause(&matter, "earlier objects of the group %s wait for its new member %s: %s", group_name(known),
+                         engine_agency_name(engine, known->newcomers[k]),
+                         why ? why : "a key that the policy file requires is missing");
+            matter_command(&matter, "comity peers");
+            visitor->visit(visitor->context, &matter);
+        }
+    }
+}
+
 bool group_history_pump(struct engine *engine) {
     struct groups *groups = groups_of(engine);
     for (size_t i = 0; i < groups->count; i++) {
-        if (groups->list[i]->newcomer_count == 0 ||
+        if (groups->list[i]->newcomer_count == 0 || waits(engine, groups->list[i]) ||
             (group_errands_of(engine)->serving && group_errands_of(engine)->serving != groups->list[i]))
             continue;
         if (serve(engine, groups->list[i])) done(engine, groups->list[i]);

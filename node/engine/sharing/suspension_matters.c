@@ -86,31 +86,23 @@ static void unreviewed_tell(const struct matter_visitor *visitor, const struct t
     visitor->visit(visitor->context, &matter);
 }
 
-/* Did the node that pinned this partner do so after its review? Both the time in the shared entry and the time of arrival must say
-   so, because the thief can choose the first, and the second may be much later than the pin. */
-static bool pinned_after_review(const struct engine *engine, const struct theft *theft, const uint8_t *agency_id) {
-    const struct bytes key = bytes_of(agency_id, AGENCY_ID_BYTES);
-    struct origin_row row;
-    struct access_line limit;
-    if (origin_next(engine, 0, ACCESS_PIN, key, &row) == SIZE_MAX || !access_said(engine, ACCESS_LIMIT, key, &limit)) return false;
-    const uint64_t reviewed_ms = suspensions_reviewed_ms(engine, theft->stolen_id, row.origin.node_id);
-    return row.at_ms > reviewed_ms && limit.changed_ms > reviewed_ms;
-}
-
-/* Names each partner that no person has accepted: the thief may have planted its introducer, or the rule that pinned it. */
+/* Names each partner that the policy pinned and that is not suspended. The thief may have planted its introducer or the rule
+   through a node of an earlier release. */
 static void introduced_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
     for (size_t i = 0; i < engine->name_count; i++) {
         const struct name_of_agency *partner = &engine->names[i];
         struct matter matter = urgent_matter(true);
         char hex[17];
-        if (!partner->by_policy || pinned_after_review(engine, theft, partner->agency_id)) continue;
+        if (!introduced_unchecked(engine, theft->stolen_id, partner)) continue;
         hex_encode(hex, bytes_of(partner->agency_id, 8));
         memcpy(matter.agency_id, partner->agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "unchecked-%s-%s", theft->stolen, hex);
-        matter_cause(&matter,
-                     "the policy file pinned %s, and the stolen node %s may have planted its introducer or the rule. That is NOT "
-                     "suspended: check the partner, then use `comity trust remove` or `comity trust accept`",
-                     partner->name, theft->stolen);
+        matter_cause(
+            &matter,
+            "the policy file pinned %s before the theft of node %s was known. It is NOT suspended, because this node has no record "
+            "that the thief "
+            "planted its introducer or the rule: check the partner, then use `comity trust remove` or `comity trust accept`",
+            partner->name, theft->stolen);
         matter_command(&matter, "comity trust list");
         visitor->visit(visitor->context, &matter);
     }
@@ -142,14 +134,6 @@ static void passed_on_tell(const struct engine *engine, const struct matter_visi
                  count, count == 1 ? "" : "s", origin_kind_name(row.change.kind), name, hex, theft->stolen);
     matter_command(&matter, "comity grant list --node %s", hex);
     visitor->visit(visitor->context, &matter);
-}
-
-bool suspensions_matter_is(const char *id) {
-    static const char *const starts[] = {"trust-suspended-",  "trust-web-key-",   "trust-live-key-", "trust-psk-",
-                                         "trust-unreviewed-", "trust-unchecked-", "trust-passed-on-"};
-    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
-        if (strncmp(id, starts[i], strlen(starts[i])) == 0) return true;
-    return false;
 }
 
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor) {

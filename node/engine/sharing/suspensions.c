@@ -13,6 +13,9 @@
 #include <sys/stat.h>
 
 #define WAKE_MS 20
+/* The texts of an entry ACCESS_STOLEN: a node was told of the theft; it has reviewed the grants. */
+#define TOLD     "0"
+#define REVIEWED "1"
 
 SCHEMA(suspension, IS(1), UINT(kind, 1, 255), BIN(key), RECORD(origin, origin), UINT(at_ms), BIN(held), FIXED(left));
 
@@ -208,7 +211,8 @@ bool suspensions_report_by(struct bytes key, const uint8_t *node_id) {
 uint64_t suspensions_reviewed_ms(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id) {
     struct report_key key;
     struct access_line line;
-    const bool said = access_said(engine, ACCESS_STOLEN, report_key(&key, stolen_id, node_id), &line) && line.text.size > 0;
+    const bool said =
+        access_said(engine, ACCESS_STOLEN, report_key(&key, stolen_id, node_id), &line) && bytes_equal_text(line.text, REVIEWED);
     return said ? line.changed_ms : UINT64_MAX;
 }
 
@@ -216,15 +220,19 @@ bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_
     return suspensions_reviewed_ms(engine, stolen_id, node_id) != UINT64_MAX;
 }
 
-static void stolen_say(struct engine *engine, const uint8_t *stolen_id) {
+static void stolen_say(struct engine *engine, const uint8_t *stolen_id, const char *text) {
     struct report_key key;
-    access_say(engine, ACCESS_STOLEN, report_key(&key, stolen_id, engine->node_id), bytes_of_text("1"), false);
+    access_say(engine, ACCESS_STOLEN, report_key(&key, stolen_id, engine->node_id), bytes_of_text(text), false);
 }
 
 static bool is_stolen(const struct engine *engine, const struct agency *own, const struct agency_node *node) {
+    struct report_key key;
+    struct access_line line;
     if (!node->revoked) return false;
     bool said = (node->suspended ? node->suspended_seq : node->revoked_seq) == 0;
-    for (size_t i = 0; i < own->node_count; i++) said = said || suspensions_reviewed_at(engine, node->id, own->nodes[i].id);
+    for (size_t i = 0; i < own->node_count; i++)
+        said =
+            said || (access_said(engine, ACCESS_STOLEN, report_key(&key, node->id, own->nodes[i].id), &line) && line.text.size > 0);
     return said;
 }
 
@@ -236,7 +244,8 @@ static void file_take(struct engine *engine) {
     size_t number = 0;
     enum err err = dir_read(&file, engine->settings.dir, DIR_STOLEN, DIR_STOLEN_BYTES_MAX);
     for (struct bytes rest = bytes_of_buf(&file); err == OK && fields_line(&line, &rest, &number);)
-        if (hex_decode(node_id, sizeof node_id, line)) stolen_say(engine, node_id);
+        if (hex_decode(node_id, sizeof node_id, line) && !suspensions_reviewed_at(engine, node_id, engine->node_id))
+            stolen_say(engine, node_id, TOLD);
     if (err == OK) store_wait(engine->store);
     if (err == OK) err = dir_remove(engine->settings.dir, DIR_STOLEN);
     if (err != OK && err != ERR_NOT_FOUND) engine_notice(engine, "the file \"" DIR_STOLEN "\" cannot be used: %s", err_text(err));
@@ -249,19 +258,44 @@ static bool file_exists(const struct engine *engine, const char *name) {
     return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
 }
 
-static bool node_review(struct engine *engine, const uint8_t *node_id) {
+/* Suspends the grants that are attributed to this node. *found is set if there was one. False: one of them failed. */
+static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *found) {
     const struct records *rows = &origins_of(engine)->rows;
     struct origin_row row;
     bool complete = true;
     for (size_t i = rows->count; i-- > 0;) {
         /* A suspension that removes a grant deletes its rows, so the table may have become shorter. */
         if (i >= rows->count || !origin_at(engine, i, &row) || row.reviewed) continue;
-        enum err err = memcmp(row.origin.node_id, node_id, NODE_ID_BYTES) == 0 ? suspend(engine, &row) : OK;
+        if (memcmp(row.origin.node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        *found = true;
+        enum err err = suspend(engine, &row);
         if (err != OK)
             engine_notice(engine, "a grant of a stolen node is NOT suspended (%s): see `comity grant list`", err_text(err));
         complete &= err == OK;
     }
     return complete;
+}
+
+/* The thief may have acknowledged any matter for all nodes. Each node keeps the acknowledgements that were made there. */
+static void acknowledgements_void(struct engine *engine) {
+    struct access_line line;
+    struct buf key = {0};
+    for (size_t i = 0; access_each(engine, ACCESS_MATTER, &i, &line); i++) {
+        buf_clear(&key);
+        buf_put(&key, line.key);
+        if (line.text.size > 0 && !key.failed) access_say(engine, ACCESS_MATTER, bytes_of_buf(&key), bytes_of(NULL, 0), false);
+    }
+    buf_free(&key);
+}
+
+static void node_review(struct engine *engine, const uint8_t *node_id) {
+    const bool first = !suspensions_reviewed_at(engine, node_id, engine->node_id);
+    bool news = first, complete = grants_review(engine, node_id, &news);
+    /* A partner that is suspended in one round may have introduced another. */
+    for (partners_list(engine); news && introduced_attribute(engine, node_id); partners_list(engine))
+        complete &= grants_review(engine, node_id, &news);
+    if (first) acknowledgements_void(engine);
+    if (complete) stolen_say(engine, node_id, REVIEWED);
 }
 
 /* A partner that was removed needs no suspension. */
@@ -292,7 +326,7 @@ bool suspensions_review(struct engine *engine) {
     if (state->file_due) file_take(engine);
     for (size_t i = 0; i < own->node_count; i++) {
         state->stolen[i] = self && !self->revoked && is_stolen(engine, own, &own->nodes[i]);
-        if (state->stolen[i] && node_review(engine, own->nodes[i].id)) stolen_say(engine, own->nodes[i].id);
+        if (state->stolen[i]) node_review(engine, own->nodes[i].id);
     }
     removed_partners_forget(engine);
     partners_list(engine);

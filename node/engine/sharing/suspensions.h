@@ -62,10 +62,14 @@ uint64_t suspensions_reviewed_ms(const struct engine *engine, const uint8_t *sto
 /* Is this the key of that node's own entry ACCESS_STOLEN? No node may report a review in the name of another. */
 bool suspensions_report_by(struct bytes key, const uint8_t *node_id);
 
+/* suspension_introduced.c: partners that the policy file pinned on an introduction. */
+struct name_of_agency;
+/* Did the policy pin this partner before the review of this theft, and has it been neither suspended nor confirmed since? */
+bool introduced_unchecked(const struct engine *engine, const uint8_t *stolen_id, const struct name_of_agency *partner);
+/* Records the stolen node as the origin of each such partner that the policy would not pin now. True: there was one. */
+bool introduced_attribute(struct engine *engine, const uint8_t *stolen_id);
+
 /* suspension_matters.c: reports the open matters that follow the theft of a node. */
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Is this the id of a matter about a stolen node? Only a local acknowledgement counts for it: the thief can predict the id, and
-   acknowledge it before the revocation. */
-bool suspensions_matter_is(const char *id);
 
 #endif

@@ -1,6 +1,7 @@
 /* Open matters about trusted keys and nodes: changes that a person has to review. */
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/identity/newnode.h"
 
 #include <string.h>
 
@@ -19,7 +20,9 @@ static void foreign_tell(const struct matter_visitor *visitor, const struct fore
 static void node_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct agency *agency,
                       const struct agency_node *node) {
     bool waits = gossip_node_waits(engine->gossip, node->id);
-    struct matter matter = {.source = secrecy_of_agency(), .once = !waits, .since_ms = node->not_before_ms};
+    const uint64_t made_ms = node->not_before_ms + NEWNODE_EARLY_MS;
+    struct matter matter = {
+        .source = secrecy_of_agency(), .once = !waits, .since_ms = made_ms < visitor->now_ms ? made_ms : visitor->now_ms};
     const char *name = engine_agency_name(engine, agency->id);
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));

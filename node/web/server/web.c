@@ -119,7 +119,7 @@ static void collections_name(struct web *web) {
 static bool settings_take(struct web *web) {
     if (!web_settings_read(&web->settings, bytes_of(web->child.settings, web->child.settings_bytes))) return false;
     struct bytes certificate = web->settings.certificate, key = web->settings.key, client_ca = web->settings.client_ca;
-    web->certificate_ends_s = certificate.size > 0 ? web_identity_ends_s(certificate) : 0;
+    web->certificate_ends_s = web_identity_term(certificate).ends_ms / 1000;
     web->certificate = calloc(1, certificate.size + 1);
     web->key = secret_new(key.size + 1);
     web->clients = calloc(WEB_CLIENTS_MAX, sizeof *web->clients);
