@@ -10,6 +10,7 @@
 #include "node/base/moment.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/json/oneline.h"
+#include "node/control/verdict_told.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -105,9 +106,10 @@ SCHEMA(sightings_told, UINT(counts[0]), UINT(counts[1]), UINT(counts[2]), UINT(a
 #define TOLD_OBJECT                                                                                                                \
     UINT(cursor), STR(author), BIN(agency_id, AGENCY_ID_BYTES, AGENCY_ID_BYTES), UINT(tlp, 0, TLP_RED), UINT(arrived_ms),          \
         BIN(encoded), STR_OR_NIL(via)
-SCHEMA(told_object, TOLD_OBJECT, NIL);
+#define TOLD_VERDICT UINT(verdict.value, 0, VERDICT_REASON_END - 1), UINT(verdict.own, 0, VERDICT_REASON_END - 1)
+SCHEMA_WITH(told_object, 8, NULL, TOLD_OBJECT, NIL, TOLD_VERDICT);
 SCHEMA_NAMED(told_counted, told_object, SCHEMA_ARRAY, 8, NULL, TOLD_OBJECT, RECORD(sightings, sightings_told), UINT(trust, 0, 100),
-             UINT(voice));
+             UINT(voice), TOLD_VERDICT);
 
 static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
     struct marks marks;
@@ -128,7 +130,8 @@ enum err answer_read(struct answer_reader *reader, struct bytes body) {
     answer->cursor = told.cursor, answer->arrived_ms = told.arrived_ms, answer->tlp = told.tlp;
     answer->author = told.author, answer->agency_id = told.agency_id, answer->via = told.via;
     answer->sightings = told.sightings, answer->voice = told.voice;
-    answer->trust = pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
+    answer->verdict = told.verdict;
+    answer->trust = answer->counted && pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
     return item_judge(reader, told.encoded);
 }
 
@@ -141,6 +144,7 @@ enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct by
     answer->arrived_ms = arrived_ms;
     answer->tlp = tlp;
     answer->counted = false;
+    answer->verdict = (struct object_verdict){0};
     answer->sightings = (struct sightings_told){0};
     answer->trust = 100, answer->voice = 0;
     return item_judge(reader, encoded);
@@ -220,6 +224,7 @@ void answer_json(struct buf *out, const struct answer *answer) {
         json_out_keys(&json, KEY("via", answer->via));
     }
     if (answer->counted) sightings_json(&json, answer);
+    verdict_json(&json, answer->verdict.value);
     if (answer->problem) {
         json_out_keys(&json, KEY("problem", answer->problem));
     }

@@ -9,6 +9,7 @@
 #include "gossip/statements/sighting.h"
 #include "node/formats/stix/blockable.h"
 #include "node/formats/markings/markrefs.h"
+#include "node/assess/verdict.h"
 
 /* Sightings of an object, as its readers reported them: sighter_told has one named agency's count of each kind of sighting, and
    sightings_told the totals. */
@@ -36,6 +37,7 @@ struct told_object {
     /* trust: the author's reliability in percent. voice: a number shared by authors that count as one source; 0: independent. Nodes
        of the first release send neither. */
     unsigned trust, voice;
+    struct object_verdict verdict;
 };
 SCHEMA_FOR(told_object);
 SCHEMA_AS(told_counted, told_object);
@@ -54,6 +56,7 @@ struct answer {
     /* trust: the author's reliability in percent (100 if not sent). voice: a number shared by authors that count as one source; 0:
        independent, or not sent. */
     unsigned trust, voice;
+    struct object_verdict verdict; /* of an indicator, for the principal that asked; zero: the engine sent none */
     bool conjunction;              /* its pattern joins values by AND or FOLLOWEDBY, or negates: no value alone means anything */
     struct blockable blockable;    /* the values that the object asks its readers to block */
     struct markrefs_places places; /* where in the object's JSON text its TLP markings stand */
@@ -95,8 +98,8 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "conditions", "via", "sightings" and
-   "problem" if the answer has them. */
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "conditions", "via", "sightings",
+   "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* Appends the object as several lines for a person to read. */
 void answer_block(struct buf *out, const struct answer *answer);

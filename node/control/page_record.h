@@ -7,6 +7,7 @@
 #include "gossip/records/label.h"
 #include "gossip/codec/schema.h"
 #include "node/control/protocol.h"
+#include "node/assess/verdict.h"
 
 /* A bit in addition to the CONTROL_VERSION_ bits of an ASK_PAGE, reported only on request: the store holds the same version of the
    object several times, from one agency or from several. */
@@ -18,6 +19,7 @@ struct page_record {
     unsigned versions; /* CONTROL_VERSION_ bits, PAGE_RECORD_COPIED */
     /* author: the agency's local name, at most 255 bytes. encoded: the item (gossip/records/item.h). */
     struct bytes author, encoded;
+    struct object_verdict verdict;
 };
 SCHEMA_FOR(page_record);
 

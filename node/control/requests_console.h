@@ -33,7 +33,7 @@ VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, 0, a
 REQUEST(151, ASK_TODAY, "today", TABLE(ask_number), BY_LOGIN | BY_USERS, SHOWS, tallies_ask)
 VERBS(152, ASK_LOOK)
 /* Searches for objects with one of the values; a value of kind 0 is an object id. Reply: an ANSWER_OBJECT frame for each of at most
-   200 objects, then [number found]. */
+   200 objects, then a struct told_verdict with the number found. */
 VERB(ASK_LOOK, "value", "look value", TABLE(ask_look), BY_LOGIN | BY_USERS, SHOWS, people_ask_value)
 /* Returns a batch of the newest objects between two cursors (`before` 0: start at the newest). Reply: ANSWER_OBJECT frames, then
    [number examined, `before` for the next batch or 0 at the end]. */

@@ -4,6 +4,9 @@
 #include "gossip/codec/schema_table.h"
 
 SCHEMA(ask_held, UINT(after), BOOL(all));
+SCHEMA(ask_blocklist, UINT(kinds), UINT(position));
+LAYOUT(blocklist_change, U64(key), U8(value.kind, 1, OBSERVABLE_KIND_COUNT - 1), BIN16(value.value, 0, ITEM_VALUE_BYTES_MAX));
+SCHEMA(told_blocklist, UINT(count), UINT(position), BOOL(reset), BOOL(more));
 SCHEMA(ask_get, STR(id, 0, ITEM_ID_BYTES_MAX), STR_OR_NIL(author));
 SCHEMA_SHORT(ask_feed, 6, NULL, UINT(after), BOOL(follow), STR_OR_NIL(type, 0, ITEM_TYPE_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
              STR_OR_NIL(author), UINT(limit), UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), STR(filter, 0, FILTER_BYTES_MAX),

@@ -4,8 +4,15 @@
 
 /* The body of ANSWER_OBJECT is struct told_object (node/control/answer.h). */
 
-/* Finds objects by value; an address also matches stored CIDRs that contain it. Reply: ANSWER_OBJECT frames, then [count]. */
+/* Finds objects by value; an address also matches stored CIDRs that contain it. Reply: ANSWER_OBJECT frames, then a
+   struct told_verdict (node/control/verdict_told.h). */
 REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_search)
+/* The verdict and score of one value, given in all its readings, from the objects that the principal may see. Reply: a struct
+   told_verdict. */
+REQUEST(200, ASK_VERDICT, "verdict", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, verdict_ask)
+/* The values whose verdict for the principal is "block", or the changes to them since a position. Reply: ANSWER_VALUES frames with
+   a series of struct blocklist_change, then a struct told_blocklist. */
+REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS, blocklist_ask)
 /* Returns a batch of the values stored after a cursor, for a client that looks for them elsewhere. Reply: ANSWER_VALUES frames (for
    each value: u8 kind, u16 length, value), then [cursor, more: 0 or 1]. */
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
@@ -63,6 +70,26 @@ struct ask_held {
     bool all;
 };
 SCHEMA_FOR(ask_held);
+
+struct ask_blocklist {
+    unsigned kinds;    /* bit n: enum observable_kind n; 0: all. A position holds for the same kinds only */
+    uint64_t position; /* from the last reply; 0: the consumer holds nothing */
+};
+SCHEMA_FOR(ask_blocklist);
+
+/* A value to block, or with an empty value one to block no longer. That is named by its key alone: it may have been erased. */
+struct blocklist_change {
+    uint64_t key; /* the same for a value as long as the node has its store */
+    struct observable value;
+};
+SCHEMA_FOR(blocklist_change);
+
+struct told_blocklist {
+    uint64_t count, position;
+    bool reset; /* the position is 0 or not known here: all values were sent, and replace those that the consumer holds */
+    bool more;  /* the list changed while it was sent: ask again with the new position */
+};
+SCHEMA_FOR(told_blocklist);
 
 /* Requests the object with this id; a null `author` means any author. */
 struct ask_get {

@@ -57,6 +57,8 @@
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/trust/sealing_matters.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/query/blocklist_ask.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -148,6 +150,13 @@ static const struct module list[] = {
      .page_arrived = quarantine_stored,
      .withdrawn = quarantine_withdrawn,
      .matters = quarantine_matters},
+    {.name = "benign verdicts and revocations",
+     STATE(overrules),
+     .load = overrules_load,
+     .free = overrules_free,
+     .work = overrules_work,
+     .withdrawn = overrules_withdrawn},
+    {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
     {.name = "tallies",
      LATE_STATE(tallies),
      .load = tallies_load,
@@ -171,6 +180,7 @@ static const struct module list[] = {
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
     {.name = "queries", CLIENT(query_client), .left = query_left},
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
+    {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
     {.name = "watchers", CLIENT(watching), .work = watch_work},
     {.name = "ledger",
      STATE(ledger),

@@ -82,6 +82,7 @@ static const struct {
     [EXPORT_MISSING] =
         {"not-indexed",
          "a value of its pattern that did not come with it: it waits for a decision (`comity held`), or was not indexed"},
+    [EXPORT_OVERRULED] = {"overruled", "a value that its author or this agency has called benign, or that this agency revoked"},
     [EXPORT_OTHER_TYPE] = {"other-type", "neither an indicator nor an observable"},
     [EXPORT_OTHER_KIND] = {"other-kind", "a kind of value that this format does not carry"},
     [EXPORT_WIDE] = {"wide-network", "a network wider than /8, or /16 of IPv6"},
@@ -202,21 +203,20 @@ static bool carries_values(struct bytes type) {
     return false;
 }
 
-/* Of an object that may hold values: does it ask to block them, whenever that is? */
-static enum export_reason blockable_judge(const struct answer *answer) {
-    /* An observation (in MISP: an attribute without to_ids) is not a request to block the value. */
-    if (bytes_equal_text(answer->item.type, "observed-data")) return EXPORT_OBSERVED;
-    switch (answer->blockable.answer) {
-    case BLOCKABLE_VALUES: return EXPORT_FITS;
-    case BLOCKABLE_REVOKED: return EXPORT_REVOKED;
-    case BLOCKABLE_BENIGN: return EXPORT_BENIGN;
-    case BLOCKABLE_TOLD: return EXPORT_TO_IDS;
-    case BLOCKABLE_JOINED: return EXPORT_CONJUNCTION;
-    case BLOCKABLE_FORM: return EXPORT_VALUELESS;
-    case BLOCKABLE_BROKEN: return EXPORT_UNSOUND;
-    case BLOCKABLE_NOTHING: break;
+/* The verdict on an object's text, in the terms of an export's report. */
+static enum export_reason reason_of(enum verdict_reason verdict, const struct item *item) {
+    switch (verdict) {
+    case VERDICT_REPORTED: return EXPORT_FITS;
+    case VERDICT_REVOKED: return EXPORT_REVOKED;
+    case VERDICT_BENIGN: return EXPORT_BENIGN;
+    case VERDICT_TO_IDS: return EXPORT_TO_IDS;
+    case VERDICT_CONJUNCTION: return EXPORT_CONJUNCTION;
+    case VERDICT_PATTERN: return EXPORT_VALUELESS;
+    case VERDICT_UNSOUND: return EXPORT_UNSOUND;
+    case VERDICT_NOT_YET_VALID: return EXPORT_FUTURE;
+    case VERDICT_EXPIRED: return EXPORT_EXPIRED;
+    default: return bytes_equal_text(item->type, "observed-data") ? EXPORT_OBSERVED : EXPORT_OBSERVABLE;
     }
-    return EXPORT_OBSERVABLE;
 }
 
 static enum export_reason object_judge(const struct export_format *format, const struct answer *answer) {
@@ -224,17 +224,17 @@ static enum export_reason object_judge(const struct export_format *format, const
     if (!format->row && !format->values) return EXPORT_FITS;
     if (answer->item.revoked) return EXPORT_REVOKED;
     if (!carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
-    return format->blocking ? blockable_judge(answer) : EXPORT_FITS;
+    return format->blocking ? reason_of(verdict_of_text(&answer->blockable), &answer->item) : EXPORT_FITS;
 }
 
 bool export_object_fits(const struct export_options *options, const struct answer *answer) {
     return object_judge(options->format, answer) == EXPORT_FITS;
 }
 
-static enum export_reason moment_judge(const struct export_options *options, const struct blockable *blockable) {
+static enum export_reason moment_judge(const struct export_options *options, const struct answer *answer) {
+    const struct blockable *said = &answer->blockable;
     if (!options->format->blocking) return EXPORT_FITS;
-    if (options->now_ms < blockable->from_ms) return EXPORT_FUTURE;
-    return blockable->until_ms != 0 && options->now_ms >= blockable->until_ms ? EXPORT_EXPIRED : EXPORT_FITS;
+    return reason_of(verdict_in_time(VERDICT_REPORTED, said->from_ms, said->until_ms, options->now_ms), &answer->item);
 }
 
 /* Was this kind not asked for, or is it another value in the form of older versions? */
@@ -297,14 +297,14 @@ static void values_take(struct export *work, const struct answer *answer) {
         if (work->error == OK) work->error = export_rows_add(&work->rows, &kept);
     }
     for (size_t i = 0; work->options.format->blocking && i < answer->blockable.missing; i++)
-        export_leave_out(work, EXPORT_MISSING, item->id);
+        export_leave_out(work, answer->verdict.own ? EXPORT_OVERRULED : EXPORT_MISSING, item->id);
 }
 
 enum err export_add(struct export *work, const struct answer *answer) {
     begin(work);
     work->counts.objects++;
     enum export_reason reason = object_judge(work->options.format, answer);
-    if (reason == EXPORT_FITS) reason = moment_judge(&work->options, &answer->blockable);
+    if (reason == EXPORT_FITS) reason = moment_judge(&work->options, answer);
     if (reason != EXPORT_FITS) {
         export_leave_out(work, reason, answer->item.id);
     } else if (work->options.format->object) {

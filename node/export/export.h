@@ -31,6 +31,7 @@ enum export_reason {
     EXPORT_VALUELESS,   /* a pattern that names no value */
     EXPORT_UNASKED,     /* a value that its author indexed, and that the object's text does not ask to block */
     EXPORT_MISSING,     /* a value that the text asks to block, and that did not come with it */
+    EXPORT_OVERRULED,   /* a value that its author or this agency has called benign, or that this agency has revoked */
     EXPORT_OTHER_TYPE,  /* neither an indicator nor an observable */
     EXPORT_OTHER_KIND,  /* a kind of value that the format has no place for */
     EXPORT_WIDE,        /* a network wider than /8 (IPv6: /16) */

@@ -8,6 +8,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/base/moment.h"
 #include "node/base/clock.h"
+#include "node/control/verdict_told.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -23,7 +24,7 @@ struct batch {
     struct hook_matters matters[2]; /* the matters already sent to the program, and those about to be sent */
 };
 
-/* One line, as the feeds of the web process have them: {"cursor","added","author","tlp","object"}, or of what is gone
+/* One line, as the feeds of the web process have them: {"cursor","added","author","tlp","verdict",...,"object"}, or of what is gone
    {"cursor","time","author","tlp","withdrawn": ID,"type","why": {"cause": ...}}; why is the engine's own text. */
 static void line_put(struct buf *out, const struct page_record *record, const struct answer *answer) {
     struct json_out json = json_out_of(out);
@@ -41,6 +42,7 @@ static void line_put(struct buf *out, const struct page_record *record, const st
             json_out_raw(&json, bytes_of_text(page_record_asserted(record->versions)));
         }
     }
+    verdict_json(&json, record->verdict.value);
     json_out_key(&json, page_record_gone(record) ? "why" : "object");
     if (page_record_gone(record))
         buf_put(out, answer->item.text);

@@ -114,6 +114,7 @@ static enum err on_record(void *context, const struct page_record *record) {
     if (page_record_gone(record)) return OK; /* while it was read: this is news as well, and the next round is without it */
     if (answer_of_item(reader, record->cursor, record->author, record->tlp, record->added_us / 1000, record->encoded) != OK)
         return ERR_FORMAT;
+    reader->answer.verdict = record->verdict;
     view->objects++;
     return export_add(view->export, &reader->answer);
 }

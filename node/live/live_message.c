@@ -48,13 +48,20 @@ SCHEMA_OF(live_welcome, fetch_position, WORD("welcome"), UINT(cursor), UINT(gone
           IS(LIVE_DEAD_MS));
 SCHEMA_OF(live_reset, fetch_position, WORD("reset"), UINT(cursor), UINT(gone));
 SCHEMA_OF(live_still, fetch_position, WORD("still"), UINT(cursor), UINT(gone));
-SCHEMA_OF(live_object, live_object, WORD("object"), UINT(position.cursor), UINT(position.gone), UINT(added_us), STR(label),
-          STR(author), STR(id), STR(type), UINT(versions), STR(text));
+SCHEMA_NAMED(live_object, live_object, SCHEMA_SHORT, 10, NULL, WORD("object"), UINT(position.cursor), UINT(position.gone),
+             UINT(added_us), STR(label), STR(author), STR(id), STR(type), UINT(versions), STR(text), STR(verdict), STR(reason));
 SCHEMA(live_withdrawn, WORD("withdrawn"), UINT(position.cursor), UINT(position.gone), UINT(moment_us), STR(label), STR(author),
        STR(id), STR(type), UINT(cursor), STR(cause));
 
 void live_write_object(struct buf *out, const struct live_object *object) {
-    if (schema_write(out, live_object_schema(), object) == OK) oneline(out, out->size - object->text.size);
+    struct buf text = {0};
+    struct live_object written = *object;
+    buf_put(&text, object->text);
+    oneline(&text, 0);
+    written.text = bytes_of_buf(&text);
+    out->failed |= text.failed;
+    schema_write(out, live_object_schema(), &written);
+    buf_free(&text);
 }
 
 void live_write_error(struct buf *out, const char *code, const char *text) {

@@ -34,6 +34,7 @@ struct live_object {
     struct bytes label, author, id, type; /* UTF-8 */
     unsigned versions;                    /* CONTROL_VERSION_ bits */
     struct bytes text;                    /* JSON; written on one line */
+    struct bytes verdict, reason;         /* names of node/assess/verdict.h; empty: the object is no indicator */
 };
 
 void live_write_object(struct buf *out, const struct live_object *object);

@@ -61,6 +61,7 @@ static void record_queue(struct live *live, struct live_link *link, const struct
         struct buf text = {0};
         markrefs_put_at(&text, item->text, markrefs_label_of(item, record->tlp), &facts.places, NULL);
         session->queue.failed |= text.failed;
+        const enum verdict_reason reason = record->verdict.value;
         const struct live_object object = {.position = session->position,
                                            .added_us = record->added_us,
                                            .label = bytes_of_text(tlp_name(record->tlp)),
@@ -68,7 +69,9 @@ static void record_queue(struct live *live, struct live_link *link, const struct
                                            .id = item->id,
                                            .type = item->type,
                                            .versions = record->versions,
-                                           .text = bytes_of_buf(&text)};
+                                           .text = bytes_of_buf(&text),
+                                           .verdict = bytes_of_text(reason ? verdict_word_name(verdict_word_of(reason)) : ""),
+                                           .reason = bytes_of_text(reason ? verdict_reason_name(reason) : "")};
         object_put(live, session, &object);
         buf_free(&text);
     } else {

@@ -81,6 +81,7 @@ static enum err record_add(struct live *live, struct live_topics *topics, struct
     if (web_facts_read(live->facts, &answer.item, &facts) != OK || !pack_utf8_valid(answer.author)) return OK;
     answer.conjunction = facts.blockable.joined;
     answer.blockable = facts.blockable;
+    answer.verdict = record.verdict;
     return live_topics_add(topics, &answer);
 }
 

@@ -9,6 +9,7 @@
      pages      last cursor 8                 a head, and the objects of one frame                      objects sealed
      index      keyed hash 8, cursor 8        nothing: the key says which object has a value or id      values hashed
      blocks     node id 16, seq 8             the cursor of the block's first object 8, its objects 4   clear
+                "summary:", span 8            what the indicators of 1,024 cursors say of their values  sealed
      due        time 8, kind 1, subject 24    nothing: the key says what expires when                   clear
      meta       text, listed below            the state of the store and of the engine's modules        see below
 
@@ -182,6 +183,8 @@
 #define META_QUARANTINE_LISTS  "held-lists"
 /* the policy on sources that applied when consumers last had to start over */
 #define META_QUARANTINE_TERMS  "held-sources"
+/* the cursor up to which consumers know of benign verdicts and of this agency's revocations */
+#define META_OVERRULED_AT      "overruled-at"
 #define META_PARTNER_ADDRESSES "neverblock-partners"      /* partners' addresses, which no export may block */
 
 /* --- Groups, agreements and exchanges (policy/, sharing/) --- */

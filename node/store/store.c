@@ -386,6 +386,7 @@ enum err store_index_rebuild(struct store *store, store_progress *progress, void
     if (store->error != OK) return store->error;
     store->pages_damaged = 0;
     enum err error = index_clear(store->index);
+    if (error == OK) error = store_summaries_clear(store);
     if (error == OK) error = store_index_replay(store, 0, progress, context);
     if (error == OK) index_wait(store->index);
     return error != OK ? error : index_error(store->index, store->why);

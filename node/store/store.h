@@ -129,6 +129,12 @@ void store_batch_payload_erase(struct store_batch *batch, const uint8_t node_id[
 void store_batch_erase_between(struct store_batch *batch, const char *first, const char *last);
 void store_batch_erase_meta(struct store_batch *batch, const char *key);
 
+/* A summary is data that the caller derives from the pages of one span of cursors (store_summary.c). It is sealed. The batch that
+   changes a page of the span erases it, so none may be written while such a batch is under way. store_index_rebuild drops all. */
+#define STORE_SPAN_CURSORS 1024 /* span n has the cursors from n times this on */
+void store_batch_summary(struct store_batch *batch, uint64_t span, struct bytes summary);
+enum err store_summary(struct store *store, uint64_t span, struct buf *out) MUST_USE; /* appends; ERR_NOT_FOUND, ERR_CORRUPT */
+
 /* Has a bucket whose time is over no pages any more? Then its key goes, and leaves all files like the rest. */
 bool store_buckets_over(const struct store *store, uint64_t now_ms);
 void store_batch_buckets_end(struct store_batch *batch, uint64_t now_ms);

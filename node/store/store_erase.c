@@ -69,6 +69,7 @@ enum err store_batch_page_change(struct store_batch *batch, const struct page_he
     uint8_t key[PAGES_KEY_BYTES];
     put_be64(key, head->cursor + head->item_count - 1);
     erase_add(batch, ROCKS_PAGES, bytes_of(key, sizeof key));
+    store_batch_summaries_erase(batch, head);
     batch->rewrote = true;
     batch->added.items -= removed;
     struct store_usage *usage = store_batch_usage(batch, head->node_id);
@@ -164,7 +165,7 @@ uint64_t store_erase(struct store *store) {
 
 void store_erase_all(struct store *store) {
     static const uint8_t last[ERASURE_KEY_BYTES_MAX] = {[0 ... ERASURE_KEY_BYTES_MAX - 1] = 0xff};
-    const enum rocks_family families[] = {ROCKS_META, ROCKS_PLACES, ROCKS_PAGES, ROCKS_INDEX};
+    const enum rocks_family families[] = {ROCKS_META, ROCKS_PLACES, ROCKS_PAGES, ROCKS_INDEX, ROCKS_BLOCKS};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++) {
         (void)erasure_add(&store->erasure, families[i], bytes_of(last, 0));
         (void)erasure_add(&store->erasure, families[i], bytes_of(last, sizeof last));

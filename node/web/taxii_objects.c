@@ -184,11 +184,12 @@ static enum MHD_Result listing_send(struct web_request *request, struct listing 
     const bool empty = page->count == 0;
     answer.body = page->text;
     page->text = (struct buf){0};
-    taxii_page_free(page);
     /* TAXII allows no empty list. An empty `objects` stays, because Elastic's integration needs the key. */
     const bool no_versions = listing->list == TAXII_VERSIONS && empty;
     if (no_versions) buf_clear(&answer.body);
     buf_put_text(&answer.body, no_versions ? "{" : "],");
+    if (listing->list == TAXII_OBJECTS) taxii_page_verdicts(page, &answer.body);
+    taxii_page_free(page);
     /* Both dates belong to every such answer (3.2). Where nothing is shown they tell where the client stands, so that one that goes on
        by the last date neither forgets its place nor leaves anything out. */
     moment_text_us(answer.first, first_us);

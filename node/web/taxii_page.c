@@ -31,13 +31,32 @@ void taxii_page_add(struct taxii_page *page, const struct web_record *record, si
         return;
     }
     page->entries = grown;
-    page->entries[page->count++] = (struct taxii_entry){
-        .start = start, .id = page->ids.size, .cursor = record->cursor, .added_us = record->added_us, .doubtful = doubtful};
+    page->entries[page->count++] = (struct taxii_entry){.start = start,
+                                                        .id = page->ids.size,
+                                                        .cursor = record->cursor,
+                                                        .added_us = record->added_us,
+                                                        .doubtful = doubtful,
+                                                        .verdict = record->verdict.value};
     if (doubtful) {
         buf_put(&page->ids, record->item->id);
         buf_put_u8(&page->ids, 0);
     }
     buf_put_text(&page->text, ",");
+}
+
+void taxii_page_verdicts(const struct taxii_page *page, struct buf *out) {
+    size_t first = 0;
+    while (first < page->count && page->entries[first].verdict == VERDICT_UNREPORTED) first++;
+    if (first == page->count) return;
+    buf_put_text(out, "\"x_comity_verdicts\":[");
+    for (size_t i = 0; i < page->count; i++) {
+        const enum verdict_word word = verdict_word_of(page->entries[i].verdict);
+        const char *quote = word == VERDICT_NONE ? "" : "\"";
+        buf_put_text(out, quote);
+        buf_put_text(out, word == VERDICT_NONE ? "null" : verdict_word_name(word));
+        buf_put_text(out, quote);
+        buf_put_text(out, i + 1 < page->count ? "," : "],");
+    }
 }
 
 /* --- the other versions --- */

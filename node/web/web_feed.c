@@ -10,6 +10,7 @@
 #include "node/formats/markings/markrefs.h"
 #include "node/formats/json/oneline.h"
 #include "node/web/web_state.h"
+#include "node/control/verdict_told.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -110,6 +111,7 @@ static void line_put(struct lines *lines, const struct web_record *record) {
     gone ? moment_text(moment, record->item->modified_ms) : moment_text_us(moment, record->added_us);
     json_out_text(&json, moment);
     json_out_keys(&json, KEY("author", record->author), KEY("tlp", tlp_name(record->tlp)));
+    verdict_json(&json, record->verdict.value);
     gone ? tombstone_put(&json, record) : object_put(&json, record);
     json_out_object_end(&json);
     buf_put_text(lines->out, "\n");

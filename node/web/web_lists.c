@@ -1,22 +1,72 @@
 /* web_lists: stored values as plain lists and CSV, for firewalls and resolvers that pull: GET /lists/KIND.txt and KIND.csv, where
    KIND is ipv4, domain, url, ... or all. Supports ETag, so that a client with the current list gets no body, and gzip for clients
-   that accept it. */
+   that accept it. KIND.txt has the values to block, and KIND.jsonl?after=POSITION the changes to them. */
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/export/export.h"
 #include "node/web/web_state.h"
 #include "node/control/requests_objects.h"
+#include "node/web/web_blocklist.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zlib.h>
 
-#define ETAG_MAX 40
+#define ETAG_MAX  40
+#define KNOWN_MAX 256
+
+/* The positions of the lists sent last, by ETag. With its position the engine can say at once that a list is unchanged. */
+static struct {
+    pthread_mutex_t lock;
+    struct known_list {
+        char etag[ETAG_MAX];
+        unsigned kinds;
+        uint64_t position; /* of a list of values to block */
+        /* Of a table: the hash of the token that it was made for, and the state of that consumer. */
+        uint8_t token[HASH_BYTES];
+        struct fetch_end end;
+    } lists[KNOWN_MAX];
+    size_t next;
+} known = {.lock = PTHREAD_MUTEX_INITIALIZER};
+
+static bool same_list(const struct known_list *a, const struct known_list *b) {
+    return a->kinds == b->kinds && memcmp(a->token, b->token, HASH_BYTES) == 0;
+}
+
+/* Completes `list`, which has its kinds and token, if the client's If-None-Match names a list that is known. */
+static bool known_find(struct known_list *list, const struct web_request *request) {
+    const char *etags = web_header(request, "If-None-Match");
+    bool found = false;
+    pthread_mutex_lock(&known.lock);
+    for (size_t i = 0; etags && i < KNOWN_MAX && !found; i++) {
+        found = known.lists[i].etag[0] && same_list(&known.lists[i], list) && strstr(etags, known.lists[i].etag);
+        if (found) *list = known.lists[i];
+    }
+    pthread_mutex_unlock(&known.lock);
+    return found;
+}
+
+static void known_add(const struct known_list *list) {
+    size_t at = 0;
+    pthread_mutex_lock(&known.lock);
+    while (at < KNOWN_MAX && !(same_list(&known.lists[at], list) && strcmp(known.lists[at].etag, list->etag) == 0)) at++;
+    known.lists[at < KNOWN_MAX ? at : known.next++ % KNOWN_MAX] = *list;
+    pthread_mutex_unlock(&known.lock);
+}
+
+static void etag_of(char out[static ETAG_MAX], const struct buf *body) {
+    uint8_t hash[HASH_BYTES];
+    char digits[33];
+    hash_of(hash, "comity-web-list", bytes_of_buf(body), bytes_of(NULL, 0));
+    hex_encode(digits, bytes_of(hash, 16));
+    snprintf(out, ETAG_MAX, "\"%s\"", digits);
+}
 
 struct list_work {
-    struct export *export;
+    struct export *export; /* null: only see whether there is news */
     enum err err;
+    bool news, withdrawn;
 };
 
 static enum err sink_open(void *context, const char *name) {
@@ -32,21 +82,25 @@ static enum err sink_write(void *context, struct bytes text) {
 
 static bool on_record(void *context, const struct web_record *record) {
     struct list_work *work = context;
+    work->news = true;
+    work->withdrawn |= (record->versions & CONTROL_VERSION_GONE) != 0;
+    if (!work->export || work->err != OK || (record->versions & CONTROL_VERSION_GONE)) return true;
     struct answer answer = {.cursor = record->cursor,
                             .author = record->author,
                             .arrived_ms = record->added_us / 1000,
                             .tlp = record->tlp,
-                            .item = *record->item,
-                            .blockable = record->facts.blockable};
+                            .item = *record->item};
     work->err = export_add(work->export, &answer);
-    return work->err == OK;
+    return true;
 }
 
 /* "domain.txt": which format and which kinds of values. */
 static bool name_read(const char *file, struct export_options *out) {
     const char *dot = strchr(file, '.');
     if (!dot) return false;
-    out->format = strcmp(dot, ".txt") == 0 ? &export_list : strcmp(dot, ".csv") == 0 ? &export_csv : NULL;
+    out->format = strcmp(dot, ".txt") == 0 || strcmp(dot, ".jsonl") == 0 ? &export_list
+                  : strcmp(dot, ".csv") == 0                             ? &export_csv
+                                                                         : NULL;
     size_t size = (size_t)(dot - file);
     if (size == 3 && memcmp(file, "all", 3) == 0) return out->format != NULL;
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++) {
@@ -56,27 +110,45 @@ static bool name_read(const char *file, struct export_options *out) {
     return out->format && out->kinds_wanted;
 }
 
-static enum err list_make(struct web_request *request, const struct export_options *options) {
-    struct list_work work = {.export = export_new(options)};
-    struct taxii_filter *filter = calloc(1, sizeof *filter);
-    struct told_page_end end = {.more = true};
-    enum err err = work.export && filter ? OK : ERR_MEMORY;
-    if (filter) {
-        taxii_filter_init(filter);
-        filter->exit = options->format->blocking ? POLICY_BLOCKING : POLICY_LIST;
-        filter->versions = CONTROL_VERSION_LAST;
-        filter->limit = TAXII_LIMIT_MAX;
-        filter->user = &request->user;
+/* Reads on from `end`, and moves it. *sure: it still describes all that was read, with the same terms and no reset. */
+static enum err objects_take(struct web_request *request, struct list_work *work, struct fetch_end *end, bool *sure) {
+    struct web_taking *taking = calloc(1, sizeof *taking);
+    enum err err = taking ? OK : ERR_MEMORY;
+    if (!taking) return err;
+    *taking =
+        (struct web_taking){.proof = request->user.proof, .table = true, .limit = work->export ? TAXII_LIMIT_MAX : 1, .end = *end};
+    *sure = true;
+    do {
+        err = web_take(request->web, taking, token_labels_any(&request->user.token), on_record, work);
+        const uint64_t until_ms = taking->end.until_ms;
+        if (end->terms == 0) end->terms = taking->end.terms;
+        if (until_ms != 0 && (end->until_ms == 0 || until_ms < end->until_ms)) end->until_ms = until_ms;
+        end->at = taking->end.at;
+        *sure = *sure && !taking->end.reset && taking->end.terms == end->terms;
+    } while (err == OK && taking->end.more && !taking->end.reset && (work->export || !work->news));
+    if (err == OK && taking->end.reset && work->export) err = ERR_BUSY;
+    free(taking);
+    return err != OK ? err : work->err;
+}
+
+/* Sets list->etag. Writes no body if the client has the table. */
+static enum err table_make(struct web_request *request, const struct export_options *options, struct known_list *list) {
+    struct list_work work = {0};
+    bool sure = false;
+    *list = (struct known_list){.kinds = options->kinds_wanted};
+    memcpy(list->token, request->user.token.hash, HASH_BYTES);
+    if (known_find(list, request) && (list->end.until_ms == 0 || options->now_ms < list->end.until_ms) &&
+        objects_take(request, &work, &list->end, &sure) == OK && sure && !work.news) {
+        known_add(list);
+        return OK;
     }
-    if (err == OK) err = web_scope(request->web, &request->user, &filter->scope);
-    while (err == OK && end.more) {
-        err = web_page(request->web, filter, token_labels_any(&request->user.token), on_record, &work, &end);
-        if (err == OK) err = work.err;
-        filter->position = end.after;
-    }
+    list->end = (struct fetch_end){0};
+    work = (struct list_work){.export = export_new(options)};
+    enum err err = work.export ? objects_take(request, &work, &list->end, &sure) : ERR_MEMORY;
     if (err == OK) err = export_finish(work.export);
     export_free(work.export);
-    free(filter);
+    etag_of(list->etag, options->sink.context);
+    if (err == OK && sure && !work.withdrawn) known_add(list);
     return err;
 }
 
@@ -102,20 +174,16 @@ static bool gzip(struct buf *body) {
     return good;
 }
 
-static enum MHD_Result list_send(struct web_request *request, struct buf *body, bool csv) {
-    struct web_answer answer = {.status = MHD_HTTP_OK, .type = csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8"};
-    const char *known = web_header(request, "If-None-Match"), *encodings = web_header(request, "Accept-Encoding");
-    uint8_t hash[HASH_BYTES];
-    char etag[ETAG_MAX] = "\"";
+/* Takes the body over. A null `etag`: the answer has none. */
+static enum MHD_Result list_send(struct web_request *request, struct buf *body, const char *type, const char *etag) {
+    struct web_answer answer = {.status = MHD_HTTP_OK, .type = type};
+    const char *held = web_header(request, "If-None-Match"), *encodings = web_header(request, "Accept-Encoding");
     size_t at = 0;
-    hash_of(hash, "comity-web-list", bytes_of_buf(body), bytes_of(NULL, 0));
-    hex_encode(etag + 1, bytes_of(hash, 16));
-    strcat(etag, "\"");
-    answer.headers[at++] = "ETag";
-    answer.headers[at++] = etag;
+    answer.headers[at++] = etag ? "ETag" : "Cache-Control";
+    answer.headers[at++] = etag ? etag : "no-store";
     answer.headers[at++] = "Vary";
     answer.headers[at++] = "Authorization, Accept-Encoding";
-    if (known && (strstr(known, etag) || strcmp(known, "*") == 0)) {
+    if (etag && held && (strstr(held, etag) || strcmp(held, "*") == 0)) {
         answer.status = MHD_HTTP_NOT_MODIFIED;
         buf_free(body);
         atomic_fetch_add(&request->web->lists_same, 1);
@@ -128,16 +196,60 @@ static enum MHD_Result list_send(struct web_request *request, struct buf *body, 
     return web_answer(request, &answer);
 }
 
+static enum MHD_Result list_failed(struct web_request *request, struct buf *body, enum err err) {
+    buf_free(body);
+    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s", err_text(err));
+}
+
+static unsigned kinds_of(const struct export_options *options) {
+    return options->format->kinds & (options->kinds_wanted ? options->kinds_wanted : ~0u);
+}
+
+/* Sets list->etag. Writes no body if the client has the list. */
+static enum err values_make(struct web_request *request, const struct export_options *options, struct known_list *list) {
+    struct web_blocklist reply = {0};
+    const unsigned kinds = kinds_of(options);
+    *list = (struct known_list){.kinds = kinds};
+    const bool held = known_find(list, request);
+    enum err err = web_blocklist_ask(&reply, request, kinds, held ? list->position : 0);
+    const bool same = held && !reply.told.more && reply.told.position == list->position;
+    if (err == OK && !same && !reply.told.reset) err = web_blocklist_ask(&reply, request, kinds, 0);
+    if (err == OK && !same) err = web_blocklist_export(&reply, options);
+    if (err == OK && !same) {
+        *list = (struct known_list){.kinds = kinds, .position = reply.told.position};
+        etag_of(list->etag, options->sink.context);
+        known_add(list);
+    }
+    web_blocklist_free(&reply);
+    return err;
+}
+
+static enum MHD_Result changes_send(struct web_request *request, const struct export_options *options) {
+    struct web_blocklist reply = {0};
+    struct buf body = {0};
+    uint8_t position[8] = {0};
+    const char *after = MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, "after");
+    if (after && (strlen(after) != 2 * sizeof position || !hex_decode(position, sizeof position, bytes_of_text(after))))
+        return web_error(request, MHD_HTTP_BAD_REQUEST, "after: give the position from the last line of the previous answer");
+    enum err err = web_blocklist_ask(&reply, request, kinds_of(options), get_be64(position));
+    if (err == OK) web_blocklist_lines(&reply, &body);
+    web_blocklist_free(&reply);
+    if (err == OK) err = buf_result(&body);
+    return err == OK ? list_send(request, &body, "application/x-ndjson", NULL) : list_failed(request, &body, err);
+}
+
 enum MHD_Result web_list(struct web_request *request, const char *file) {
     struct buf body = {0};
+    struct known_list list;
     struct export_options options = {.now_ms = clock_wall_ms(), .sink = {&body, sink_open, sink_write}};
     if (!name_read(file, &options))
         return web_error(request, MHD_HTTP_NOT_FOUND,
                          "There is no list %.60s; valid values: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and "
-                         "text, as .txt and .csv",
+                         "text, as .txt, .csv and .jsonl",
                          file);
-    enum err err = list_make(request, &options);
-    if (err == OK) return list_send(request, &body, options.format == &export_csv);
-    buf_free(&body);
-    return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s", err_text(err));
+    if (strcmp(strchr(file, '.'), ".jsonl") == 0) return changes_send(request, &options);
+    const bool csv = options.format == &export_csv;
+    const enum err err = csv ? table_make(request, &options, &list) : values_make(request, &options, &list);
+    if (err != OK) return list_failed(request, &body, err);
+    return list_send(request, &body, csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8", list.etag);
 }

@@ -77,6 +77,7 @@ static bool on_record(void *context, const struct web_record *record) {
                                   .arrived_ms = record->added_us / 1000,
                                   .tlp = record->tlp,
                                   .item = *record->item,
+                                  .verdict = record->verdict,
                                   .blockable = record->facts.blockable};
     making->err = export_add(making->export, &answer);
     return making->err == OK;

@@ -111,6 +111,7 @@ struct web_record {
     struct bytes author;
     const struct item *item;
     struct web_facts facts;
+    struct object_verdict verdict;
 };
 /* False ends the page here: this object and what follows are not taken. */
 typedef bool web_visit(void *context, const struct web_record *record);
@@ -127,6 +128,7 @@ struct web_taking {
     struct scope scope;                                 /* of which groups */
     bool stored;                                        /* begin where the subscription stands itself; otherwise at end.at */
     bool fresh;                                         /* end.at is not the client's word: it begins with what comes now */
+    bool table;                                         /* for a list as CSV, which keeps the objects, instead of a feed */
     uint64_t limit;
     struct fetch_end end; /* the end state of the last page */
 };

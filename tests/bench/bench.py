@@ -26,6 +26,7 @@ import relations
 import released
 import subscriptions
 import taxii
+import verdicts
 from nodes import Pair, wait_until
 from table import Table, say
 
@@ -356,6 +357,11 @@ def figure_match(bench):
     matches.figure(bench, RUNS, say)
 
 
+def figure_verdicts(bench):
+    numbers = os.environ.get("BENCH_VERDICT_OBJECTS", "50000" if QUICK else "50000,500000")
+    verdicts.figure(bench, [int(number) for number in numbers.split(",")], say)
+
+
 def figure_related(bench):
     relations.figure(bench, say)
 
@@ -392,7 +398,7 @@ def figure_released(bench):
 FIGURES = {"publish": figure_publish, "latency": figure_latency, "bytes": figure_bytes, "store": figure_store,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
-           "logs": figure_logs, "related": figure_related,
+           "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related,
            "patterns": figure_patterns, "observed": figure_observed,
            "released": figure_released}
 

@@ -8,7 +8,7 @@ SMALL_ITEMS = 1_000
 CLIENTS = 200
 
 
-def _enable(node):
+def web_enable(node):
     port = free_port()
     path = os.path.join(node.dir, "comity.yaml")
     with open(path, encoding="utf-8") as file:
@@ -22,7 +22,7 @@ def figure(bench, count, runs, say):
     path, _ = bench.bundle(0, count)
     small, _ = bench.bundle(0, SMALL_ITEMS)
     pair = bench.pair("taxii")
-    port = _enable(pair.a)
+    port = web_enable(pair.a)
     with pair.start() as pair:
         token = pair.a.must("token", "add", "bench", "--rate", "1000000").strip()
 

@@ -12,7 +12,7 @@ import time
 
 import capture
 from lib import OK, PATIENCE, check, check_equal, indicator, main, must, must_hold, skip, story
-from web import enable, listens, token
+from web import Web, enable, listens, token
 
 REASONS = {
     "observable": {"type": "domain-name", "spec_version": "2.1", "id": "domain-name--0d4c1b0e-7d3f-5a0a-9a3c-5f3f6f9b2a11",
@@ -79,6 +79,44 @@ def asked_for(place):
     check("turning.example" not in before or time.time() >= began - 1, "it is not in the file before its time", before)
     must(lambda: read() == ["turning.example", "wanted.example"], 20, "an indicator comes into force while the file stands", read)
     must(lambda: read() == ["wanted.example"], 20, "and ends", read)
+
+
+@story
+def kept_current(place):
+    """Lists, their ETags and their changes, a hook's file, feeds and TAXII follow the verdict, as far as each may see."""
+    a, b = place.mesh("agency.a", "agency.b", start=False)
+    enable(b)
+    path = place.path("kept")
+    with open(os.path.join(b.dir, "hooks.yaml"), "w", encoding="ascii") as file:
+        file.write("version: 1\nhooks:\n  kept:\n    file: %s\n    format: list\n    max-label: TLP:GREEN\n" % path)
+    place.start(a, b)
+    must(lambda: listens(b), 20, "the web process listens", b.log_tail)
+    web = Web(b, "firewall", token(b, "firewall", "--max-label", "green"))
+    read = lambda: open(path, encoding="utf-8").read().split() if os.path.exists(path) else None
+    changes = lambda after: [json.loads(line) for line in web("/lists/domain.jsonl", after and {"after": after}).body.splitlines()]
+    polls = lambda: [web("/lists/domain." + form, If_None_Match=etag).status for form, etag in etags.items()]
+    a.publish_good([indicator("bad.example"), indicator("cleared.example")], "TLP:GREEN", [b])
+    must(lambda: read() == ["bad.example", "cleared.example"], 20, "the hook's file has both", read)
+    etags = {form: web("/lists/domain." + form).headers["etag"] for form in ("txt", "csv")}
+    reset, *first, end = changes(None)
+    keys = {each["block"]: each["key"] for each in first}
+    check_equal((reset, sorted(keys)), ({"reset": True}, read()), "without a position, all values come")
+
+    a.publish_good([indicator("hidden.example")], "TLP:AMBER", [b])
+    must_hold(b, 3, 60, "B has the object above the token's label", b.log_tail)
+    check_equal((polls(), changes(end["position"])), ([304, 304], [end]), "what the token may not see changes nothing")
+
+    b.publish_good([indicator("cleared.example", indicator_types=["benign"])], "TLP:GREEN", [a])
+    must(lambda: read() == ["bad.example"], 20, "the own benign verdict takes the value out of the hook's file", read)
+    check_equal(changes(end["position"])[:-1], [{"unblock": keys["cleared.example"], "kind": "domain"}], "and is one change")
+    check_equal((polls(), web("/lists/domain.txt").body), ([200, 200], b"bad.example\n"), "and a new list")
+    check_equal(b("export", "list", "--out", place.path("list"), "--json").value["left_out"], {"overruled": 1, "benign": 1},
+                "an export counts it")
+    verdicts = ["block", "harmless", "harmless"]
+    lines = web("/feed.jsonl", {"after": "0"}).body.splitlines()
+    check_equal(sorted(json.loads(line)["verdict"] for line in lines), verdicts, "the feed has all objects, with verdicts")
+    check_equal(sorted(filter(None, web(web.collection("all") + "objects/").value["x_comity_verdicts"])), verdicts, "so has TAXII")
+    check_equal(web("/lists/domain.jsonl", {"after": "yesterday"}).status, 400, "a position that is none is refused")
 
 
 HEAD = "%YAML 1.1\n---\nvars:\n  address-groups: {HOME_NET: any, EXTERNAL_NET: any}\noutputs:\n  - eve-log: {enabled: yes, " \

@@ -6,6 +6,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
+#include "node/control/requests_objects.h"
 
 #include <ctype.h>
 #include <inttypes.h>
@@ -153,8 +154,18 @@ static void page_put(const struct world *world, struct buf *out, struct bytes bo
         struct item item;
         assert_true(page_record_next(&record, &in));
         assert_int_equal(item_decode(&item, record.encoded), OK);
-        buf_put_format(out, "%.*s %u ", (int)record.author.size, (const char *)record.author.data, record.versions);
+        buf_put_format(out, "%.*s %u %s ", (int)record.author.size, (const char *)record.author.data, record.versions,
+                       verdict_reason_name(record.verdict.value));
         item_put(world, out, &item);
+    }
+}
+
+static void changes_put(struct buf *out, struct bytes body) {
+    struct blocklist_change change;
+    for (struct pack_reader in = pack_reader_of(body); in.cursor.left > 0;) {
+        assert_true(schema_next(&change, blocklist_change_schema(), &in));
+        buf_put_format(out, "%" PRIx64 " ", change.key);
+        text_put(out, change.value.value);
     }
 }
 
@@ -183,6 +194,8 @@ bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, str
             frame.type == FRAME_ANSWER_DONE ? cursors_of(asker, type, &frame) : frame.type == FRAME_ANSWER_OBJECT;
         if (frame.type == FRAME_ANSWER_PAGE)
             page_put(asker->world, out, frame.body);
+        else if (type == FRAME_ASK_BLOCKLIST && frame.type == FRAME_ANSWER_VALUES)
+            changes_put(out, frame.body);
         else
             value_put(asker->world, out, &in, bytes_of(NULL, 0), skipped);
     } while (frame.tag != TAG || (frame.type != FRAME_ANSWER_DONE && frame.type != FRAME_ANSWER_ERROR));

@@ -228,7 +228,7 @@ static void number_set(uint8_t *member, const struct schema_field *field, uint64
 /* Sets a field to the value that asks for as much as the principal may have. `list` holds the values of a list. */
 static void usual_set(uint8_t *member, const struct schema_field *field, const struct principal *principal, struct buf *list) {
     if (named(field, "exit")) {
-        number_set(member, field, principal->role == BY_TOKEN ? POLICY_LIVE : (unsigned)__builtin_ctz(principal->exits));
+        number_set(member, field, principal->role == BY_TOKEN ? POLICY_LIVE : 31 - (unsigned)__builtin_clz(principal->exits));
     } else if (named(field, "labels") || named(field, "limit")) {
         number_set(member, field, named(field, "limit") ? 1000 : FETCH_LABELS_ALL);
     } else if (named(field, "cause") || named(field, "dry_run")) {
@@ -330,7 +330,7 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     }
     world_must(world, A, "token add tool --max-label %s --collections all,group:daylight --read --write --publish-to b",
                story->ceiling);
-    const struct principal others[] = {{.role = BY_HOOK, .name = "hook", .exits = 1u << POLICY_HOOK},
+    const struct principal others[] = {{.role = BY_HOOK, .name = "hook", .exits = 1u << POLICY_HOOK | 1u << POLICY_BLOCKING},
                                        {.role = BY_CLIENT, .name = "client", .exits = 1u << POLICY_LIVE},
                                        {.role = BY_LIVE, .name = "live", .exits = 1u << POLICY_LIVE}};
     for (size_t i = 0; i < COUNT(others); i++) {

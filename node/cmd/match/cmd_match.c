@@ -13,6 +13,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/observable.h"
+#include "node/control/verdict_told.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -31,21 +32,24 @@ struct matching {
     struct buf out, value;
     struct buf last; /* kind, value and line of the previous hit: a line reports each value once */
     uint64_t last_line, found;
+    uint64_t quiet;                      /* hits that were not printed because of their verdict */
     uint64_t active_ms;                  /* when a log last had new lines (monotonic clock) */
     bool exact, remembers, tells, again; /* again: an earlier run with --remember has already recorded these lines */
     struct match_remember remember;
     struct match_tell tell;
 };
 
-static void hit_json(struct matching *matching, const struct match_log *log, const struct match_hit *hit, struct bytes objects) {
+static void hit_json(struct matching *matching, const struct match_log *log, const struct match_hit *hit,
+                     const struct match_answer *answer) {
     struct json_out json = json_out_of(&matching->out);
     json_out_object(&json);
     json_out_keys(&json, KEY("file", bytes_of_text(log->name)), KEY("line", log->input.lines + hit->line),
                   KEY("value", bytes_of_buf(&matching->value)), KEY("kind", observable_kind_name(hit->value.kind)));
     json_out_keys(&json, KEY("possible", (bool)(hit->doubt != LOGSCAN_SURE)));
     if (hit->doubt != LOGSCAN_SURE) json_out_keys(&json, KEY("doubt", logscan_doubt_name(hit->doubt)));
+    value_verdict_json(&json, &answer->verdict);
     json_out_key(&json, "objects");
-    json_out_raw(&json, objects);
+    json_out_raw(&json, bytes_of_buf(&answer->text));
     json_out_keys(&json, KEY("text", hit->text));
     json_out_object_end(&json);
     json_out_line(&json);
@@ -62,10 +66,11 @@ static void log_line_put(struct buf *out, struct bytes line) {
     }
 }
 
-static void hit_text(struct matching *matching, const struct match_log *log, const struct match_hit *hit, struct bytes objects) {
+static void hit_text(struct matching *matching, const struct match_log *log, const struct match_hit *hit,
+                     const struct match_answer *answer) {
     buf_put(&matching->out, bytes_of_buf(&matching->value));
     buf_put_u8(&matching->out, '\t');
-    buf_put(&matching->out, objects);
+    buf_put(&matching->out, bytes_of_buf(&answer->text));
     if (hit->doubt != LOGSCAN_SURE) buf_put_format(&matching->out, ", possible hit: %s", logscan_doubt_text(hit->doubt));
     buf_put_format(&matching->out, "\t%s:%" PRIu64 "\t", log->name, log->input.lines + hit->line);
     log_line_put(&matching->out, hit->text);
@@ -89,7 +94,7 @@ static bool passed_over(struct matching *matching, const struct match_hit *hit) 
 
 static enum outcome hits_print(struct matching *matching, const struct match_log *log) {
     struct match_hit hit;
-    struct bytes objects;
+    const struct match_answer *answer;
     enum outcome asked = OUTCOME_SUCCESS;
     while (asked == OUTCOME_SUCCESS && match_scan_next(matching->scan, &hit))
         if (!matching->exact || hit.doubt == LOGSCAN_SURE) asked = match_held_ask(&matching->held, hit.value);
@@ -99,12 +104,14 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     matching->last_line = 0;
     while (match_scan_next(matching->scan, &hit)) {
         if (passed_over(matching, &hit)) continue;
-        enum outcome outcome = match_held_text(&matching->held, hit.value, &objects);
+        enum outcome outcome = match_held_answer(&matching->held, hit.value, &answer);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        if (objects.size == 0) continue; /* the value's objects were recalled, or may not be shown */
+        const bool quiet = !matching->held.all && !verdict_alarms(answer->verdict.reason);
+        matching->quiet += quiet && answer->verdict.reason > VERDICT_MENTIONED;
+        if (quiet || answer->text.size == 0) continue; /* no text: the value's objects were recalled, or may not be shown */
         buf_clear(&matching->value);
         observable_text(&matching->value, hit.value);
-        (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, objects);
+        (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, answer);
         command_print_buf(&matching->out);
         matching->found++;
         if (matching->tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
@@ -227,6 +234,9 @@ static enum outcome match(struct matching *matching) {
     }
     enum outcome outcome = hand_in(matching, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (matching->quiet > 0)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
+                           "hits left out as context only or harmless: %" PRIu64 "; --all shows them", matching->quiet);
     if (failed != OUTCOME_SUCCESS) return failed;
     return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
@@ -280,7 +290,7 @@ static const struct command_option options[] = {
      "keep reading the files as they grow or are rotated, also across a restart of the node, and also match indicators that arrive "
      "meanwhile"},
     {"exact", NULL, "omit possible hits"},
-    {"all", NULL, "also match values of objects that are not indicators"},
+    {"all", NULL, "also match values that are context only or harmless: revoked, benign, never to be blocked, or in no indicator"},
     {"remember", NULL,
      "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
     {"day", "DAY", "remember: the date of the lines, such as 2031-01-31; today by default"},

@@ -7,6 +7,7 @@
 #include "node/control/requests_objects.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/control/verdict_told.h"
 
 #include <assert.h>
 #include <sodium.h>
@@ -126,7 +127,11 @@ static enum err object_put(void *context, const struct answer *answer) {
     struct summary *summary = context;
     struct json_out *json = &summary->out;
     const struct item *item = &answer->item;
-    if (!summary->held->all && !bytes_equal_text(item->type, "indicator")) return OK;
+    const struct blockable *said = &answer->blockable;
+    /* Only the authors that stand behind a hit are named. */
+    if (!summary->held->all &&
+        !verdict_alarms(verdict_in_time(verdict_of_text(said), said->from_ms, said->until_ms, summary->now_ms)))
+        return OK;
     uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
     bool expired = item->valid_until_ms > 0 && item->valid_until_ms <= summary->now_ms;
     author_put(summary, answer->author);
@@ -139,7 +144,7 @@ static enum err object_put(void *context, const struct answer *answer) {
     return OK;
 }
 
-static void summary_put(const struct summary *summary, bool json, struct buf *out) {
+static void summary_put(const struct summary *summary, enum verdict_reason verdict, bool json, struct buf *out) {
     char age[HUMAN_BYTES];
     if (summary->count == 0) return;
     if (json) {
@@ -150,6 +155,8 @@ static void summary_put(const struct summary *summary, bool json, struct buf *ou
     human_span(age, age_ms < 1000 ? 1000 : age_ms);
     buf_put(out, bytes_of(summary->authors.data, summary->authors.size - 2));
     buf_put_format(out, "\t%s\t%s old%s", tlp_name(summary->tlp), age, summary->expired ? ", expired" : "");
+    if (verdict > VERDICT_UNREPORTED && verdict < VERDICT_REPORTED)
+        buf_put_format(out, ", %s (%s)", verdict_word_text(verdict_word_of(verdict)), verdict_reason_name(verdict));
 }
 
 /* --- the cache of objects by value --- */
@@ -170,16 +177,19 @@ static struct match_answer *answer_at(struct match_held *held, const uint8_t *ke
     }
 }
 
-static enum outcome answer_read_next(struct match_held *held, struct buf *out) {
+static enum outcome answer_read_next(struct match_held *held, struct match_answer *answer) {
+    struct buf *out = &answer->text;
+    struct told_verdict told = {0};
     struct summary summary = {.held = held, .now_ms = clock_wall_ms()};
     struct link_end end = {0};
     struct client_answers answers = {&held->client, object_put, &summary};
-    const struct link_question heard = {.part = client_answer, .context = &answers};
+    const struct link_question heard = {.part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
     summary.out = json_out_of(&summary.json);
     json_out_array(&summary.out);
     enum outcome outcome = client_ended(&held->client, link_answer(&held->client.link, &heard, &end, -1), &end);
     json_out_array_end(&summary.out);
-    if (outcome == OUTCOME_SUCCESS) summary_put(&summary, held->client.invocation->json, out);
+    answer->verdict = told.verdict;
+    if (outcome == OUTCOME_SUCCESS) summary_put(&summary, told.verdict.reason, held->client.invocation->json, out);
     bool whole = !summary.json.failed && !summary.authors.failed && !out->failed;
     buf_free(&summary.json);
     buf_free(&summary.authors);
@@ -189,8 +199,7 @@ static enum outcome answer_read_next(struct match_held *held, struct buf *out) {
 
 enum outcome match_held_settle(struct match_held *held) {
     enum outcome outcome = OUTCOME_SUCCESS;
-    for (size_t i = 0; i < held->asked_count && outcome == OUTCOME_SUCCESS; i++)
-        outcome = answer_read_next(held, &held->asked[i]->text);
+    for (size_t i = 0; i < held->asked_count && outcome == OUTCOME_SUCCESS; i++) outcome = answer_read_next(held, held->asked[i]);
     held->asked_count = 0;
     return outcome;
 }
@@ -220,10 +229,10 @@ enum outcome match_held_ask(struct match_held *held, struct observable value) {
     return held->asked_count == MATCH_ASKED_MAX ? match_held_settle(held) : OUTCOME_SUCCESS;
 }
 
-enum outcome match_held_text(struct match_held *held, struct observable value, struct bytes *text) {
+enum outcome match_held_answer(struct match_held *held, struct observable value, const struct match_answer **answer) {
     uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
     enum outcome outcome = match_held_ask(held, value);
     if (outcome == OUTCOME_SUCCESS) outcome = match_held_settle(held);
-    *text = bytes_of_buf(&answer_at(held, key, key_of(key, value))->text);
+    *answer = answer_at(held, key, key_of(key, value));
     return outcome;
 }

@@ -13,12 +13,13 @@
 struct match_held {
     struct client client;
     struct valueset set;
-    bool all; /* also match values of objects that are not indicators */
+    bool all; /* also match values whose verdict is "context only" or "harmless" */
     uint64_t after;
     struct match_answer {
         uint8_t *value; /* the cache key: the value's kind, then its bytes; null: the slot is free */
         size_t size;
         struct buf text; /* what to print about the value's objects; empty: none of them may be shown */
+        struct value_verdict verdict;
     } * answers;
     size_t answer_count;
     struct match_answer *asked[MATCH_ASKED_MAX];
@@ -30,11 +31,11 @@ enum outcome match_held_open(struct match_held *held, const struct invocation *i
 void match_held_free(struct match_held *held);
 /* Fetches the values that were stored since the last fetch, and drops the cached objects, which may have been recalled. */
 enum outcome match_held_again(struct match_held *held) MUST_USE;
-/* Requests the objects with this value, unless they are cached. Many requests are pipelined before match_held_text reads an
+/* Requests the objects with this value, unless they are cached. Many requests are pipelined before match_held_answer reads an
    answer. */
 enum outcome match_held_ask(struct match_held *held, struct observable value) MUST_USE;
 enum outcome match_held_settle(struct match_held *held) MUST_USE; /* reads the pending answers */
-/* The stored data about this value, as a line's columns or JSON; empty if none is left. Valid until the next call. */
-enum outcome match_held_text(struct match_held *held, struct observable value, struct bytes *text) MUST_USE;
+/* The stored data about this value, with its text as a line's columns or JSON. Valid until the next call. */
+enum outcome match_held_answer(struct match_held *held, struct observable value, const struct match_answer **answer) MUST_USE;
 
 #endif

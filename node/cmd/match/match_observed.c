@@ -165,6 +165,15 @@ static void hit_text(struct matching *matching, const struct answer *answer, str
     buf_put_u8(&matching->out, '\n');
 }
 
+/* The verdict that comes with an indicator is that of its weakest value, so a reason that concerns one value decides only if the
+   pattern has no other. A window of the pattern that has passed is for the observations to meet. */
+static bool raises_no_alarm(const struct answer *answer) {
+    const enum verdict_reason text = verdict_of_text(&answer->blockable), own = answer->verdict.own;
+    if (!verdict_alarms(text)) return text != VERDICT_UNSOUND;
+    const bool one_value = answer->item.observable_count == 1 && !answer->conjunction;
+    return own == VERDICT_NOT_YET_VALID || (one_value && own > VERDICT_EXPIRED && !verdict_alarms(own));
+}
+
 static enum err indicator_look(void *context, const struct answer *answer) {
     struct matching *matching = context;
     const struct item *item = &answer->item;
@@ -173,7 +182,7 @@ static enum err indicator_look(void *context, const struct answer *answer) {
     uint32_t root;
     bool fits = false;
     jsontree_clear(&matching->object);
-    if (item->revoked || jsontree_add(&matching->object, item->text, &root, &json_fault) != OK) return OK;
+    if (raises_no_alarm(answer) || jsontree_add(&matching->object, item->text, &root, &json_fault) != OK) return OK;
     struct bytes pattern = jsontree_string(&matching->object, root, "pattern"),
                  type = jsontree_string(&matching->object, root, "pattern_type");
     /* STIX 2.0 has no pattern_type, and no version. */

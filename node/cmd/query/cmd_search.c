@@ -15,6 +15,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
+#include "node/control/verdict_told.h"
 
 #include <inttypes.h>
 #include <poll.h>
@@ -128,7 +129,7 @@ static enum outcome above_tell(struct search *search, struct observable name) {
 
 static enum outcome search_one(struct search *search, const char *value) {
     const struct invocation *invocation = search->client.invocation;
-    uint64_t count = 0;
+    struct told_verdict told;
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     bool explain = command_has(invocation, "explain");
     if (!search_pack(search, bytes_of_text(value)))
@@ -139,14 +140,16 @@ static enum outcome search_one(struct search *search, const char *value) {
     if (policy_file_read_dir(&search->policy, invocation->dir, &given, message) == OK) policy_file_free(&search->policy);
     size_t guessed = observable_guess(candidates, bytes_of_text(value), &search->arena);
     if (guessed > 0 && (explain || !invocation->json)) search->sum = search_sum_new(candidates[0], &search->policy.score);
-    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
+    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body, TOLD(told_verdict, &told)};
     struct client_answers answers = {&search->client, object_show, search};
-    enum outcome outcome = client_counts(&search->client, &question, client_answer, &answers, &count, 1);
+    enum outcome outcome = client_exchange(&search->client, &question, client_answer, &answers, NULL);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    uint64_t count = told.count;
+    if (search->sum) search->sum->verdict = told.verdict;
     if (search->sum && invocation->json)
         search_sum_json(search->sum, &search->out);
     else if (search->sum)
-        search_sum_put(search->sum, invocation, explain, &search->out);
+        search_sum_put(search->sum, explain, &search->out);
     buf_put(&search->out, bytes_of_buf(&search->objects));
     command_print_buf(&search->out);
     if (explain && invocation->json) return count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
@@ -275,8 +278,9 @@ const struct command cmd_search = {
     .synopsis = "VALUE | --stdin",
     .summary = "find the objects that mention a value or a person; exit 1 when there are none",
     .details =
-        "A summary comes before the objects: which agencies report the value and since when, which saw it, whether it may be\n"
-        "blocked, and a score from 0 to 100. The score itself blocks nothing. An address is also found inside stored networks.\n"
+        "A summary comes before the objects: which agencies report the value and since when, which saw it, the verdict\n"
+        "(block, detect only, context only or harmless) with its reason, and a score from 0 to 100, which blocks nothing.\n"
+        "An address is also found inside stored networks.\n"
         "A network also finds the addresses and networks inside it. Several values that are pasted as one\n"
         "VALUE, or that stand in one line of --stdin, are looked up one by one.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"

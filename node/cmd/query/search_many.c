@@ -9,6 +9,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
+#include "node/control/verdict_told.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -24,6 +25,7 @@ struct lookup {
     size_t text_at, text_size; /* in `texts` */
     size_t parts;              /* so many lookups follow that are this line's values */
     uint64_t count;
+    enum verdict_reason verdict;
     bool asked;
 };
 
@@ -70,9 +72,12 @@ static enum outcome answers_take(struct many *many, size_t left) {
     while (outcome == OUTCOME_SUCCESS && many->waiting > left) {
         struct lookup *lookup = lookup_at(many, many->answered++);
         struct link_end end = {0};
+        struct told_verdict told = {0};
         if (!lookup->asked) continue;
         enum err err = link_answer(&many->client->link, &heard, &end, -1);
-        if (err == OK && end.err == OK && !told_counts_read(&lookup->count, 1, end.done)) err = ERR_FORMAT;
+        if (err == OK && end.err == OK && !told_verdict_read(&told, end.done)) err = ERR_FORMAT;
+        lookup->count = told.count;
+        lookup->verdict = told.verdict.reason;
         outcome = client_ended(many->client, err, &end);
         many->waiting--;
     }
@@ -92,12 +97,16 @@ static enum err inner_count(void *context, const struct answer *answer) {
     return OK;
 }
 
-static void count_print(struct many *many, const struct lookup *lookup, uint64_t count) {
+static void count_print(struct many *many, const struct lookup *lookup, const struct lookup *answered) {
+    const uint64_t count = answered->count;
     const struct bytes value = bytes_of(many->texts.data + lookup->text_at, lookup->text_size);
     struct json_out json = json_out_of(&many->out);
     many->found += count > 0;
     if (many->client->invocation->json) {
-        json_out_map(&json, KEY("value", value), KEY("count", count));
+        json_out_object(&json);
+        json_out_keys(&json, KEY("value", value), KEY("count", count));
+        verdict_json(&json, answered->verdict);
+        json_out_object_end(&json);
         json_out_line(&json);
     } else {
         buf_put(&many->out, value);
@@ -114,8 +123,8 @@ static enum outcome lookups_print(struct many *many) {
     for (size_t at = 0; outcome == OUTCOME_SUCCESS && at < lookup_count(many); at += 1 + lookup_at(many, at)->parts) {
         const struct lookup *line = lookup_at(many, at);
         const bool whole = line->count > 0 || line->parts == 0;
-        if (whole || line->parts == 1) count_print(many, line, line[!whole].count);
-        for (size_t i = 1; !whole && line->parts > 1 && i <= line->parts; i++) count_print(many, line + i, line[i].count);
+        if (whole || line->parts == 1) count_print(many, line, line + !whole);
+        for (size_t i = 1; !whole && line->parts > 1 && i <= line->parts; i++) count_print(many, line + i, line + i);
     }
     buf_clear(&many->lookups);
     buf_clear(&many->texts);

@@ -2,13 +2,12 @@
 #include "node/cmd/query/search_sum.h"
 
 #include "node/base/clock.h"
-#include "node/base/dir.h"
 #include "node/cmd/cli/human.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/base/moment.h"
 #include "node/formats/values/observable.h"
-#include "node/neverblock/collect.h"
+#include "node/control/verdict_told.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -52,14 +51,11 @@ static void doubt_add(struct search_sum *sum, const struct answer *answer) {
 
 void search_sum_add(struct search_sum *sum, const struct answer *answer) {
     uint64_t said_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms;
-    enum blockable_answer blocks = answer->blockable.answer;
     bool over;
     /* the object's text is not JSON; answer_block reports that when it prints the object */
     if (!answer_score_add(&sum->of, answer, &over)) return;
     if (answer->trust < 100) doubt_add(sum, answer);
     if (answer->sightings.counts[SIGHTING_SEEN] > sum->seen_times) sum->seen_times = answer->sightings.counts[SIGHTING_SEEN];
-    sum->asked = sum->asked || (blocks == BLOCKABLE_VALUES && !over);
-    sum->not_blocked = over ? BLOCKABLE_REVOKED : blocks;
     if (answer->tlp > sum->tlp) sum->tlp = answer->tlp;
     if (sum->first_ms == 0 || said_ms < sum->first_ms) sum->first_ms = said_ms;
     if (said_ms > sum->last_ms) sum->last_ms = said_ms;
@@ -84,36 +80,20 @@ static void authors_put(const struct search_sum *sum, struct buf *out) {
     buf_put_text(out, "\n");
 }
 
-static const char *unblocked_text(enum blockable_answer answer) {
-    switch (answer) {
-    case BLOCKABLE_REVOKED: return "no active indicator: the reports have expired or were revoked";
-    case BLOCKABLE_BENIGN: return "its author reports it as benign";
-    case BLOCKABLE_TOLD: return "its author reports it, but not for alerting (to_ids)";
-    case BLOCKABLE_JOINED: return "it is an indicator only in combination with other values";
-    default: return "no indicator lists it";
+static void verdict_put(const struct value_verdict *verdict, bool explain, struct buf *out) {
+    const enum verdict_word word = verdict_word_of(verdict->reason);
+    buf_put_format(out, "%-13s%s: ", "may block", word == VERDICT_BLOCK ? "yes" : "no");
+    value_verdict_why(out, verdict);
+    buf_put_format(out, "\n%-13s%s\n", "verdict", verdict_word_text(word));
+    /* That somebody calls the value benign is always worth a line. */
+    for (int other = (int)verdict->reason - 1; other > VERDICT_MENTIONED; other--) {
+        const enum verdict_reason reason = (enum verdict_reason)other;
+        if ((verdict->reasons >> other & 1) && (explain || verdict_word_of(reason) == VERDICT_HARMLESS))
+            buf_put_format(out, "  of another report: %s\n", verdict_reason_text(reason));
     }
 }
 
-static void blocking_put(const struct search_sum *sum, const struct invocation *invocation, struct buf *out) {
-    struct buf compact = {0};
-    struct lists *lists = NULL;
-    buf_put_format(out, "%-13s", "may block");
-    if (dir_read(&compact, invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX) != OK ||
-        lists_read(&lists, bytes_of_buf(&compact)) != OK)
-        lists = NULL;
-    struct lists_verdict verdict = lists_explain(lists, sum->value);
-    if (!sum->asked)
-        buf_put_format(out, "no: %s", unblocked_text(sum->not_blocked));
-    else if (verdict.word == LISTS_STOPPED)
-        buf_put_format(out, "no: it is on the never-block list %s", verdict.list);
-    else
-        buf_put_text(out, "yes, if policy and quarantine allow it: comity why ID export-blocking");
-    buf_put_text(out, "\n");
-    lists_free(lists);
-    buf_free(&compact);
-}
-
-void search_sum_put(struct search_sum *sum, const struct invocation *invocation, bool explain, struct buf *out) {
+void search_sum_put(struct search_sum *sum, bool explain, struct buf *out) {
     char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES], count[HUMAN_BYTES];
     score_end(&sum->of.score);
     if (sum->of.score.count == 0) return;
@@ -130,7 +110,7 @@ void search_sum_put(struct search_sum *sum, const struct invocation *invocation,
     if (sum->of.score.harmless > 0)
         buf_put_format(out, "%-13sfor %" PRIu64 " agenc%s\n", "false alarm", sum->of.score.harmless,
                        sum->of.score.harmless == 1 ? "y" : "ies");
-    blocking_put(sum, invocation, out);
+    verdict_put(&sum->verdict, explain, out);
     if (explain) {
         score_explain(out, &sum->of.score);
         buf_put(out, bytes_of_buf(&sum->doubts));
@@ -149,6 +129,7 @@ void search_sum_json(struct search_sum *sum, struct buf *out) {
     json_out_keys(&json, KEY("value", bytes_of_buf(&value)), KEY("score", sum->of.score.points),
                   KEY("half_life_days", score_half_life_days(&sum->of.score)), KEY("seen_by", sum->of.score.seen),
                   KEY("false_positive_for", sum->of.score.harmless));
+    value_verdict_json(&json, &sum->verdict);
     json_out_key(&json, "reports");
     json_out_array(&json);
     for (size_t i = 0; i < sum->of.score.count; i++) {

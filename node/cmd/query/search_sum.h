@@ -1,9 +1,8 @@
-/* search_sum: summarises all objects about one value: the agencies that report it, since when, their confidence, and whether the
-   value may be blocked. */
+/* search_sum: summarises all objects about one value: the agencies that report it, since when, their confidence, and the
+   verdict. */
 #ifndef NODE_SEARCH_SUM_H
 #define NODE_SEARCH_SUM_H
 
-#include "node/cmd/cli/command.h"
 #include "node/control/answer_score.h"
 
 struct search_sum {
@@ -11,9 +10,8 @@ struct search_sum {
     struct observable value; /* the value searched for */
     uint64_t first_ms, last_ms, seen_times;
     enum tlp tlp;
-    bool asked;                        /* some object currently asks to block the value */
-    enum blockable_answer not_blocked; /* if no object asks to block the value: why the last one does not */
-    struct buf doubts;                 /* a line of text for each author whose confidence is scaled down as unreliable */
+    struct value_verdict verdict; /* as the node told it */
+    struct buf doubts;            /* a line of text for each author whose confidence is scaled down as unreliable */
 };
 
 /* Starts the summary for a value; null if out of memory. `value` and `terms` (the scoring parameters; null: the defaults) are not
@@ -22,7 +20,7 @@ struct search_sum *search_sum_new(struct observable value, const struct policy_s
 void search_sum_free(struct search_sum *sum);
 void search_sum_add(struct search_sum *sum, const struct answer *answer);
 /* Appends the summary that precedes the objects; with `explain`, also the score's terms. */
-void search_sum_put(struct search_sum *sum, const struct invocation *invocation, bool explain, struct buf *out);
+void search_sum_put(struct search_sum *sum, bool explain, struct buf *out);
 /* The score and its terms as one JSON object on a line. */
 void search_sum_json(struct search_sum *sum, struct buf *out);
 

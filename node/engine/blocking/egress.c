@@ -4,7 +4,6 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/blocking/neverblock.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/runtime/records.h"
 
@@ -48,31 +47,32 @@ bool egress_decide(const struct policy_facts *facts, const struct policy_object 
     return verdict.allow;
 }
 
-bool egress_allowed(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving) {
+static bool refused(const char **rule, const char *name) {
+    if (rule) *rule = name;
+    return false;
+}
+
+bool egress_policy(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving, const char **rule) {
     struct marks marks;
     struct policy_object object;
-    if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return false;
-    if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return false;
-    if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms))
-        return false; /* past its retention: refuse it even though it has not been removed yet */
+    struct verdict verdict;
+    if (rule) *rule = NULL;
+    if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return refused(rule, "default");
+    if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return refused(rule, "group.member");
+    /* Past its retention: refuse it even though it has not been removed yet. */
+    if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);
-    if (!egress_decide(facts, &object)) return false;
+    if (egress_decide(facts, &object)) return true;
+    if (!rule) return false;
+    policy_decide(&verdict, &object, &facts->reader, &facts->context);
+    return refused(rule, verdict.rule);
+}
+
+bool egress_allowed(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving) {
+    if (!egress_policy(engine, facts, leaving, NULL)) return false;
     if (facts->reader.exit != POLICY_BLOCKING) return true;
     const struct quarantine_object held = {leaving->head, leaving->author, leaving->cursor, leaving->item};
     return quarantine_verdict(engine, &held).reason == 0;
-}
-
-struct bytes egress_item(struct engine *engine, enum policy_exit exit, const struct egress *leaving, struct bytes encoded,
-                         struct stops *stops) {
-    struct item left;
-    static struct buf out;
-    const struct quarantine_object held = {leaving->head, leaving->author, leaving->cursor, leaving->item};
-    if (exit != POLICY_BLOCKING) return encoded;
-    if (quarantine_item(engine, &held, &left) == 0) return neverblock_item(engine, exit, leaving->item, encoded, stops);
-    buf_clear(&out);
-    const enum err err = item_encode(&out, &left);
-    if (err != OK) engine_fail(engine, "an object without its quarantined values cannot be written: %s", err_text(err));
-    return neverblock_item(engine, exit, &left, bytes_of_buf(&out), stops);
 }

@@ -8,7 +8,6 @@
 #include "gossip/records/item.h"
 #include "gossip/records/marks.h"
 #include "node/control/scope.h"
-#include "node/neverblock/stops.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/facts.h"
 #include "node/store/store.h"
@@ -28,11 +27,7 @@ bool egress_decide(const struct policy_facts *facts, const struct policy_object 
 /* May the object leave through the output that `facts` describe? One `facts` serves a whole batch of objects. Control messages
    between nodes are never allowed out. */
 bool egress_allowed(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving);
-
-/* Returns the item as the output `exit` may show it; call it after egress_allowed. The result is `encoded` itself, or the item
-   without the values that the never-block list stops or that wait in the quarantine. Valid until the next call. `stops` may be
-   null. */
-struct bytes egress_item(struct engine *engine, enum policy_exit exit, const struct egress *leaving, struct bytes encoded,
-                         struct stops *stops);
+/* Like egress_allowed, without the quarantine. Unless `rule` is null, *rule is the name of the rule that refuses, or null. */
+bool egress_policy(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving, const char **rule);
 
 #endif

@@ -2,7 +2,6 @@
 
 #include "gossip/codec/pack.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/export/export_value.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
 #include "node/neverblock/collect.h"
@@ -34,37 +33,6 @@ struct lists_verdict neverblock_judge(const struct engine *engine, struct observ
 
 struct lists_verdict neverblock_explain(const struct engine *engine, struct observable value) {
     return judge(engine, lists_explain(neverblock_of(engine)->lists, value), value);
-}
-
-/* True for addresses that every blocking export omits anyway, for a separate reason. */
-static bool left_anyway(struct observable value) {
-    return (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) && export_value_judge(value) != EXPORT_FITS;
-}
-
-static struct lists_verdict item_judge(const struct engine *engine, struct observable value) {
-    return left_anyway(value) ? (struct lists_verdict){LISTS_FREE, ""} : neverblock_judge(engine, value);
-}
-
-/* Only one item in thousands has a stopped value, and only such an item is encoded again. */
-struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
-                             struct stops *stops) {
-    struct item left;
-    struct buf *out = &neverblock_of(engine)->encoded;
-    size_t at = 0;
-    if (exit != POLICY_BLOCKING) return encoded;
-    while (at < item->observable_count && item_judge(engine, item->observables[at]).word != LISTS_STOPPED) at++;
-    if (at == item->observable_count) return encoded;
-    left = *item;
-    left.observable_count = at;
-    for (; at < item->observable_count; at++) {
-        struct lists_verdict verdict = item_judge(engine, item->observables[at]);
-        if (verdict.word != LISTS_STOPPED) left.observables[left.observable_count++] = item->observables[at];
-        if (verdict.word == LISTS_STOPPED && stops) stops_add(stops, verdict.list, 1);
-    }
-    buf_clear(out);
-    const enum err err = item_encode(out, &left);
-    if (err != OK) engine_fail(engine, "an object without its never-block values cannot be written: %s", err_text(err));
-    return bytes_of_buf(out);
 }
 
 uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, const struct item *item, struct buf *out,
@@ -176,7 +144,6 @@ enum err neverblock_load(struct engine *engine) { return refresh(engine); }
 void neverblock_free(struct engine *engine) {
     lists_free(neverblock_of(engine)->lists);
     partners_free(&neverblock_of(engine)->partners);
-    buf_free(&neverblock_of(engine)->encoded);
 }
 
 /* --- partners --- */

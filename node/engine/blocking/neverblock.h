@@ -1,5 +1,5 @@
 /* neverblock: the engine's never-block list. Only the engine decides whether a value may appear in a file that blocks
-   (POLICY_BLOCKING). For such exports, listed observables are removed from the item before the item leaves the engine.
+   (POLICY_BLOCKING). For such exports, verdicts.h removes listed observables from the item before it leaves the engine.
 
    The lists come from DIR/never-block.made (collect.h). The file is checked before each export begins and once a second, and is
    read again if it has changed. The addresses of linked partners come from the links (partners.h).
@@ -34,7 +34,6 @@ struct neverblock {
     bool anew;
     bool untold;              /* the lists have changed since they were last saved to DIR/never-block.told */
     uint64_t due_ms, kept_ms; /* next check of the lists (monotonic); last save of the partners' addresses (wall clock) */
-    struct buf encoded;
 };
 MODULE_STATE(neverblock);
 
@@ -44,10 +43,6 @@ struct lists_verdict neverblock_judge(const struct engine *engine, struct observ
 /* Like neverblock_judge, for people: also reports public suffixes, which the formats omit on their own. */
 struct lists_verdict neverblock_explain(const struct engine *engine, struct observable value);
 
-/* Returns the encoded item for the output `exit`: for blocking exports without its never-block values, otherwise `encoded` itself.
-   Valid until the next call. `stops` counts the removed values and may be null. */
-struct bytes neverblock_item(struct engine *engine, enum policy_exit exit, const struct item *item, struct bytes encoded,
-                             struct stops *stops);
 /* For `comity why`: appends a map {name: "stopped", value: "VALUE by LIST"} for each value of the item that the never-block list
    keeps out of the output `exit`, and returns the number of maps. If no value is left, the verdict reports that. */
 uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, const struct item *item, struct buf *out,

@@ -5,6 +5,8 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/blocking/claims.h"
+#include "node/engine/objects/versions.h"
 
 #include <string.h>
 
@@ -64,13 +66,20 @@ enum err quarantine_terms(struct engine *engine) {
     return err;
 }
 
-static bool item_has(const struct item *item, struct observable value) {
-    for (size_t i = 0; i < item->observable_count; i++)
-        if (item->observables[i].kind == value.kind && bytes_equal(item->observables[i].value, value.value)) return true;
+/* A mention, a benign verdict or a replaced version is no second source. */
+static bool reports(struct engine *engine, const struct object_view *view, struct observable value) {
+    struct claim claim;
+    claim_read(&claim, &view->item);
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        const struct observable held = view->item.observables[i];
+        if (held.kind != value.kind || !bytes_equal(held.value, value.value)) continue;
+        return claim_says(&claim, i) == VERDICT_REPORTED && !versions_superseded(engine, view);
+    }
     return false;
 }
 
 bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value) {
+    static struct buf copy;
     struct object_view other;
     uint8_t seen[POLICY_SOURCES_MAX + 1][AGENCY_ID_BYTES];
     uint64_t cursors[HITS_MAX];
@@ -81,7 +90,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
     size_t hits = store_find_value(engine->store, value, cursors, HITS_MAX);
     for (size_t i = hits; i > 0 && hits > 1 && sum < selection; i--) {
         bool before = false;
-        if (object_view_at(engine, &other, cursors[i - 1]) != OK || other.item.revoked || !item_has(&other.item, value)) continue;
+        if (object_copy_at(engine, &other, &copy, cursors[i - 1]) != OK || !reports(engine, &other, value)) continue;
         for (size_t j = 0; j < count && !before; j++) before = memcmp(seen[j], other.author, AGENCY_ID_BYTES) == 0;
         const struct quarantine_object object = {&other.head, other.author, other.cursor, &other.item};
         if (before || count > POLICY_SOURCES_MAX || quarantine_range(engine, &object).reason) continue;

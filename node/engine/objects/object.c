@@ -51,6 +51,7 @@ enum err object_view_of(struct engine *engine, struct object_view *out, const st
     out->cursor = cursor;
     out->author = out->head.agency_id;
     out->via = NULL;
+    out->verdict = (struct object_verdict){0};
     out->encoded = encoded;
     if (revocation_hides(engine, head->node_id, head->seq)) return ERR_REVOKED;
     if (owed_is_copy(engine, cursor)) return ERR_EXISTS;

@@ -6,6 +6,7 @@
 #include "gossip/statements/share.h"
 #include "node/store/store.h"
 #include "node/control/secrecy.h"
+#include "node/assess/verdict.h"
 
 struct engine;
 
@@ -17,7 +18,8 @@ struct object_view {
     const uint8_t *via;    /* id of the agency that forwarded the object; null: we got it from its author */
     struct item item;
     struct bytes encoded;
-    struct share_facts facts; /* details of the forwarding; set only if `via` is set */
+    struct share_facts facts;      /* details of the forwarding; set only if `via` is set */
+    struct object_verdict verdict; /* for the reader that it is sent to; zero until verdict_attach (blocking/verdicts.h) */
 };
 
 /* Fills `out` from the encoded item at store position `cursor`. ERR_EXISTS: the item is a copy of one that is shown

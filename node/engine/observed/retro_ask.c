@@ -13,6 +13,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/store/keys.h"
+#include "node/engine/blocking/verdicts.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -190,11 +191,16 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     uint64_t cursors[TELL_MAX], told = 0;
     const struct observable value = ask->value;
     const uint64_t count = ask->count;
+    struct verdict_reader reader;
+    struct value_verdict verdict = {0};
     size_t found = 0;
-    if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || value.value.size == 0 || count == 0)
+    if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || !observable_valid(value) || count == 0)
         return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
     /* Skip values on a never-block list: everybody sees popular names, so reporting them would only reveal whose they are. */
-    if (neverblock_judge(engine, value).word == LISTS_FREE) found = store_find_value(engine->store, value, cursors, TELL_MAX);
+    verdict_reader_of(&reader, engine, &client->principal);
+    verdict_of_value(&reader, value, &verdict);
+    if (verdict_alarms(verdict.reason) && neverblock_judge(engine, value).word == LISTS_FREE)
+        found = store_find_value(engine->store, value, cursors, TELL_MAX);
     for (size_t i = 0; i < found; i++) {
         if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;
         struct buf id = {0};

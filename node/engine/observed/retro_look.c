@@ -7,9 +7,9 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
-#include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/store/keys.h"
+#include "node/engine/blocking/verdicts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -136,20 +136,21 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
     buf_free(&row);
 }
 
-/* Finds the indicator's most frequently seen value. Popular names, which no export blocks, are ignored. */
+/* Finds the indicator's most frequently seen value among those that deserve an alarm. */
 static void indicator_look(struct looking *looking, const struct object_view *view) {
     struct engine *engine = looking->engine;
     struct retro_sum best = {0}, sum;
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
     size_t which = 0;
-    if (!bytes_equal_text(view->item.type, "indicator")) return;
-    if (view->item.valid_until_ms > 0 && view->item.valid_until_ms <= engine_wall_ms(engine)) return;
+    bool weighed = false; /* only once a value was seen, which is rare */
+    if (!claim_possible(&view->item)) return;
     for (size_t i = 0; i < view->item.observable_count; i++) {
-        struct observable value = view->item.observables[i];
-        if (neverblock_judge(engine, value).word == LISTS_STOPPED || retro_look(engine, value, &sum) != OK) continue;
-        if (sum.times > best.times) {
-            best = sum;
-            which = i;
-        }
+        if (retro_look(engine, view->item.observables[i], &sum) != OK || sum.times <= best.times) continue;
+        if (!weighed && !verdict_weigh_here(engine, view, reasons)) return;
+        weighed = true;
+        if (!verdict_alarms((enum verdict_reason)reasons[i])) continue;
+        best = sum;
+        which = i;
     }
     if (best.days == 0 || known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id)) return;
     seen_add(looking, view, view->item.observables[which], &best);

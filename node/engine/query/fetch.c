@@ -213,12 +213,14 @@ static void object_put(struct engine *engine, struct client *client, const struc
                                     .added_us = added_us,
                                     .tlp = view->item.tlp,
                                     .versions = CONTROL_VERSION_LAST,
-                                    .encoded = view->encoded});
+                                    .encoded = view->encoded,
+                                    .verdict = view->verdict});
 }
 
 /* False: the reply is full, and the item has to be scanned again. */
-static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page_head *head,
-                      uint64_t cursor, struct bytes encoded) {
+static bool item_take(struct verdict_reader *reader, struct client *client, const struct policy_facts *facts,
+                      const struct page_head *head, uint64_t cursor, struct bytes encoded) {
+    struct engine *engine = reader->engine;
     struct object_view view;
     struct fetch_state *take = &fetch_client_of(client)->take;
     const char *why;
@@ -239,8 +241,7 @@ static bool item_take(struct engine *engine, struct client *client, const struct
     take->matched += taking != TAKE_NO_MATCH;
     take->refused += taking == TAKE_REFUSED;
     if (taking == TAKE_GIVE) {
-        const struct egress leaving = egress_of(&view, &take->scope);
-        view.encoded = egress_item(engine, take->exit, &leaving, view.encoded, NULL);
+        verdict_attach(reader, take->exit, &view, NULL);
         object_put(engine, client, &view);
     } else if (!single)
         newer_tell(engine, client, facts, &view);
@@ -249,14 +250,14 @@ static bool item_take(struct engine *engine, struct client *client, const struct
 
 /* Processes the page's items after the position. Works on a copy, because looking up other versions evicts the page from the
    cache. */
-static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts,
+static bool page_take(struct verdict_reader *reader, struct client *client, const struct policy_facts *facts,
                       const struct page_head *head) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     struct cursor walk = cursor_of(bytes_of_buf(&take->copy));
     struct bytes encoded;
     for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (cursor <= take->at.cursor) continue;
-        if (!item_take(engine, client, facts, head, cursor, encoded)) return false;
+        if (!item_take(reader, client, facts, head, cursor, encoded)) return false;
         take->at.cursor = cursor;
     }
     take->at.cursor = head->cursor + head->item_count - 1;
@@ -404,9 +405,12 @@ static void tombstone_go_on(struct engine *engine, struct client *client, uint64
 void fetch_pump(struct engine *engine, struct client *client) {
     struct policy_facts facts; /* of the exit: the same for all objects of a turn */
     struct fetch_state *take = &fetch_client_of(client)->take;
+    struct verdict_reader reader;
+    const struct verdict_turn verdicts = {take->exit, take->selection.labels, &take->scope, take->at.cursor, &take->claims_goal};
     uint64_t turn = take->looked + TURN_ITEMS;
     bool more = true;
     if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
+    if (!verdict_reader_turn(&reader, engine, &client->principal, &verdicts)) return;
     if (!take->placed && (!terms_stand(engine, take) || !place_take(engine, client))) return;
     if (take->at.gone < take->tombstone_last) tombstone_go_on(engine, client, turn);
     policy_context_fill(&facts, engine, take->exit, NULL);
@@ -417,7 +421,7 @@ void fetch_pump(struct engine *engine, struct client *client) {
         if (err == ERR_BUSY) continue;
         more = err == OK;
         if (err != OK && err != ERR_NOT_FOUND) take->err = err;
-        if (err == OK && !page_take(engine, client, &facts, &head)) take->more = true;
+        if (err == OK && !page_take(&reader, client, &facts, &head)) take->more = true;
     }
     if (take->err == OK) {
         done(engine, client);

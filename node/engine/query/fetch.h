@@ -49,7 +49,8 @@ struct fetch_state {
     uint64_t tombstone_last; /* withdrawals up to this number in the withdrawal list are sent before any object */
     uint64_t limit, count, bytes;
     uint64_t looked, matched, refused;
-    uint64_t told; /* the part of `count` that the ledger has recorded */
+    uint64_t told;        /* the part of `count` that the ledger has recorded */
+    uint64_t claims_goal; /* for verdict_reader_turn */
     bool more;
     enum err err;
     struct buf out, copy;

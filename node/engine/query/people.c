@@ -42,6 +42,7 @@ struct looking {
     struct client *client;
     uint64_t tag, shown, found;
     struct policy_facts *facts;
+    struct verdict_reader *reader;
 };
 
 static void object_answer(const struct looking *looking, const struct object_view *view, bool counted) {
@@ -64,8 +65,7 @@ static void hit_take(struct looking *looking, uint64_t cursor, const struct obse
     if (asked ? !query_item_has(&view.item, *asked) : !bytes_equal(view.item.id, id)) return;
     if (!people_see(looking->engine, looking->client, looking->facts, &view)) return;
     if (query_newest_other(newest, looking->engine, &view)) return;
-    /* Looking up other versions may have evicted the page. */
-    if (looking->found++ >= SHOWN_MAX || object_view_at(looking->engine, &view, cursor) != OK) return;
+    if (looking->found++ >= SHOWN_MAX || verdict_view_at(looking->reader, &view, cursor) != OK) return;
     object_answer(looking, &view, true);
     looking->shown++;
 }
@@ -97,8 +97,10 @@ static void values_look(struct looking *looking, const struct observable *values
 /* The client, and the policy facts that decide which objects it may see. */
 static struct looking looking_of(struct engine *engine, struct client *client, const struct frame *frame) {
     static struct policy_facts facts;
+    static struct verdict_reader reader;
+    verdict_reader_of(&reader, engine, &client->principal);
     policy_context_fill(&facts, engine, people_exit(client), NULL);
-    return (struct looking){.engine = engine, .client = client, .tag = frame->tag, .facts = &facts};
+    return (struct looking){.engine = engine, .client = client, .tag = frame->tag, .facts = &facts, .reader = &reader};
 }
 
 enum err people_ask_value(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -111,9 +113,7 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
     ledger_access(engine, client, "search");
     values_look(&looking, values, count);
     ledger_client_of(client)->look.shown += looking.shown;
-    if (store_find_result(engine->store) != OK)
-        return server_refuse(client, ERR_CORRUPT, "the index cannot be read: stop the node and run `comity rebuild`");
-    return server_counts(client, frame->tag, &looking.found, 1);
+    return verdict_done(looking.reader, client, frame->tag, looking.found, values, count);
 }
 
 /* --- the newest objects that match words or a filter --- */

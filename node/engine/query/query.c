@@ -14,6 +14,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/control/answer.h"
+#include "node/control/verdict_told.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -32,7 +33,8 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
                                .agency_id = bytes_of(view->author, AGENCY_ID_BYTES),
                                .tlp = view->item.tlp,
                                .arrived_ms = view->head.arrived_ms,
-                               .encoded = view->encoded};
+                               .encoded = view->encoded,
+                               .verdict = view->verdict};
     if (view->via) told.via = bytes_of_text(engine_agency_name(engine, view->via));
     if (!counted) {
         told_object_write(body, &told);
@@ -73,47 +75,28 @@ static bool may_leave(struct engine *engine, const struct policy_facts *facts, c
     return egress_allowed(engine, facts, &leaving);
 }
 
-static bool addresses_match(struct observable held, struct observable asked) {
-    size_t bytes = held.value.size - 1;
-    unsigned bits = held.value.data[bytes];
-    if (asked.value.data[bytes] < bits) return false;
-    for (size_t i = 0; i < bytes && bits > 0; i++) {
-        unsigned take = bits < 8 ? bits : 8;
-        uint8_t mask = (uint8_t)(0xff << (8 - take));
-        if ((held.value.data[i] ^ asked.value.data[i]) & mask) return false;
-        bits -= take;
-    }
-    return true;
-}
-
 bool query_item_has(const struct item *item, struct observable asked) {
     if (asked.kind == OBSERVABLE_TEXT && references_include(item, asked.value)) return true;
     for (size_t i = 0; i < item->observable_count; i++) {
         struct observable held = item->observables[i];
         if (held.kind != asked.kind) continue;
-        if (asked.kind == OBSERVABLE_IPV4 || asked.kind == OBSERVABLE_IPV6) {
-            if (held.value.size == asked.value.size && addresses_match(held, asked)) return true;
-        } else if (search_key_matches(held, asked)) {
-            return true;
-        }
+        if (verdict_covers(held, asked) || search_key_matches(held, asked)) return true;
     }
     return false;
 }
 
 /* Sends the object at `cursor` if it matches the request and is the newest version; returns whether it did. */
-static bool hit_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor, const struct observable *asked,
-                       struct bytes asked_id, const uint8_t *from, struct query_newest *newest) {
+static bool hit_answer(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t cursor,
+                       const struct observable *asked, struct bytes asked_id, const uint8_t *from, struct query_newest *newest) {
     struct object_view view;
-    struct policy_facts facts;
+    struct engine *engine = reader->engine;
     if (object_view_at(engine, &view, cursor) != OK) return false;
     if (asked && !query_item_has(&view.item, *asked)) return false;
     if (!asked && !bytes_equal(view.item.id, asked_id)) return false;
     if (from && memcmp(view.author, from, AGENCY_ID_BYTES) != 0) return false;
-    policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
-    if (!may_leave(engine, &facts, &view)) return false;
+    if (!may_leave(engine, &reader->seen, &view)) return false;
     if (query_newest_other(newest, engine, &view)) return false;
-    /* Looking up other versions may have evicted the page. */
-    if (object_view_at(engine, &view, cursor) != OK) return false;
+    if (verdict_view_at(reader, &view, cursor) != OK) return false;
     object_send(engine, client, tag, &view, true);
     return true;
 }
@@ -123,12 +106,14 @@ enum err query_search(struct engine *engine, struct client *client, const struct
     struct observable values[LEDGER_MEANINGS_MAX];
     uint64_t cursors[QUERY_HITS_MAX], answered[QUERY_HITS_MAX], answered_count = 0;
     struct query_newest newest;
+    struct verdict_reader reader;
     struct bytes question;
     size_t candidates;
     if (ledger_scan_asked(&question, &ask->values)) return query_texts(engine, client, frame, question);
     enum err err = ledger_asked_take(values, &candidates, client, &ask->values);
     if (err != OK) return err;
     query_newest_begin(&newest);
+    verdict_reader_of(&reader, engine, &client->principal);
     ledger_access(engine, client, "search");
     for (size_t i = 0; i < candidates; i++) {
         const struct observable asked = values[i];
@@ -138,27 +123,29 @@ enum err query_search(struct engine *engine, struct client *client, const struct
         for (size_t j = 0; j < count && answered_count < QUERY_HITS_MAX; j++) {
             bool before = false;
             for (size_t k = 0; k < answered_count && !before; k++) before = answered[k] == cursors[j];
-            if (!before && hit_answer(engine, client, frame->tag, cursors[j], &asked, bytes_of(NULL, 0), NULL, &newest))
+            if (!before && hit_answer(&reader, client, frame->tag, cursors[j], &asked, bytes_of(NULL, 0), NULL, &newest))
                 answered[answered_count++] = cursors[j];
         }
     }
     ledger_client_of(client)->look.shown += answered_count;
-    return ledger_asked_done(engine, client, frame->tag, &answered_count, 1);
+    return verdict_done(&reader, client, frame->tag, answered_count, values, candidates);
 }
 
 enum err query_get(struct engine *engine, struct client *client, const struct frame *frame) {
     uint64_t cursors[QUERY_HITS_MAX], count = 0;
     uint8_t from[AGENCY_ID_BYTES];
     struct query_newest newest;
+    struct verdict_reader reader;
     const struct ask_get *ask = frame->record;
     if (ask->author.data && !engine_agency_of_name(engine, ask->author, from))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
     query_newest_begin(&newest);
+    verdict_reader_of(&reader, engine, &client->principal);
     ledger_access(engine, client, "get");
     ledger_access_asked(engine, client, 0, ask->id);
     size_t hits = store_find_id(engine->store, ask->id, cursors, QUERY_HITS_MAX);
     for (size_t i = 0; i < hits; i++)
-        count += hit_answer(engine, client, frame->tag, cursors[i], NULL, ask->id, ask->author.data ? from : NULL, &newest);
+        count += hit_answer(&reader, client, frame->tag, cursors[i], NULL, ask->id, ask->author.data ? from : NULL, &newest);
     ledger_client_of(client)->look.shown += count;
     return ledger_asked_done(engine, client, frame->tag, &count, 1);
 }
@@ -237,7 +224,9 @@ static bool feed_takes(struct engine *engine, struct feed_state *feed, const str
     return false;
 }
 
-static bool feed_page(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *page) {
+static bool feed_page(struct verdict_reader *reader, struct client *client, const struct policy_facts *facts,
+                      const struct page *page) {
+    struct engine *engine = reader->engine;
     struct object_view view;
     struct feed_state *feed = &query_client_of(client)->feed;
     const char *why;
@@ -253,8 +242,7 @@ static bool feed_page(struct engine *engine, struct client *client, const struct
             continue;
         /* Skip old versions: a feed shows the current state, and the newer version comes later in it (PROTOCOL.md 5.12). */
         if (versions_superseded(engine, &view)) continue;
-        const struct egress leaving = egress_of(&view, NULL);
-        view.encoded = egress_item(engine, feed->exit, &leaving, view.encoded, &feed->stopped);
+        verdict_attach(reader, feed->exit, &view, &feed->stopped);
         object_send(engine, client, feed->tag, &view, false);
         if (++feed->count == feed->limit) return false;
     }
@@ -272,11 +260,16 @@ static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
 void query_feed_pump(struct engine *engine, struct client *client) {
     struct feed_state *feed = &query_client_of(client)->feed;
     struct policy_facts facts;
+    struct verdict_reader reader;
     struct page page;
     bool more = true;
     uint64_t turn = feed->after + FEED_TURN_ITEMS;
     feed->going = false;
     if (feed_waits(engine, feed)) return;
+    const unsigned labels = feed->selection.labels & selection_labels(feed->tlp_max);
+    const struct verdict_turn verdicts = {feed->exit, labels, NULL, feed->after, &feed->claims_goal};
+    feed->going = !verdict_reader_turn(&reader, engine, &client->principal, &verdicts);
+    if (feed->going) return;
     policy_context_fill(&facts, engine, feed->exit, NULL);
     while (more && channel_backlog(&client->channel) < FEED_BACKLOG_BYTES) {
         feed->going = feed->after >= turn;
@@ -291,7 +284,7 @@ void query_feed_pump(struct engine *engine, struct client *client) {
             query_feed_end(engine, client);
             return;
         }
-        more = feed_page(engine, client, &facts, &page);
+        more = feed_page(&reader, client, &facts, &page);
     }
     /* the feed continues when the client has read its backlog */
     if (more && channel_backlog(&client->channel) >= FEED_BACKLOG_BYTES) return;

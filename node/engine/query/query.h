@@ -8,6 +8,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/state.h"
+#include "node/engine/blocking/verdicts.h"
 
 struct client;
 struct engine;
@@ -25,7 +26,8 @@ struct feed_state {
     bool from_set;
     uint8_t from[AGENCY_ID_BYTES];
     struct selection selection;
-    bool going; /* the feed only paused to let other work run, and can continue at once */
+    uint64_t claims_goal; /* for verdict_reader_turn */
+    bool going;           /* the feed only paused to let other work run, and can continue at once */
 };
 
 /* The state of an unfinished reply to an ASK_PAGE. */
@@ -47,9 +49,10 @@ struct page_state {
     struct scope scope;
     uint64_t *hits; /* cursors of the objects with the requested `ids`, in ascending order */
     size_t hit_count;
-    struct buf out;  /* ANSWER_PAGE under construction */
-    struct buf copy; /* copy of the page being scanned: the cache may evict the original */
-    uint64_t bytes;  /* bytes sent so far in this reply */
+    struct buf out;       /* ANSWER_PAGE under construction */
+    struct buf copy;      /* copy of the page being scanned: the cache may evict the original */
+    uint64_t bytes;       /* bytes sent so far in this reply */
+    uint64_t claims_goal; /* for verdict_reader_turn */
 };
 
 /* The unfinished replies of one connection to the control socket. */
@@ -74,6 +77,10 @@ void query_feed_end(struct engine *engine, struct client *client); /* ends the c
 void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
+
+/* verdict_ask.c: ends a search that has found `found` objects, with the verdict on these readings of the value. */
+enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
+                      const struct observable *values, size_t count) MUST_USE;
 
 /* texts.c: runs one step of a full-text search (node/engine/ledger/ledger_scan.h). Sends the matching objects, then the step's
    counts. */

@@ -25,7 +25,7 @@
 #define FRAME_BYTES        (64 * 1024)
 #define LOOKED_MAX         200000 /* after this many items a page ends even if it is not full */
 #define TURN_ITEMS         4096
-#define RECORD_BYTES_FIXED 23
+#define RECORD_BYTES_FIXED 25
 
 static bool types_take(const struct page_state *page, struct bytes type) {
     for (size_t i = 0; i < page->type_count; i++)
@@ -39,15 +39,14 @@ static bool ids_take(const struct page_state *page, struct bytes id) {
     return page->id_count == 0;
 }
 
-static void record_put(struct engine *engine, struct page_state *page, uint64_t cursor, const struct page_head *head,
-                       const struct item *item, unsigned versions, struct bytes encoded) {
-    struct bytes author = bytes_of_text(engine_agency_name(engine, head->agency_id));
-    const struct page_record record = {.cursor = cursor,
-                                       .added_us = head->added_us + (cursor - head->cursor),
-                                       .tlp = item->tlp,
+static void record_put(struct engine *engine, struct page_state *page, const struct object_view *view, unsigned versions) {
+    const struct page_record record = {.cursor = view->cursor,
+                                       .added_us = view->head.added_us + (view->cursor - view->head.cursor),
+                                       .tlp = view->item.tlp,
                                        .versions = versions,
-                                       .author = author,
-                                       .encoded = encoded};
+                                       .author = bytes_of_text(engine_agency_name(engine, view->author)),
+                                       .encoded = view->encoded,
+                                       .verdict = view->verdict};
     page_record_write(&page->out, &record);
 }
 
@@ -79,32 +78,52 @@ static void page_done(struct engine *engine, struct client *client, bool more) {
     query_page_end(client);
 }
 
+/* The inputs of decisions, which are the same for all objects of a turn. */
+struct deciding {
+    struct policy_facts facts;
+    struct verdict_reader reader;
+};
+
+/* Decodes an item as its publisher wrote it: a re-shared object stays in its wrapper, which no page shows. */
+static bool view_of(struct object_view *out, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
+    out->head = *head;
+    out->cursor = cursor;
+    out->author = out->head.agency_id;
+    out->via = NULL;
+    out->encoded = encoded;
+    out->verdict = (struct object_verdict){0};
+    return item_decode(&out->item, encoded) == OK;
+}
+
 /* Adds one item to the reply, or skips it. False: the item does not fit, so more objects remain. */
-static bool item_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor,
-                      const struct page_head *head, const struct item *item, struct bytes encoded) {
+static bool item_take(struct engine *engine, struct client *client, struct deciding *deciding, struct object_view *view) {
     struct page_state *page = &query_client_of(client)->page;
+    const struct item *item = &view->item;
     unsigned versions = 0;
     if (((page->labels >> item->tlp) & 1) == 0 || !types_take(page, item->type) || !ids_take(page, item->id)) return true;
-    if (owed_is_copy(engine, cursor)) return true;
-    const struct egress leaving = {head, head->agency_id, item, &page->scope, cursor, NULL};
-    if (item->tlp == TLP_RED || !egress_allowed(engine, facts, &leaving)) return true;
+    if (owed_is_copy(engine, view->cursor)) return true;
+    const struct egress leaving = egress_of(view, &page->scope);
+    if (item->tlp == TLP_RED || !egress_allowed(engine, &deciding->facts, &leaving)) return true;
     if (page->versions != 0) {
-        versions =
-            versions_of(engine, cursor, head, item, page->labels, &page->scope) & (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
+        versions = versions_of(engine, view->cursor, &view->head, item, page->labels, &page->scope) &
+                   (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
         if ((versions & page->versions & ~(unsigned)PAGE_RECORD_COPIED) == 0) return true;
     }
     if (page->count == page->limit || page->bytes > CONTROL_PAGE_BYTES_MAX) return false;
-    encoded = egress_item(engine, page->exit, &leaving, encoded, NULL);
-    if (page->out.size + encoded.size + TRUST_NAME_BYTES_MAX + RECORD_BYTES_FIXED > FRAME_BYTES) out_send(engine, client);
-    record_put(engine, page, cursor, head, item, versions, encoded);
+    /* An earlier version has no verdict: the newest one speaks for the object. */
+    const bool newest =
+        page->versions != 0 ? (versions & CONTROL_VERSION_LAST) != 0 : claim_possible(item) && !versions_superseded(engine, view);
+    if (newest || page->exit == POLICY_BLOCKING) verdict_attach(&deciding->reader, page->exit, view, NULL);
+    if (page->out.size + view->encoded.size + TRUST_NAME_BYTES_MAX + RECORD_BYTES_FIXED > FRAME_BYTES) out_send(engine, client);
+    record_put(engine, page, view, versions);
     page->count++;
-    page->bytes += encoded.size;
+    page->bytes += view->encoded.size;
     return true;
 }
 
 /* Processes the items of a stored page that come after `after`. False: more objects remain than fit. */
-static bool page_take(struct engine *engine, struct client *client, const struct policy_facts *facts, const struct page *stored) {
-    struct item item;
+static bool page_take(struct engine *engine, struct client *client, struct deciding *deciding, const struct page *stored) {
+    struct object_view view;
     struct page_state *page = &query_client_of(client)->page;
     struct page_head head = stored->head;
     bool retracted = revocation_hides(engine, head.node_id, head.seq);
@@ -113,9 +132,9 @@ static bool page_take(struct engine *engine, struct client *client, const struct
     for (uint64_t cursor = head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (cursor <= page->after) continue;
         page->looked++;
-        bool good = item_decode(&item, encoded) == OK;
-        if (good) labelmap_note(&engine->labels, cursor, item.tlp);
-        if (good && !retracted && !item_take(engine, client, facts, cursor, &head, &item, encoded)) return false;
+        bool good = view_of(&view, &head, cursor, encoded);
+        if (good) labelmap_note(&engine->labels, cursor, view.item.tlp);
+        if (good && !retracted && !item_take(engine, client, deciding, &view)) return false;
         page->after = cursor;
     }
     page->after = head.cursor + head.item_count - 1;
@@ -218,19 +237,18 @@ static uint64_t next_cursor(struct page_state *page) {
 }
 
 /* If the request names ids, only the items with these ids are examined. */
-static bool hit_take(struct engine *engine, struct client *client, const struct policy_facts *facts, uint64_t cursor) {
-    struct item item;
+static bool hit_take(struct engine *engine, struct client *client, struct deciding *deciding, uint64_t cursor) {
+    struct object_view view;
     struct buf *copy = &query_client_of(client)->page.copy;
     struct page_head head;
     struct bytes encoded;
     bool fits = true;
     query_client_of(client)->page.looked++;
-    if (store_item(engine->store, cursor, &head, &item, &encoded) == OK && !revocation_hides(engine, head.node_id, head.seq)) {
+    if (store_item(engine->store, cursor, &head, &view.item, &encoded) == OK && !revocation_hides(engine, head.node_id, head.seq)) {
         buf_clear(copy);
         buf_put(copy, encoded);
         encoded = bytes_of_buf(copy);
-        if (!copy->failed && item_decode(&item, encoded) == OK)
-            fits = item_take(engine, client, facts, cursor, &head, &item, encoded);
+        if (!copy->failed && view_of(&view, &head, cursor, encoded)) fits = item_take(engine, client, deciding, &view);
     }
     if (fits) query_client_of(client)->page.after = cursor;
     return fits;
@@ -238,7 +256,7 @@ static bool hit_take(struct engine *engine, struct client *client, const struct 
 
 /* Continues the reply for one turn; other requests run between turns. */
 void query_page_pump(struct engine *engine, struct client *client) {
-    struct policy_facts facts; /* of the exit: the same for all objects of a turn */
+    struct deciding deciding;
     struct page_state *page = &query_client_of(client)->page;
     uint64_t turn = page->looked + TURN_ITEMS;
     bool fits = true;
@@ -247,20 +265,22 @@ void query_page_pump(struct engine *engine, struct client *client) {
         tombstones_pump(engine, client);
         return;
     }
-    policy_context_fill(&facts, engine, page->exit, NULL);
+    const struct verdict_turn verdicts = {page->exit, page->labels, &page->scope, page->after, &page->claims_goal};
+    if (!verdict_reader_turn(&deciding.reader, engine, &client->principal, &verdicts)) return;
+    policy_context_fill(&deciding.facts, engine, page->exit, NULL);
     while (fits && page->looked < LOOKED_MAX) {
         struct page stored;
         if (page->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* continues later */
         uint64_t cursor = next_cursor(page);
         if (page->id_count > 0) {
             if (cursor == 0) break;
-            fits = hit_take(engine, client, &facts, cursor);
+            fits = hit_take(engine, client, &deciding, cursor);
             continue;
         }
         err = page_next(engine, page, &stored);
         if (err == ERR_BUSY) continue;
         if (err != OK) break;
-        fits = page_take(engine, client, &facts, &stored);
+        fits = page_take(engine, client, &deciding, &stored);
     }
     if (err == OK || err == ERR_NOT_FOUND) {
         page_done(engine, client, !fits || page->looked >= LOOKED_MAX);

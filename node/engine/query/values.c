@@ -3,11 +3,13 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/formats/values/tlsprint.h"
+#include "node/engine/blocking/blocklists.h"
 
 /* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
    the client asks again. The client uses `search` to get the matching objects that it may see. */
 
-#define TURN_ITEMS 4096
+#define TURN_ITEMS  4096
+#define TURN_CLAIMS 8192 /* cursors, where only indicators are wanted: their claims are quick to read */
 /* the collected values are sent once they reach this size, which is well below the size limit of a frame */
 #define FRAME_BYTES (128 * 1024)
 
@@ -23,33 +25,49 @@ static void item_put(struct buf *out, const struct item *item) {
     }
 }
 
-static void page_put(const struct page *page, uint64_t after, bool all, struct buf *out) {
+static void page_put(const struct page *page, uint64_t after, struct buf *out) {
     struct item item;
     struct cursor walk = cursor_of(page->plain);
     struct bytes encoded;
     for (uint64_t cursor = page->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (cursor <= after || encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-        if (all || bytes_equal_text(item.type, "indicator")) item_put(out, &item);
+        item_put(out, &item);
     }
+}
+
+/* Appends the values of the next page, or only those of the next span's indicators, and moves *after. ERR_NOT_FOUND: the end. */
+static enum err next_put(struct engine *engine, bool all, uint64_t *after, struct buf *out) {
+    struct page page;
+    struct claims *claims = &blocklists_of(engine)->claims;
+    if (*after >= claims_end(engine)) return ERR_NOT_FOUND;
+    const enum err err = all ? store_page_from(engine->store, *after + 1, &page) : claims_after(claims, engine, *after);
+    if (err != OK) return err;
+    if (all) page_put(&page, *after, out);
+    while (!all && claims_next(claims)) item_put(out, &claims->view.item);
+    *after = all ? page.head.cursor + page.head.item_count - 1 : claims->last;
+    return OK;
+}
+
+/* The client joins the frames, so a value may span two. */
+static void values_send(struct client *client, uint64_t tag, struct buf *out) {
+    for (size_t at = 0; at < out->size; at += FRAME_BYTES)
+        server_answer(client, FRAME_ANSWER_VALUES, tag,
+                      bytes_of(out->data + at, out->size - at < FRAME_BYTES ? out->size - at : FRAME_BYTES));
+    buf_clear(out);
 }
 
 enum err query_values(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_held *ask = frame->record;
-    struct page page;
     enum err err = OK;
-    uint64_t after = ask->after, end = after + TURN_ITEMS;
+    uint64_t after = ask->after, end = after + (ask->all ? TURN_ITEMS : TURN_CLAIMS);
     struct buf *out = &engine->scratch;
     buf_clear(out);
     if (after == 0) ledger_access(engine, client, "match");
-    while (after < end && (err = store_page_from(engine->store, after + 1, &page)) == OK) {
-        page_put(&page, after, ask->all, out);
-        after = page.head.cursor + page.head.item_count - 1;
-        if (out->size < FRAME_BYTES) continue;
-        server_answer(client, FRAME_ANSWER_VALUES, frame->tag, bytes_of_buf(out));
-        buf_clear(out);
+    while (after < end && (err = next_put(engine, ask->all, &after, out)) == OK) {
+        if (out->size >= FRAME_BYTES) values_send(client, frame->tag, out);
     }
     if (err != OK && err != ERR_NOT_FOUND) return server_refuse(client, err, "a stored page cannot be read: it is damaged on disk");
-    if (out->size > 0) server_answer(client, FRAME_ANSWER_VALUES, frame->tag, bytes_of_buf(out));
+    values_send(client, frame->tag, out);
     uint64_t told[2] = {after, err == OK};
     return server_counts(client, frame->tag, told, 2);
 }

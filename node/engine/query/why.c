@@ -19,6 +19,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/engine/blocking/verdicts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -146,6 +147,15 @@ static enum policy_exit decide(struct engine *engine, const struct target *targe
     return exit;
 }
 
+/* The policy may allow an indicator whose value still does not block. Of several values, some may. */
+static void verdict_put(const struct object_view *view, struct verdict *verdict) {
+    const enum verdict_reason reason = view->verdict.own;
+    if (!verdict->allow || view->item.observable_count != 1 || reason == VERDICT_UNREPORTED || reason == VERDICT_REPORTED) return;
+    verdict->allow = false;
+    verdict->rule = verdict_reason_name(reason);
+    snprintf(verdict->reason, sizeof verdict->reason, "its value is not blocked: %s", verdict_reason_text(reason));
+}
+
 static void decision_put(struct engine *engine, struct buf *out, const struct target *target, const struct object_view *view,
                          const struct quarantine_verdict *held, const struct sent *sent) {
     const struct item *item = &view->item;
@@ -157,6 +167,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     held_put(engine, held, &verdict);
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
+    if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
     pack_write_map(out, 8);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),
                   KEY("exit", policy_exit_name(exit) ? policy_exit_name(exit) : "unknown"), KEY("allow", verdict.allow),
@@ -197,6 +208,8 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
     struct query_newest newest;
     uint64_t cursors[WHY_HITS_MAX];
     uint32_t count = 0;
+    struct verdict_reader reader;
+    verdict_reader_of(&reader, engine, &client->principal);
     policy_context_fill(&own, engine, people_exit(client), NULL);
     query_newest_begin(&newest);
     size_t hits = store_find_id(engine->store, id, cursors, WHY_HITS_MAX);
@@ -217,7 +230,7 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
         const struct sent sent = sent_state(engine, target, id, &view);
         /* read the object again: the calls above may have evicted its page from the cache */
-        if (object_view_at(engine, &view, cursors[i]) != OK) {
+        if (verdict_view_at(&reader, &view, cursors[i]) != OK) {
             count--;
             continue;
         }

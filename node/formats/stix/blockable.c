@@ -309,6 +309,7 @@ void blockable_end(struct blockable_reader *reader) {
     uint64_t from_ms = reader->valid_from_ms;
     if (from_ms <= reader->item->modified_ms) from_ms = from_ms > CLOCK_AHEAD_MS ? from_ms - CLOCK_AHEAD_MS : 0;
     out->answer = answer_of(reader);
+    out->harmless = reader->benign || reader->told;
     out->from_ms = from_ms > reader->start_ms ? from_ms : reader->start_ms;
     out->until_ms = reader->valid_until_ms;
     if (reader->stop_ms != 0 && (out->until_ms == 0 || reader->stop_ms < out->until_ms)) out->until_ms = reader->stop_ms;

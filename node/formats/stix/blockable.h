@@ -25,6 +25,7 @@ enum blockable_answer {
 struct blockable {
     enum blockable_answer answer;
     bool joined;                /* the pattern combines values as for BLOCKABLE_JOINED, even if another result takes precedence */
+    bool harmless;              /* as for BLOCKABLE_BENIGN or BLOCKABLE_TOLD, even if another result takes precedence */
     uint64_t from_ms, until_ms; /* the period of blocking in wall time, excluding until_ms; until_ms 0: no end */
     size_t missing;             /* values that the text asks to block and that are not indexed */
     uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables, set if it is to be blocked */

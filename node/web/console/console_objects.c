@@ -9,6 +9,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
+#include "node/control/verdict_told.h"
 
 #include <stdlib.h>
 
@@ -115,9 +116,12 @@ static size_t parts_count(struct bytes text) {
 }
 
 static void found_put(struct objects *objects, struct observable first, size_t parts, struct bytes done, struct buf *out) {
-    uint64_t found;
-    if (!told_counts_read(&found, 1, done)) found = objects->count;
-    buf_put_format(out, "],\"found\":%llu", (unsigned long long)found);
+    struct told_verdict told;
+    struct json_out json = json_out_of(out);
+    if (!told_verdict_read(&told, done)) told = (struct told_verdict){.count = objects->count};
+    buf_put_text(out, "],");
+    json_out_keys(&json, KEY("found", told.count));
+    value_verdict_json(&json, &told.verdict);
     buf_put_format(out, ",\"parts\":%zu", parts);
     if (first.kind == OBSERVABLE_DOMAIN || within_network(first))
         buf_put_format(out, ",\"outer\":\"%s\"", first.kind == OBSERVABLE_DOMAIN ? "domain" : "network");

@@ -62,6 +62,14 @@ function summary(answer, value) {
     el(
       "dl",
       {},
+      answer.verdict
+        ? fact(
+            t("verdict"),
+            el("strong", { id: "verdict" }, t("verdict." + answer.verdict)),
+            ": " + t("reason." + answer.verdict_reason),
+            answer.verdict_detail ? [" (", foreign(answer.verdict_detail, 80), ")"] : "",
+          )
+        : null,
       fact(
         t("reported.by"),
         authors.slice(0, 6).map((each, at) => [at > 0 ? ", " : "", foreign(each, 60)]),

@@ -157,8 +157,14 @@ static void test_end_and_taken(void **state) {
 static void test_records(void **state) {
     (void)state;
     const struct page_record written[] = {
-        {1, 2, TLP_CLEAR, CONTROL_VERSION_LAST, bytes_of_text("cert.example"), bytes_of_text("an item")},
-        {3, 0, TLP_RED, CONTROL_VERSION_GONE, bytes_of_text(""), bytes_of_text("")},
+        {1,
+         2,
+         TLP_CLEAR,
+         CONTROL_VERSION_LAST,
+         bytes_of_text("cert.example"),
+         bytes_of_text("an item"),
+         {VERDICT_REPORTED, VERDICT_PAP}},
+        {3, 0, TLP_RED, CONTROL_VERSION_GONE, bytes_of_text(""), bytes_of_text(""), {0}},
     };
     struct page_record read;
     struct buf body = {0};
@@ -168,6 +174,7 @@ static void test_records(void **state) {
     for (size_t i = 0; i < 2; i++) {
         assert_true(page_record_next(&read, &in));
         assert_true(read.cursor == written[i].cursor && read.added_us == written[i].added_us && read.tlp == written[i].tlp);
+        assert_true(read.verdict.value == written[i].verdict.value && read.verdict.own == written[i].verdict.own);
         assert_true(page_record_gone(&read) == (i == 1));
         assert_true(bytes_equal(read.author, written[i].author) && bytes_equal(read.encoded, written[i].encoded));
     }

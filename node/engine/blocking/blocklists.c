@@ -1,0 +1,342 @@
+#include "node/engine/blocking/blocklists.h"
+
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/verdicts.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/policy/lifetime.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/values/observable.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define STEP_SPANS       4
+#define STEP_VALUES      64
+#define LONG_CURSORS     20000 /* so many claims are weighed only once the node knows which ids occur once */
+#define DOUBTS_BYTES_MIN (64 * 1024)
+#define UNUSED_MS        (48ull * 3600 * 1000) /* after which a list's memory is freed */
+#define TURNS_MAX        5
+
+/* --- values to decide again --- */
+
+/* They may be values that were erased. */
+static void doubts_clear(struct doubts *doubts) {
+    if (doubts->values.size > 0) sodium_memzero(doubts->values.data, doubts->values.size);
+    buf_free(&doubts->values);
+    *doubts = (struct doubts){0};
+}
+
+/* Deciding one value costs as much as weighing some dozen claims, so a pass is cheaper for many. */
+static void doubts_bound(const struct engine *engine, struct doubts *doubts) {
+    if (!doubts->all && !doubts->values.failed && doubts->values.size <= DOUBTS_BYTES_MIN + claims_end(engine) / 2) return;
+    doubts_clear(doubts);
+    doubts->all = true;
+}
+
+static void doubt(const struct engine *engine, struct doubts *doubts, struct observable value, bool overrules) {
+    const bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
+    /* The index does not find the addresses inside a network. */
+    doubts->all |= overrules && address && value.value.data[value.value.size - 1] < 8 * (value.value.size - 1);
+    if (!doubts->all) {
+        buf_put_u8(&doubts->values, (uint8_t)value.kind);
+        buf_put_u16(&doubts->values, (uint16_t)value.value.size);
+        buf_put(&doubts->values, value.value);
+    }
+    doubts_bound(engine, doubts);
+}
+
+static void on_touched(struct engine *engine, struct observable value, bool overrules) {
+    doubt(engine, &blocklists_of(engine)->coming, value, overrules);
+}
+
+static void doubts_hand_out(struct engine *engine) {
+    struct blocklists *all = blocklists_of(engine);
+    if (recalls_of(engine)->writing || (all->coming.values.size == 0 && !all->coming.all)) return;
+    for (size_t i = 0; i < BLOCKLISTS_MAX; i++) {
+        struct doubts *doubts = all->lists[i] ? &all->lists[i]->doubts : NULL;
+        if (!doubts) continue;
+        doubts->all |= all->coming.all;
+        buf_put(&doubts->values, bytes_of_buf(&all->coming.values));
+        doubts_bound(engine, doubts);
+    }
+    doubts_clear(&all->coming);
+}
+
+static enum err doubts_decide(struct verdict_reader *reader, struct blocklist *list) {
+    struct doubts *doubts = &list->doubts;
+    struct cursor in = cursor_of(bytes_of_buf(&doubts->values));
+    cursor_take(&in, doubts->done);
+    for (int i = 0; i < STEP_VALUES && in.left > 0; i++) {
+        struct observable value = {.kind = (enum observable_kind)cursor_u8(&in)};
+        value.value = cursor_take(&in, cursor_u16(&in));
+        const uint64_t key = claim_key(reader->engine, value), witness = verdict_witness(reader, value);
+        if (store_find_result(reader->engine->store) != OK) return store_find_result(reader->engine->store);
+        if (witness == 0) blockset_remove(&list->set, key);
+        if (witness != 0 && !blockset_put(&list->set, key, value.kind, witness)) return ERR_MEMORY;
+        doubts->done = doubts->values.size - in.left;
+    }
+    if (in.left > 0) return ERR_BUSY;
+    if (!doubts->all) doubts_clear(doubts);
+    return OK;
+}
+
+/* --- the clock --- */
+
+static void earlier(uint64_t *so_far_ms, uint64_t time_ms) {
+    if (time_ms != 0 && (*so_far_ms == 0 || time_ms < *so_far_ms)) *so_far_ms = time_ms;
+}
+
+/* The times at which the verdict on the current indicator may change by itself; 0: none. */
+static void turns_of_claim(const struct engine *engine, const struct claims *claims, uint64_t out[static TURNS_MAX]) {
+    struct marks marks;
+    const struct item *item = &claims->view.item;
+    const bool marked = item->marks.size > 0 && marks_decode(&marks, item->marks) == OK;
+    out[0] = claims->claim.from_ms;
+    out[1] = claims->claim.until_ms;
+    out[2] = lifetime_end_here_ms(engine, &claims->view.head, item);
+    out[3] = marked ? marks.iep.start_ms : 0;
+    out[4] = marked ? marks.iep.end_ms : 0;
+}
+
+static bool turns_note(const struct engine *engine, struct blocklist *list, const struct claims *claims, uint64_t now_ms) {
+    uint64_t turns_ms[TURNS_MAX], next_ms = 0;
+    const size_t span = claims->view.cursor / STORE_SPAN_CURSORS;
+    turns_of_claim(engine, claims, turns_ms);
+    for (size_t i = 0; i < TURNS_MAX; i++) earlier(&next_ms, turns_ms[i] > now_ms ? turns_ms[i] : 0);
+    if (next_ms == 0) return true;
+    if (span >= list->span_count) {
+        const size_t count = 2 * span + 1;
+        uint64_t *grown = realloc(list->turns_ms, count * sizeof *grown);
+        if (!grown) return false;
+        memset(grown + list->span_count, 0, (count - list->span_count) * sizeof *grown);
+        list->turns_ms = grown;
+        list->span_count = count;
+    }
+    earlier(&list->turns_ms[span], next_ms);
+    earlier(&list->turn_ms, next_ms);
+    return true;
+}
+
+static void claim_doubt(const struct engine *engine, struct blocklist *list, const struct claims *claims) {
+    for (size_t i = 0; i < claims->view.item.observable_count; i++)
+        doubt(engine, &list->doubts, claims->view.item.observables[i], claims->claim.says[i] & CLAIM_OVERRULES);
+}
+
+/* Doubts the values of the span's indicators that have come into force or ended. */
+static enum err span_turn(struct engine *engine, struct blocklist *list, size_t span, uint64_t now_ms) {
+    struct claims *claims = &blocklists_of(engine)->claims;
+    const uint64_t since_ms = list->turns_ms[span], end = (span + 1) * STORE_SPAN_CURSORS - 1;
+    list->turns_ms[span] = 0;
+    for (uint64_t at = span > 0 ? span * STORE_SPAN_CURSORS - 1 : 0; at < end && at < list->at; at = claims->last) {
+        const enum err err = claims_after(claims, engine, at);
+        if (err != OK) return err;
+        while (claims_next(claims) && claims->view.cursor <= end) {
+            uint64_t turns_ms[TURNS_MAX];
+            bool turned = false;
+            turns_of_claim(engine, claims, turns_ms);
+            for (size_t i = 0; i < TURNS_MAX; i++) turned |= turns_ms[i] >= since_ms && turns_ms[i] <= now_ms;
+            if (turned) claim_doubt(engine, list, claims);
+            if (!turns_note(engine, list, claims, now_ms)) return ERR_MEMORY;
+        }
+    }
+    return OK;
+}
+
+static enum err turns_take(struct engine *engine, struct blocklist *list, uint64_t now_ms) {
+    uint64_t next_ms = 0;
+    int left = STEP_SPANS;
+    if (list->turn_ms == 0 || list->turn_ms > now_ms) return OK;
+    for (size_t span = 0; span < list->span_count; span++) {
+        const bool due = list->turns_ms[span] != 0 && list->turns_ms[span] <= now_ms;
+        if (due && left-- == 0) return ERR_BUSY;
+        const enum err err = due ? span_turn(engine, list, span, now_ms) : OK;
+        if (err != OK) return err;
+        earlier(&next_ms, list->turns_ms[span]);
+    }
+    list->turn_ms = next_ms;
+    return OK;
+}
+
+/* --- weighing claims --- */
+
+static bool claim_weigh(struct verdict_reader *reader, struct blocklist *list, struct claims *claims) {
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    struct engine *engine = reader->engine;
+    const struct item *item = &claims->view.item;
+    if (!turns_note(engine, list, claims, reader->seen.context.now_ms)) return false;
+    /* A report that does not block may still be the second source of one that waits. */
+    if (!list->passing && quarantine_min_sources(engine) > 1) claim_doubt(engine, list, claims);
+    if (!(reader->labels >> item->tlp & 1) || !claims_stands(claims, engine)) return true;
+    if (!verdict_weigh(reader, &claims->view, &claims->claim, reasons)) return true;
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const struct observable value = item->observables[i];
+        if (reasons[i] != VERDICT_REPORTED || observable_doubles(item, i)) continue;
+        if (!blockset_put(&list->set, claim_key(engine, value), value.kind, claims->view.cursor)) return false;
+    }
+    return true;
+}
+
+static enum err claims_weigh(struct verdict_reader *reader, struct blocklist *list, uint64_t goal) {
+    struct claims *claims = &blocklists_of(reader->engine)->claims;
+    const uint64_t followed = overrules_of(reader->engine)->at;
+    for (int i = 0; i < STEP_SPANS && list->at < followed; i++) {
+        const enum err err = claims_after(claims, reader->engine, list->at);
+        if (err != OK) return err;
+        while (claims_next(claims) && claims->view.cursor <= followed)
+            if (!claim_weigh(reader, list, claims)) return ERR_MEMORY;
+        list->at = claims->last < followed ? claims->last : followed;
+    }
+    if (list->at < goal && list->at < claims_end(reader->engine)) return ERR_BUSY;
+    if (list->passing) blockset_sweep(&list->set);
+    list->passing = false;
+    list->set.recording = true;
+    return OK;
+}
+
+/* --- keeping a list current --- */
+
+static uint64_t terms_now(const struct engine *engine) {
+    return overrules_other_fence(engine) << 2 | (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
+}
+
+static uint64_t conditions_now(struct engine *engine) {
+    struct policy_facts facts;
+    uint64_t passed = 0; /* starts and ends of groups */
+    policy_context_fill(&facts, engine, POLICY_BLOCKING, NULL);
+    for (size_t i = 0; i < facts.reader.group_count; i++) {
+        passed += facts.reader.groups[i].starts_ms <= facts.context.now_ms;
+        passed += facts.reader.groups[i].ends_ms <= facts.context.now_ms;
+    }
+    return engine->facts_changes << 16 ^ passed;
+}
+
+static bool needs_pass(struct engine *engine, const struct blocklist *list) {
+    const bool clock_set_back = engine_wall_ms(engine) + 1000 < list->looked_ms;
+    return list->doubts.all || clock_set_back || list->terms != terms_now(engine) ||
+           (list->conditional && list->conditions != conditions_now(engine));
+}
+
+static void pass_begin(struct engine *engine, struct blocklist *list) {
+    doubts_clear(&list->doubts);
+    blockset_doubt(&list->set);
+    if (list->span_count > 0) memset(list->turns_ms, 0, list->span_count * sizeof *list->turns_ms);
+    list->turn_ms = 0;
+    list->at = 0;
+    list->passing = true;
+    list->passes++;
+    list->terms = terms_now(engine);
+    list->conditions = conditions_now(engine);
+    list->conditional = false;
+    list->looked_ms = 0;
+}
+
+struct blocklist_goal blocklist_goal(const struct engine *engine, const struct blocklist *list) {
+    return (struct blocklist_goal){claims_end(engine), list->passes};
+}
+
+bool blocklist_current(struct engine *engine, struct blocklist *list) {
+    doubts_hand_out(engine);
+    return !list->passing && list->at >= claims_end(engine) && list->doubts.values.size == 0 && !needs_pass(engine, list) &&
+           (list->turn_ms == 0 || list->turn_ms > engine_wall_ms(engine));
+}
+
+enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) {
+    struct verdict_reader reader;
+    if (!overrules_reach(engine, goal.cursor)) return ERR_BUSY;
+    doubts_hand_out(engine);
+    const bool may_pass = list->passes == goal.passes; /* one pass that began after the request is enough for it */
+    if (!list->passing && may_pass && needs_pass(engine, list)) pass_begin(engine, list);
+    if (list->at + LONG_CURSORS < goal.cursor) versions_begin(engine);
+    if (list->at + LONG_CURSORS < goal.cursor && versions_busy(engine)) return ERR_BUSY;
+    verdict_reader_of(&reader, engine, &list->rights);
+    reader.followed = true;
+    const uint64_t now_ms = reader.seen.context.now_ms;
+    if (now_ms > list->looked_ms) list->looked_ms = now_ms;
+    enum err err = claims_weigh(&reader, list, goal.cursor);
+    if (err == OK) err = turns_take(engine, list, now_ms);
+    if (err == OK) err = doubts_decide(&reader, list);
+    list->conditional |= reader.conditional;
+    if (err != OK && err != ERR_BUSY) list->doubts.all = true;
+    return err == OK && list->passes == goal.passes && needs_pass(engine, list) ? ERR_BUSY : err;
+}
+
+/* --- the lists --- */
+
+static bool same_rights(const struct principal *a, const struct principal *b) {
+    return a->labels == b->labels && a->group_labels == b->group_labels && a->exits == b->exits && a->scope.any == b->scope.any &&
+           a->scope.only == b->scope.only && a->scope.count == b->scope.count &&
+           memcmp(a->scope.groups, b->scope.groups, a->scope.count * sizeof *a->scope.groups) == 0;
+}
+
+static void list_drop(struct blocklist **place) {
+    if (!*place) return;
+    blockset_free(&(*place)->set);
+    doubts_clear(&(*place)->doubts);
+    free((*place)->turns_ms);
+    free(*place);
+    *place = NULL;
+}
+
+enum err blocklist_enter(struct engine *engine, const struct principal *principal, struct blocklist **out) {
+    struct blocklist **lists = blocklists_of(engine)->lists, **spare = NULL;
+    *out = NULL;
+    for (size_t i = 0; i < BLOCKLISTS_MAX && !*out; i++) {
+        if (lists[i] && same_rights(&lists[i]->rights, principal)) *out = lists[i];
+        if (lists[i] && lists[i]->users > 0) continue;
+        if (!spare || (*spare && (!lists[i] || lists[i]->used_ms < (*spare)->used_ms))) spare = &lists[i];
+    }
+    if (!*out) {
+        if (!spare) return ERR_BUSY;
+        list_drop(spare);
+        *out = *spare = calloc(1, sizeof **out);
+        if (!*out) return ERR_MEMORY;
+        (*out)->rights = *principal;
+        (*out)->doubts.all = true;
+    }
+    overrules_of(engine)->touched = on_touched;
+    (*out)->users++;
+    return OK;
+}
+
+void blocklist_leave(struct engine *engine, struct blocklist *list) {
+    list->users--;
+    list->used_ms = engine_monotonic_ms(engine);
+}
+
+/* Decides doubted values without waiting for a request, so that erased ones do not stay in memory. Passes wait for a request. */
+void blocklists_work(struct engine *engine) {
+    struct blocklists *all = blocklists_of(engine);
+    bool any = false;
+    if (!overrules_of(engine)->touched) return;
+    doubts_hand_out(engine);
+    for (size_t i = 0; i < BLOCKLISTS_MAX; i++) {
+        struct blocklist *list = all->lists[i];
+        if (list && list->users == 0 && engine_monotonic_ms(engine) - list->used_ms > UNUSED_MS) list_drop(&all->lists[i]);
+        any |= all->lists[i] != NULL;
+        if (!all->lists[i] || list->users > 0 || list->doubts.values.size == 0) continue;
+        struct verdict_reader reader;
+        verdict_reader_of(&reader, engine, &list->rights);
+        const enum err err = doubts_decide(&reader, list);
+        list->conditional |= reader.conditional;
+        list->doubts.all |= err != OK && err != ERR_BUSY;
+        doubts_bound(engine, &list->doubts);
+        if (err == ERR_BUSY) engine_wake_at(engine, 0);
+    }
+    if (!any) overrules_of(engine)->touched = NULL;
+}
+
+void blocklists_stored(struct engine *engine, uint64_t ticket) {
+    (void)ticket;
+    doubts_hand_out(engine);
+}
+
+void blocklists_free(struct engine *engine) {
+    struct blocklists *all = blocklists_of(engine);
+    for (size_t i = 0; i < BLOCKLISTS_MAX; i++) list_drop(&all->lists[i]);
+    doubts_clear(&all->coming);
+    claims_free(&all->claims);
+}

@@ -1,0 +1,377 @@
+#include "node/engine/blocking/verdicts.h"
+
+#include "node/engine/blocking/egress.h"
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/quarantine.h"
+#include "node/engine/objects/newest.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/policy/reading_facts.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/export/export_value.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/search_key.h"
+
+#include <string.h>
+
+#define HITS_MAX          65536 /* cursors fetched for one value, to find the newest among them */
+#define OVERRULING_MAX    4096
+#define OVERRULING_WORDS  128
+#define OVERRULING_CACHED 16
+#define FOLLOW_AT_ONCE    (2 * STORE_SPAN_CURSORS) /* so few new objects are read before any verdict, instead of asking the index */
+/* Other objects that are read for the verdict that travels with one indicator: a feed has millions. */
+#define ATTACHED_READS 64
+
+/* --- readers --- */
+
+void verdict_reader_at(struct verdict_reader *out, struct engine *engine, enum policy_exit exit, unsigned labels,
+                       const struct scope *scope) {
+    const uint64_t end = claims_end(engine);
+    const bool followed = overrules_of(engine)->at + FOLLOW_AT_ONCE >= end && overrules_reach(engine, end);
+    *out = (struct verdict_reader){.engine = engine, .labels = labels, .scope = scope, .followed = followed};
+    policy_context_fill(&out->seen, engine, exit, NULL);
+    policy_context_fill(&out->blocking, engine, POLICY_BLOCKING, NULL);
+}
+
+void verdict_reader_of(struct verdict_reader *out, struct engine *engine, const struct principal *principal) {
+    enum policy_exit exit = principal->role == BY_TOKEN ? POLICY_TAXII : POLICY_LOCAL;
+    while (exit < POLICY_METRICS && !(principal->exits >> exit & 1)) exit++;
+    verdict_reader_at(out, engine, exit, principal->scope.only ? principal->group_labels : principal->labels, &principal->scope);
+    out->blocks = principal->exits >> POLICY_BLOCKING & 1;
+}
+
+bool verdict_reader_turn(struct verdict_reader *out, struct engine *engine, const struct principal *principal,
+                         const struct verdict_turn *turn) {
+    if (*turn->goal <= turn->position) *turn->goal = claims_end(engine);
+    if (!overrules_reach(engine, *turn->goal)) return false;
+    if (turn->exit == POLICY_BLOCKING)
+        verdict_reader_of(out, engine, principal);
+    else
+        verdict_reader_at(out, engine, turn->exit, turn->labels, turn->scope);
+    out->followed = true;
+    return true;
+}
+
+static bool is_own(const struct verdict_reader *reader, const struct object_view *view) {
+    return memcmp(view->author, reader->engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+/* May the reader see the object? *rule: the rule that keeps it out of blocking exports; null: none does. */
+static bool sees(struct verdict_reader *reader, const struct object_view *view, const char **rule) {
+    struct marks marks;
+    const struct egress leaving = egress_of(view, reader->scope);
+    if (!(reader->labels >> view->item.tlp & 1)) return false;
+    if (!reader->conditional && view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK)
+        reader->conditional = marks.group.size > 0 || reading_facts_needed(&marks);
+    reader->conditional |= view->via != NULL;
+    const bool may_block = egress_policy(reader->engine, &reader->blocking, &leaving, rule);
+    return (may_block && reader->blocks) || egress_policy(reader->engine, &reader->seen, &leaving, NULL);
+}
+
+/* --- benign verdicts and revocations --- */
+
+/* What may overrule the reports of one value, as one reader sees it: the newest word of each kind by each agency. */
+struct overruling {
+    uint64_t reader, key; /* the serial of the reader's facts, and claim_key of the value */
+    size_t count;
+    struct overruling_word {
+        uint8_t author[AGENCY_ID_BYTES];
+        enum verdict_reason reason; /* VERDICT_BENIGN, VERDICT_OWN_BENIGN or VERDICT_OWN_REVOKED */
+        uint64_t modified_ms;
+    } words[OVERRULING_WORDS];
+};
+
+static void word_add(struct overruling *out, const struct object_view *view, enum verdict_reason reason) {
+    size_t at = 0;
+    while (at < out->count &&
+           (out->words[at].reason != reason || memcmp(out->words[at].author, view->author, AGENCY_ID_BYTES) != 0))
+        at++;
+    if (at == OVERRULING_WORDS && reason == VERDICT_BENIGN) return;
+    if (at == OVERRULING_WORDS) at = reason == VERDICT_OWN_BENIGN ? 0 : 1; /* this agency's word always has a place */
+    if (at < out->count && out->words[at].reason == reason && out->words[at].modified_ms > view->item.modified_ms) return;
+    out->count += at == out->count;
+    out->words[at] = (struct overruling_word){.reason = reason, .modified_ms = view->item.modified_ms};
+    memcpy(out->words[at].author, view->author, AGENCY_ID_BYTES);
+}
+
+static void words_add(struct verdict_reader *reader, struct overruling *out, const struct object_view *view,
+                      struct observable value) {
+    struct claim claim;
+    const char *rule;
+    const bool own = is_own(reader, view);
+    claim_read(&claim, &view->item);
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        if (!claim_overrules(&claim, i, own) || !verdict_covers(view->item.observables[i], value)) continue;
+        if (!sees(reader, view, &rule) || versions_superseded(reader->engine, view)) return;
+        word_add(out, view,
+                 !own                                      ? VERDICT_BENIGN
+                 : claim_says(&claim, i) == VERDICT_BENIGN ? VERDICT_OWN_BENIGN
+                                                           : VERDICT_OWN_REVOKED);
+        return;
+    }
+}
+
+/* Null: nothing overrules reports of the value. The result is cached, because a value may have thousands of reports. */
+static const struct overruling *overruling_of(struct verdict_reader *reader, struct observable value) {
+    static struct overruling cache[OVERRULING_CACHED];
+    static struct buf copy;
+    struct object_view view;
+    uint64_t cursors[OVERRULING_MAX];
+    if (reader->followed && overrules_find(reader->engine, value, cursors, 1) == 0) return NULL;
+    const uint64_t key = claim_key(reader->engine, value);
+    struct overruling *out = &cache[key % OVERRULING_CACHED];
+    if (out->reader == reader->seen.serial && out->key == key) return out;
+    out->reader = reader->seen.serial;
+    out->key = key;
+    out->count = 0;
+    const size_t count = reader->followed ? overrules_find(reader->engine, value, cursors, OVERRULING_MAX)
+                                          : store_find_value(reader->engine->store, value, cursors, OVERRULING_MAX);
+    for (size_t i = 0; i < count; i++)
+        if (object_copy_at(reader->engine, &view, &copy, cursors[i]) == OK) words_add(reader, out, &view, value);
+    return out;
+}
+
+/* The reason by which the report of this value is overruled; VERDICT_UNREPORTED: it is not. */
+static enum verdict_reason overruled(struct verdict_reader *reader, const struct object_view *report, struct observable value) {
+    const struct overruling *all = overruling_of(reader, value);
+    enum verdict_reason strongest = VERDICT_UNREPORTED;
+    for (size_t i = 0; all && i < all->count; i++) {
+        const struct overruling_word *word = &all->words[i];
+        const bool same = memcmp(word->author, report->author, AGENCY_ID_BYTES) == 0;
+        const bool older = word->modified_ms < report->item.modified_ms;
+        const bool counts = word->reason == VERDICT_OWN_REVOKED ? !same && !older
+                            : same                              ? !older
+                                                                : word->reason == VERDICT_OWN_BENIGN;
+        if (counts && word->reason > strongest) strongest = word->reason;
+    }
+    return strongest;
+}
+
+/* --- one report --- */
+
+/* An object whose values are being weighed. */
+struct report {
+    const struct object_view *view;
+    const char *rule;   /* as set by `sees` */
+    const char *detail; /* of the last reason; may be null */
+    bool held_known;    /* the next three members are set */
+    enum quarantine_reason held;
+    size_t held_values; /* how many values wait, although the object as a whole does not */
+    struct item free;   /* if some do: the item without them */
+};
+
+static void report_begin(struct report *report, const struct object_view *view) {
+    report->view = view;
+    report->rule = NULL;
+    report->detail = NULL;
+    report->held_known = false;
+}
+
+static bool quarantined(struct verdict_reader *reader, struct report *report, struct observable value) {
+    const struct object_view *view = report->view;
+    const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
+    if (!report->held_known) {
+        report->held = quarantine_verdict(reader->engine, &object).reason;
+        report->held_values = report->held ? 0 : quarantine_item(reader->engine, &object, &report->free);
+        report->held_known = true;
+    }
+    if (report->held) report->detail = quarantine_reason_name(report->held);
+    for (size_t i = 0; report->held_values > 0 && i < report->free.observable_count; i++)
+        if (report->free.observables[i].kind == value.kind && report->free.observables[i].value.data == value.value.data &&
+            report->free.observables[i].value.size == value.value.size)
+            return false;
+    return report->held || report->held_values > 0;
+}
+
+/* What speaks against blocking the value, whoever reports it; VERDICT_REPORTED: nothing. */
+static enum verdict_reason value_obstacle(struct verdict_reader *reader, struct report *report, struct observable value) {
+    const enum export_reason form = export_value_judge(value);
+    /* Only the agency itself can say something about an address of its inner network. */
+    if (form == EXPORT_LOCAL && is_own(reader, report->view)) return VERDICT_UNBLOCKABLE;
+    if (form == EXPORT_LOCAL || form == EXPORT_WIDE) return VERDICT_SPECIAL;
+    const struct lists_verdict listed = neverblock_judge(reader->engine, value);
+    if (listed.word == LISTS_STOPPED) {
+        report->detail = listed.list;
+        return VERDICT_NEVER_BLOCK;
+    }
+    if (form == EXPORT_SUFFIX || form == EXPORT_NOTHING) return VERDICT_SPECIAL;
+    return form == EXPORT_FITS ? VERDICT_REPORTED : VERDICT_UNBLOCKABLE;
+}
+
+static enum verdict_reason rule_reason(const char *rule) {
+    if (strncmp(rule, "pap.", 4) == 0) return VERDICT_PAP;
+    return strncmp(rule, "handling.", 9) == 0 || strncmp(rule, "iep.", 4) == 0 ? VERDICT_HANDLING : VERDICT_POLICY;
+}
+
+/* The one decision: what this report justifies for this value, about which its text says `said`. */
+static enum verdict_reason weigh(struct verdict_reader *reader, struct report *report, struct observable value,
+                                 enum verdict_reason said) {
+    report->detail = NULL;
+    if (said == VERDICT_BENIGN && is_own(reader, report->view)) return VERDICT_OWN_BENIGN;
+    if (!verdict_alarms(said)) return said;
+    enum verdict_reason reason = overruled(reader, report->view, value);
+    if (reason == VERDICT_UNREPORTED) reason = value_obstacle(reader, report, value);
+    if (reason != VERDICT_REPORTED) return reason;
+    if (said != VERDICT_REPORTED) return said;
+    report->detail = report->rule;
+    if (report->rule) return rule_reason(report->rule);
+    return quarantined(reader, report, value) ? VERDICT_QUARANTINE : VERDICT_REPORTED;
+}
+
+static enum verdict_reason said_now(const struct verdict_reader *reader, const struct claim *claim, enum verdict_reason said) {
+    return verdict_in_time(said, claim->from_ms, claim->until_ms, reader->seen.context.now_ms);
+}
+
+bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view, const struct claim *claim,
+                   uint8_t reasons[static ITEM_OBSERVABLES_MAX]) {
+    struct report report;
+    report_begin(&report, view);
+    if (!sees(reader, view, &report.rule)) return false;
+    for (size_t i = 0; i < view->item.observable_count; i++)
+        reasons[i] = (uint8_t)weigh(reader, &report, view->item.observables[i], said_now(reader, claim, claim_says(claim, i)));
+    return true;
+}
+
+bool verdict_weigh_here(struct engine *engine, const struct object_view *view, uint8_t reasons[static ITEM_OBSERVABLES_MAX]) {
+    struct verdict_reader reader;
+    struct claim claim;
+    if (versions_superseded(engine, view)) return false;
+    verdict_reader_at(&reader, engine, POLICY_LOCAL, ~0u, NULL);
+    claim_read(&claim, &view->item);
+    return verdict_weigh(&reader, view, &claim, reasons);
+}
+
+/* --- all reports of a value --- */
+
+struct question {
+    struct observable value;
+    bool exact;     /* only this spelling counts, and the search ends with the first report that blocks */
+    uint64_t known; /* the cursor of an object that is already in the verdict; 0: none */
+    size_t reads;   /* how many more objects may be read */
+    uint64_t witness;
+    struct value_verdict *verdict;
+};
+
+static bool asked_for(const struct question *question, const struct item *item, size_t index) {
+    const struct observable held = item->observables[index];
+    if (held.kind != question->value.kind) return false;
+    if (question->exact) return bytes_equal(held.value, question->value.value) && !observable_doubles(item, index);
+    return verdict_covers(held, question->value) || search_key_matches(held, question->value);
+}
+
+static void holder_add(struct verdict_reader *reader, struct question *question, const struct object_view *view) {
+    struct report report;
+    struct claim claim;
+    report_begin(&report, view);
+    if (!sees(reader, view, &report.rule)) return;
+    claim_read(&claim, &view->item);
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        if (!asked_for(question, &view->item, i)) continue;
+        const struct observable held = view->item.observables[i];
+        enum verdict_reason reason = weigh(reader, &report, held, said_now(reader, &claim, claim_says(&claim, i)));
+        /* An address may be called benign although the network around it is not. */
+        const bool inside = verdict_alarms(reason) && !bytes_equal(held.value, question->value.value);
+        const enum verdict_reason excepted = inside ? overruled(reader, view, question->value) : VERDICT_UNREPORTED;
+        verdict_add(question->verdict, excepted ? excepted : reason, excepted ? NULL : report.detail);
+        if (reason == VERDICT_REPORTED) question->witness = view->cursor;
+    }
+}
+
+static void holders_add(struct verdict_reader *reader, struct question *question) {
+    static uint64_t cursors[HITS_MAX];
+    static struct query_newest newest;
+    static struct buf copy;
+    struct object_view view;
+    size_t count = store_find_value(reader->engine->store, question->value, cursors, HITS_MAX);
+    const bool many = count > ATTACHED_READS && question->reads > ATTACHED_READS;
+    if (many) query_newest_begin(&newest);
+    while (count-- > 0 && question->reads > 0 && !(question->exact && question->witness)) {
+        if (cursors[count] == question->known) continue;
+        question->reads--;
+        if (object_copy_at(reader->engine, &view, &copy, cursors[count]) != OK) continue;
+        if (question->exact && !claim_possible(&view.item)) continue;
+        if (many ? query_newest_other(&newest, reader->engine, &view) : versions_superseded(reader->engine, &view)) continue;
+        holder_add(reader, question, &view);
+    }
+}
+
+void verdict_of_value(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
+    holders_add(reader, &(struct question){.value = value, .reads = VERDICT_HOLDERS_MAX, .verdict = verdict});
+}
+
+uint64_t verdict_witness(struct verdict_reader *reader, struct observable value) {
+    struct value_verdict verdict = {0};
+    struct question question = {.value = value, .exact = true, .reads = HITS_MAX, .verdict = &verdict};
+    holders_add(reader, &question);
+    return question.witness;
+}
+
+/* --- objects that leave --- */
+
+static void weakest(enum verdict_reason *so_far, enum verdict_reason reason) {
+    if (*so_far == VERDICT_UNREPORTED || reason < *so_far) *so_far = reason;
+}
+
+static struct object_verdict object_verdict_of(struct verdict_reader *reader, const struct object_view *view) {
+    struct object_verdict out = {0};
+    struct claim claim;
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    size_t reads = ATTACHED_READS;
+    if (!claim_possible(&view->item)) return out;
+    claim_read(&claim, &view->item);
+    if (!verdict_weigh(reader, view, &claim, reasons)) return out;
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        if (reasons[i] == VERDICT_MENTIONED || observable_doubles(&view->item, i)) continue;
+        struct value_verdict verdict = {.reason = (enum verdict_reason)reasons[i]};
+        struct question question = {view->item.observables[i], .known = view->cursor, .reads = reads, .verdict = &verdict};
+        if (verdict.reason != VERDICT_REPORTED) holders_add(reader, &question);
+        reads = question.reads;
+        weakest(&out.own, (enum verdict_reason)reasons[i]);
+        weakest(&out.value, verdict.reason);
+    }
+    if (out.own != VERDICT_UNREPORTED) return out;
+    const enum verdict_reason whole = said_now(reader, &claim, claim.text == VERDICT_REPORTED ? VERDICT_PATTERN : claim.text);
+    return (struct object_verdict){whole, whole};
+}
+
+/* The text is the export's to read (verdict_of_text), and it counts the special values itself. Few items lose a value, and only
+   those are encoded again. */
+static void values_strip(struct verdict_reader *reader, struct object_view *view, struct stops *stops) {
+    static struct buf out;
+    struct report report;
+    struct item left;
+    const struct item *item = &view->item;
+    bool stripped = false;
+    report_begin(&report, view);
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const enum verdict_reason reason = weigh(reader, &report, item->observables[i], VERDICT_REPORTED);
+        const bool stays = reason == VERDICT_REPORTED || reason == VERDICT_SPECIAL || reason == VERDICT_UNBLOCKABLE;
+        if (!stays && !stripped) {
+            left = *item;
+            left.observable_count = i;
+            stripped = true;
+        }
+        if (stays && stripped) left.observables[left.observable_count++] = item->observables[i];
+        if (reason == VERDICT_NEVER_BLOCK && stops) stops_add(stops, report.detail, 1);
+        if (!stays && reason != VERDICT_NEVER_BLOCK && reason != VERDICT_QUARANTINE) view->verdict.own = reason;
+    }
+    if (!stripped) return;
+    buf_clear(&out);
+    const enum err err = item_encode(&out, &left);
+    if (err != OK) engine_fail(reader->engine, "an object without some of its values cannot be written: %s", err_text(err));
+    view->encoded = bytes_of_buf(&out);
+}
+
+void verdict_attach(struct verdict_reader *reader, enum policy_exit exit, struct object_view *view, struct stops *stops) {
+    if (exit == POLICY_BLOCKING)
+        values_strip(reader, view, stops);
+    else
+        view->verdict = object_verdict_of(reader, view);
+}
+
+enum err verdict_view_at(struct verdict_reader *reader, struct object_view *out, uint64_t cursor) {
+    static struct buf copy;
+    const enum err err = object_copy_at(reader->engine, out, &copy, cursor);
+    if (err == OK) out->verdict = object_verdict_of(reader, out);
+    return err;
+}

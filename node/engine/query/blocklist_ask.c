@@ -1,0 +1,161 @@
+#include "node/engine/query/blocklist_ask.h"
+
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/query/turns.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <stdlib.h>
+
+#define STEP_SPANS  4
+#define FRAME_BYTES (128 * 1024)
+#define STALLED_MS  2000 /* a reply whose client reads nothing for so long no longer keeps the list from changing */
+
+void blocklist_ask_left(struct engine *engine, struct client *client) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    if (!reply->list) return;
+    reply->list->senders -= reply->sending;
+    blocklist_leave(engine, reply->list);
+    free(reply->changes);
+    buf_free(&reply->out);
+    *reply = (struct blocklist_reply){0};
+}
+
+/* --- sending --- */
+
+static const char *who_asks(const struct client *client) { return client->principal.name[0] ? client->principal.name : "local"; }
+
+static void out_send(struct client *client) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    if (reply->out.size > 0) server_answer(client, FRAME_ANSWER_VALUES, client->tag, bytes_of_buf(&reply->out));
+    client->closing |= reply->out.failed;
+    buf_clear(&reply->out);
+}
+
+/* An empty `value` is a removal. */
+static void change_put(struct client *client, uint64_t key, struct observable value) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    blocklist_change_write(&reply->out, &(struct blocklist_change){key, value});
+    reply->told.position += value.value.size > 0 ? key : -key;
+    reply->told.count++;
+    if (reply->out.size >= FRAME_BYTES) out_send(client);
+}
+
+/* Is this value of the indicator at `cursor` one to send? Of the indicators that have a value, the set names one. */
+static bool wanted(const struct blocklist_reply *reply, uint64_t cursor, uint64_t key) {
+    if (reply->told.reset) {
+        const struct blockset_value *held = blockset_find(&reply->list->set, key);
+        return held && held->cursor == cursor;
+    }
+    for (size_t i = reply->next; i < reply->count && reply->changes[i].cursor == cursor; i++)
+        if (reply->changes[i].key == key) return true;
+    return false;
+}
+
+static void claims_send(struct engine *engine, struct client *client, struct claims *claims) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    while (claims_next(claims)) {
+        const uint64_t cursor = claims->view.cursor;
+        while (reply->next < reply->count && reply->changes[reply->next].cursor < cursor) reply->next++;
+        if (!reply->told.reset && (reply->next == reply->count || reply->changes[reply->next].cursor != cursor)) continue;
+        for (size_t i = 0; i < claims->view.item.observable_count; i++) {
+            const struct observable value = claims->view.item.observables[i];
+            const uint64_t key = reply->kinds >> value.kind & 1 ? claim_key(engine, value) : 0;
+            if (key != 0 && wanted(reply, cursor, key)) change_put(client, key, value);
+        }
+    }
+    while (reply->next < reply->count && reply->changes[reply->next].cursor <= claims->last) reply->next++;
+}
+
+/* OK: all is sent. ERR_BUSY: more is left. */
+static enum err values_send(struct engine *engine, struct client *client) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    struct claims *claims = &blocklists_of(engine)->claims;
+    for (; reply->next < reply->count && reply->changes[reply->next].cursor == 0; reply->next++) {
+        const struct blockset_value *gone = &reply->changes[reply->next];
+        if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return ERR_BUSY;
+        change_put(client, gone->key, (struct observable){.kind = (enum observable_kind)gone->kind});
+    }
+    for (int i = 0; i < STEP_SPANS; i++) {
+        if (!reply->told.reset) reply->at = reply->next < reply->count ? reply->changes[reply->next].cursor - 1u : reply->last;
+        if (reply->at >= reply->last || reply->at >= claims_end(engine)) return OK;
+        const enum err err = claims_after(claims, engine, reply->at);
+        if (err != OK) return err;
+        claims_send(engine, client, claims);
+        reply->at = claims->last;
+    }
+    return ERR_BUSY;
+}
+
+static enum err sending_begin(struct engine *engine, struct blocklist_reply *reply) {
+    const uint64_t position = reply->told.position;
+    const enum err err =
+        position == 0 ? ERR_NOT_FOUND : blockset_since(&reply->list->set, reply->kinds, position, &reply->changes, &reply->count);
+    if (err != OK && err != ERR_NOT_FOUND) return err;
+    if (err == ERR_NOT_FOUND) reply->told = (struct told_blocklist){.reset = true};
+    const bool empty = blockset_position(&reply->list->set, reply->kinds) == 0;
+    reply->last = empty ? 0 : claims_end(engine);
+    reply->sending = true;
+    reply->list->senders++;
+    return OK;
+}
+
+/* --- the request --- */
+
+/* The monotonic time until which the reply waits for others that are sending the list, which must not change under them. */
+static uint64_t waits_until_ms(const struct blocklist_reply *reply) {
+    return !reply->sending && reply->list->senders > 0 ? reply->list->sent_ms + STALLED_MS : 0;
+}
+
+static enum err go_on(struct engine *engine, struct client *client) {
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    enum err err = OK;
+    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return OK;
+    if (!reply->sending && !blocklist_current(engine, reply->list))
+        err = now_ms < waits_until_ms(reply) ? ERR_BUSY : blocklist_refresh(engine, reply->list, reply->goal);
+    if (err == OK && !reply->sending) err = sending_begin(engine, reply);
+    if (err == OK) {
+        const uint64_t before = reply->told.count;
+        reply->list->sent_ms = now_ms;
+        err = values_send(engine, client);
+        ledger_session_shown(engine, client, POLICY_BLOCKING, who_asks(client), reply->told.count - before);
+    }
+    if (err == ERR_BUSY) return OK;
+    if (err == OK) {
+        reply->told.more = reply->told.position != blockset_position(&reply->list->set, reply->kinds);
+        out_send(client);
+        server_record(client, FRAME_ANSWER_DONE, client->tag, told_blocklist_schema(), &reply->told);
+    }
+    blocklist_ask_left(engine, client);
+    return err == OK ? OK : server_refuse(client, err, "the values that may be blocked cannot be read (%s)", err_text(err));
+}
+
+enum err blocklist_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_blocklist *ask = frame->record;
+    struct blocklist_reply *reply = blocklist_reply_of(client);
+    if (!(client->principal.exits >> POLICY_BLOCKING & 1)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    blocklist_ask_left(engine, client);
+    const enum err err = blocklist_enter(engine, &client->principal, &reply->list);
+    if (err == ERR_BUSY) return server_refuse(client, err, "%d other lists are being sent: ask again later", BLOCKLISTS_MAX);
+    if (err != OK) return err;
+    neverblock_fresh(engine);
+    reply->goal = blocklist_goal(engine, reply->list);
+    reply->kinds = ask->kinds != 0 ? ask->kinds : ~0u;
+    reply->told.position = ask->position;
+    ledger_session_look(engine, client, POLICY_BLOCKING, who_asks(client));
+    server_later(client, frame->tag, go_on);
+    return go_on(engine, client);
+}
+
+uint64_t blocklist_ask_due_ms(const struct engine *engine) {
+    uint64_t due_ms = UINT64_MAX;
+    for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
+        const struct client *client = &engine->clients[i];
+        if (!client->used || client->go_on != go_on || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) continue;
+        const uint64_t until_ms = waits_until_ms(blocklist_reply_of(client));
+        if (until_ms < due_ms) due_ms = until_ms;
+    }
+    return due_ms;
+}

@@ -1,0 +1,178 @@
+/* The list of what may be blocked is kept current: a consumer that asks for changes always holds what a fresh export has. */
+#include "crypto/random.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/blockers.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+static struct blocker blocker;
+
+static void follow(struct world *world) {
+    struct asker asker;
+    struct principal principal;
+    principal_of_login(&principal, 0);
+    asker_of_principal(&asker, world, A, &principal);
+    blocker_follow(&blocker, &asker);
+    asker_close(&asker);
+}
+
+static void equals_export(struct world *world) {
+    char value[64];
+    size_t count = 0;
+    int size;
+    follow(world);
+    for (const char *line = world_must(world, A, "export list"); sscanf(line, "%63s%n", value, &size) == 1; line += size, count++)
+        if (!blocker_has(&blocker, value)) fail_msg("the list lacks %s", value);
+    assert_int_equal(blocker.count, count);
+}
+
+/* Own names that fill the first span of cursors, so that it has a summary. */
+static void span_fill(struct world *world) {
+    struct buf text = {0};
+    for (unsigned i = 0; i < STORE_SPAN_CURSORS; i++) buf_put_format(&text, "filler-%u.example\n", i);
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "list.txt", (const char *)text.data));
+    world_run(world, 5 * SECOND);
+    buf_free(&text);
+}
+
+static bool summary_has(struct world *world, const char *value) {
+    struct buf summary = {0};
+    bool found = false;
+    if (store_summary(world->nodes[A].engine->store, 0, &summary) == OK)
+        for (size_t at = 0; at + strlen(value) <= summary.size; at++) found |= memcmp(summary.data + at, value, strlen(value)) == 0;
+    buf_free(&summary);
+    return found;
+}
+
+static void erased_and_rebuilt(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    blocker.told.position = 0;
+    said_publish(world, B, (struct said){1, .value = "secret.example"});
+    span_fill(world);
+    assert_true(summary_has(world, "secret.example"));
+    equals_export(world);
+    world_must(world, B, "recall %s --reason wrong", said_id(1));
+    world_run(world, 5 * SECOND);
+    assert_false(summary_has(world, "secret.example"));
+    follow(world);
+    assert_true(!blocker.told.reset && blocker.told.count == 1 && blocker.count == STORE_SPAN_CURSORS);
+
+    world_stop(world, A);
+    world_must(world, A, "rebuild");
+    world_start(world, A);
+    world_run(world, 5 * SECOND);
+    assert_true(summary_has(world, "filler-7.example") && !summary_has(world, "secret.example"));
+    follow(world);
+    assert_true(!blocker.told.reset && blocker.told.count == 0);
+    world_close(world);
+}
+
+static void never_block_write(struct world *world, const char *text) {
+    char path[200];
+    snprintf(path, sizeof path, "%s/never-block.txt", world_dir(world, A));
+    FILE *file = fopen(path, "w");
+    assert_true(file && fputs(text, file) >= 0 && fclose(file) == 0);
+    world_must(world, A, "never-block reload");
+}
+
+/* Only what a principal sees moves its position, and a change of the lists or the clock arrives as a difference. */
+static void only_changes(void **state) {
+    struct asker token;
+    (void)state;
+    struct world *world = world_open(2, 2);
+    blocker.told.position = 0;
+    world_must(world, A, "token add firewall --max-label green");
+    said_publish(world, B, (struct said){1, .value = "first.example"});
+    said_publish(world, B, (struct said){2, "later.example", .starts_ms = HOUR});
+    asker_of_token(&token, world, A, "firewall");
+    blocker_follow(&blocker, &token);
+    const uint64_t position = blocker.told.position;
+    said_publish(world, B, (struct said){3, "hidden.example", .how = "--tlp amber --to a"});
+    said_publish(world, A, (struct said){4, "first.example", SAID_BENIGN, .how = "--tlp amber --to b"});
+    blocker_follow(&blocker, &token);
+    assert_true(!blocker.told.reset && blocker.told.count == 0 && blocker.told.position == position);
+
+    world_sleep(world, HOUR);
+    blocker_follow(&blocker, &token);
+    assert_true(!blocker.told.reset && blocker.told.count == 1 && blocker_has(&blocker, "later.example"));
+    never_block_write(world, "first.example\n");
+    blocker_follow(&blocker, &token);
+    assert_true(!blocker.told.reset && blocker.told.count == 1 && !blocker_has(&blocker, "first.example"));
+    blocker.told.position++;
+    blocker_follow(&blocker, &token);
+    assert_true(blocker.told.reset && blocker.count == 1);
+    asker_close(&token);
+    world_close(world);
+}
+
+/* A benign verdict on a network covers its addresses until it is revoked. */
+static void benign_network(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 3);
+    blocker.told.position = 0;
+    said_publish(world, B, (struct said){1, .value = "198.51.100.7"});
+    follow(world);
+    assert_int_equal(blocker.count, 1);
+    said_publish(world, A, (struct said){2, "198.51.100.0/25", .more = SAID_BENIGN});
+    equals_export(world);
+    assert_int_equal(blocker.count, 0);
+    said_publish(world, A, (struct said){2, "198.51.100.0/25", .more = SAID_BENIGN SAID_REVOKED});
+    equals_export(world);
+    assert_int_equal(blocker.count, 1);
+    world_close(world);
+}
+
+static void deed(struct world *world, struct random *random) {
+    static const char *const values[] = {"one.example", "two.example", "three.example", "198.51.100.7", "198.51.100.0/24"};
+    static const char *const more[] = {NULL, NULL, NULL, SAID_BENIGN, SAID_REVOKED};
+    uint8_t dice[6];
+    random_bytes(random, dice, sizeof dice);
+    const size_t node = dice[0] % 3;
+    const struct said said = {.id = (unsigned)node * 1000 + dice[1] % 12,
+                              .value = values[dice[2] % COUNT(values)],
+                              .more = more[dice[3] % COUNT(more)],
+                              .starts_ms = dice[4] % 8 == 0 ? 9 * SECOND : 0,
+                              .expires_ms = dice[4] % 8 == 1 ? 15 * SECOND : 0};
+    if (dice[5] % 16 == 0) {
+        never_block_write(world, dice[2] % 2 ? "two.example\n" : "\n");
+    } else if (dice[5] % 16 < 5) {
+        (void)world_ask(world, node, "recall %s --reason wrong", said_id(said.id));
+        world_run(world, 2 * SECOND);
+    } else {
+        said_publish(world, node, said);
+    }
+}
+
+static void random_stories(void **state) {
+    (void)state;
+    for (uint8_t seed = 1; seed <= 2; seed++) {
+        struct random random;
+        struct world *world = world_open(3, seed);
+        random_init_seed(&random, (const uint8_t[32]){seed});
+        blocker.told.position = 0;
+        for (unsigned step = 0; step < 60; step++) {
+            if (step == 50) span_fill(world);
+            deed(world, &random);
+            const uint64_t before = blocker.told.position;
+            equals_export(world);
+            assert_true(before == 0 || !blocker.told.reset);
+        }
+        world_close(world);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes), world_test(benign_network),
+                                       world_test(random_stories)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
