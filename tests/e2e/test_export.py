@@ -184,6 +184,9 @@ def suricata(place):
                         "default-log-dir: %s\nclassification-file: %s\n"
                         "app-layer:\n  protocols:\n    dns:\n      enabled: yes\n    tls:\n      enabled: yes\n    http:\n      enabled: yes\n"
                         % (logs, place.path("classification.config", "config classification: trojan-activity,A Network Trojan was detected,1\n")))
+    with open(config, "a", encoding="ascii") as file:  # an unpacked Suricata has no files in /etc
+        file.write("reference-config-file: %s\n" % place.path("reference.config", "config reference: url http://\n"))
+        file.write("threshold-file: %s\n" % place.path("threshold.config", ""))
     judge("suricata -T takes the rules", "suricata", "-T", "-c", config, "-S", path, "-l", logs)
     judge("suricata -T takes the datasets", "suricata", "-T", "-c", config, "-S", os.path.join(folder, "comity.rules"), "-l", logs,
           "--set", "default-rule-path=%s" % folder, "--data-dir=%s" % folder)

@@ -30,6 +30,8 @@ def exposure(place):
         return
     unit = os.path.join(DEPLOY, "comity.service")
     said = analyze("security", "--offline=true", "--no-pager", unit).stdout
+    if "'/run/systemd/': Permission denied" in said:
+        skip("where systemd does not run, its judge needs root")
     overall = [line for line in said.splitlines() if "Overall exposure level" in line]
     check(len(overall) == 1 and float(overall[0].split(":")[-1].split()[0]) <= EXPOSURE_MAX, "exposure is at most %s" % EXPOSURE_MAX, said)
     for word in ("Unknown", "ignoring", "Failed to parse"):
