@@ -390,7 +390,7 @@ install: all
 	    $(call put,$$page,$(DOC)/audit/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
 	sh deploy/package/sbom.sh $(B)/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
 	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
-	for folder in deploy/examples/prometheus deploy/examples/clients; do \
+	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
 
 # Removes what `make install` installs, by installing into a scratch folder. Keys, store, settings and the user stay.

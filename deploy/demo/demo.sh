@@ -3,6 +3,7 @@
 #   make demo                the sample of deploy/demo/sample.json
 #   make demo FILE=feed.json your own file: STIX, a list of values, or CSV
 #   make demo KEEP=1         leaves the nodes running and says how to talk to them
+# On a terminal it ends with links into the three consoles, and waits for Enter.
 # A publishes a third of the file to B as TLP:AMBER, a third to B as TLP:RED, and the rest to all as TLP:GREEN. Then B must have
 # all of it, C only the green part, and nothing of B's part may stand in C's files in clear.
 set -u
@@ -52,7 +53,7 @@ leave() {
     if [ "$code" != 0 ]; then
         say "What the nodes said is in $work/*.log; the end of it:"
         for node in $A $B $C; do [ -f "$work/$node.log" ] && tail -n 5 "$work/$node.log" | sed "s/^/  $node: /"; done
-        rm -rf "${work:?}/$A" "${work:?}/$B" "${work:?}/$C"
+        rm -rf "${work:?}/$A" "${work:?}/$B" "${work:?}/$C" "$work"/*.key
     else
         rm -rf "$work"
     fi
@@ -93,8 +94,11 @@ command -v jq >/dev/null || fail "jq is missing: apt install jq"
 say "1. Three agencies, each with keys and a directory of its own"
 for node in $A $B $C; do
     port[$node]=$(port_choose)
-    as $node init --agency $node --listen "tcp://127.0.0.1:${port[$node]}" --no-passphrase >"$work/$node.init" ||
-        fail "init of $node"
+    port[web-$node]=$(port_choose)
+    as $node init --agency $node --listen "tcp://127.0.0.1:${port[$node]}" --web "127.0.0.1:${port[web-$node]}" --no-passphrase \
+        >"$work/$node.init" || fail "init of $node"
+    # A real agency keeps this key on another machine.
+    mv "$work/$node/root-next.key" "$work/$node.root-next.key" || fail "moving a root key of $node"
     as $node card >"$work/$node.card" || fail "card of $node"
     printf '   %-14s port %s  fingerprint %s\n' "$node" "${port[$node]}" "$(fingerprint "$work/$node.card")"
 done
@@ -226,3 +230,36 @@ grep -r -a -i -F -q -e "$C" "$work/$C" || { say "   FAILED: not even C's own nam
 
 [ "$broken" = 0 ] || fail "not everything held"
 say "" "All of it held: B reads what was meant for B, C carries it and cannot read it, and all have what was for all."
+
+# --- 5. the consoles -------------------------------------------------------------------------------------------------------
+if [ -z "${KEEP:-}" ] && ! { [ -t 0 ] && [ -t 1 ]; }; then
+    say "On a terminal, or with KEEP=1, the demonstration goes on to the agencies' consoles."
+    exit 0
+fi
+act() { as "$@" >"$work/act.out" 2>&1 || fail "$1 $2: $(cat "$work/act.out")"; }
+has_matter() { [ "$(as "$1" matter list --kind "$2" --json | jq '.matters | length')" -ge 1 ]; }
+value=${green[0]}
+say "" "8. A morning's work, to look at in the consoles"
+# The other two report one of A's values as well, and some invented ones of their own.
+act $B publish - --tlp green --to-all < <(printf '%s\n' "$value" login-{bank,tax,parcel}.example)
+act $C publish - --tlp green --to-all < <(printf '%s\n' "$value" login-tax.example update-{mail,vpn}.example)
+act $C observed start --purpose "find break-ins"
+as $C match --remember - <<<"10.0.0.7 GET http://invoice-portal.example/load 200" >/dev/null 2>&1
+act $B publish - --tlp amber --to "$A,$C" <<<invoice-portal.example
+act $B request send --to $A --kind context --deadline 2d --about "$value" --text "This came up in a case of ours. What else do you know?"
+act $A request send --to $B --kind sample --deadline 5d --text "Do you have a sample of the loader?"
+act $A alert send --kind warning --tlp amber --to-all --text "Phishing for tax logins is rising this week."
+act $A group create nightfall --tlp-max amber
+act $A group add nightfall $B
+wait_for 60 "$A is asked for information" has_matter $A request
+wait_for 60 "$B has an alert" has_matter $B alert
+wait_for 60 "$C finds a new indicator in its earlier logs" has_matter $C seen
+say "" "Open a link and choose a password. The browser warns, since each node signed its own certificate. Then search for" "  $value"
+for node in $A $B $C; do
+    link=$(as $node user add guest --role officer) || fail "user of $node"
+    printf '  %-14s %s\n' $node "$link"
+done
+if [ -z "${KEEP:-}" ]; then
+    trap 'exit 0' INT
+    read -r -p $'\nEnter stops the nodes and removes their files. ' _ || true
+fi

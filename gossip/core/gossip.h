@@ -154,6 +154,8 @@ const struct agency *gossip_agency(const struct gossip *gossip, size_t index);
 bool gossip_agency_split(const struct gossip *gossip, size_t index);
 /* Does a card that an operator pinned name this node? Of the own agency's nodes: always. */
 bool gossip_node_confirmed(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Changes the option confirmed_only, for all blocks that are sealed from now on. */
+void gossip_confirmed_only(struct gossip *gossip, bool only);
 /* Is nothing sealed to it before that (confirmed_only)? */
 bool gossip_node_waits(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
 /* May a node have all that this author wrote, because it belongs to the same agency? Only where that one's root keys certified it, as a charter says,

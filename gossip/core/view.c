@@ -146,6 +146,8 @@ bool gossip_node_confirmed(const struct gossip *gossip, const uint8_t node_id[st
     return peer && (peer->confirmed || peer->member == 0);
 }
 
+void gossip_confirmed_only(struct gossip *gossip, bool only) { gossip->confirmed_only = only; }
+
 bool gossip_node_waits(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]) {
     return gossip->confirmed_only && !gossip_node_confirmed(gossip, node_id);
 }

@@ -76,7 +76,8 @@ static bool file_stands(const char *dir, const char *name) {
 /* The lock counts too: a `comity run` that found no node leaves it behind. */
 static bool is_setting(const char *name) {
     const char *ending = strrchr(name, '.');
-    return (ending && strcmp(ending, ".yaml") == 0) || strcmp(name, "never-block.txt") == 0 || strcmp(name, DIR_LOCK) == 0;
+    return (ending && strcmp(ending, ".yaml") == 0) || strcmp(name, "never-block.txt") == 0 || strcmp(name, DIR_LOCK) == 0 ||
+           strcmp(name, DIR_SOURCE) == 0;
 }
 
 enum dir_state dir_state(const char *dir) {

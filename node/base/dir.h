@@ -35,7 +35,9 @@
 #define DIR_STOLEN_BYTES_MAX 65536
 #define DIR_STOPPED          "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
 #define DIR_BACKUP           "backup"  /* a folder, while a backup is made; flock */
-#define DIR_LOCK             "lock"    /* flock, held while the node runs; holds its pid as text */
+#define DIR_SOURCE           "settings-source" /* where `--config` takes the settings from (node/cmd/cli/settings_source.h) */
+#define DIR_INIT             "init-unfinished" /* while `comity init` writes (node/cmd/agency/init_mark.h) */
+#define DIR_LOCK             "lock"            /* flock, held while the node runs; holds its pid as text */
 /* misp-feed-HASH: the parts of a MISP feed that were already published (node/cmd/publish/misp_folder.h); */
 /* misp-events: a folder, which attributes MISP events had when they were published (node/cmd/publish/misp_memory.h); */
 /* and control.sock, while it runs (node/control/protocol.h). */

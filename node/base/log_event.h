@@ -12,6 +12,8 @@
     X(NODE_RUNNING, "node.running", INFO, "all processes are ready")                                                               \
     X(NODE_STOPPING, "node.stopping", INFO, "a signal asked the node to stop")                                                     \
     X(NODE_FATAL, "node.fatal", FATAL, "a process cannot continue, and the node stops")                                            \
+    X(RELOAD_DONE, "reload.done", INFO, "after SIGHUP, the policy and the hooks are as their files say")                           \
+    X(RELOAD_REFUSED, "reload.refused", WARN, "after SIGHUP, a file could not be put in force")                                    \
     X(ROLE_RESTART, "role.restart", WARN, "a process exited and is restarted")                                                     \
     X(NODE_SILENCED, "node.silenced", INFO, "most links fell silent at once: this node was stopped or cut off")                    \
     X(NODE_REVOKED, "node.revoked", WARN, "this node was revoked by its own agency")                                               \

@@ -59,6 +59,16 @@ static const char *advertise_problem(const char *text) {
 
 static const char *path_problem(const char *text) { return *text == '/' ? NULL : "this is not an absolute path"; }
 
+static const char *proxy_problem(const char *text) {
+    if (strstr(text, "://")) return "the address takes no scheme";
+    return strchr(text, '@') ? "a user and password belong in the file that proxy.login names" : config_web_problem(text);
+}
+
+static const char *except_problem(const char *text) {
+    static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_:[], ";
+    return text[strspn(text, allowed)] == 0 ? NULL : "it takes names and addresses, but no ranges or wildcards";
+}
+
 static const char *url_problem(const char *text) {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_~:/[]";
     const char *host = text + strlen("https://");
@@ -109,6 +119,8 @@ static bool config_whole(struct yaml_tree *tree, const struct yaml_node *map, vo
     if (!config->web_certificate[0] != !config->web_key[0])
         return yaml_tree_refuse(tree, map, "%s is set alone; write both web.certificate and web.key, or neither",
                                 config->web_key[0] ? "web.key" : "web.certificate");
+    if (!config->proxy_socks5[0] && (config->proxy_login[0] || config->proxy_except[0]))
+        return yaml_tree_refuse(tree, map, "proxy.socks5 is missing, so all links would be direct; write the proxy's HOST:PORT");
     if (config->advertise[0] || !config->listen[0]) return true;
     memcpy(config->advertise, config->listen, sizeof config->advertise);
     return !endpoint_text_wildcard(config->listen) ||
@@ -164,6 +176,12 @@ static YAML_TABLE(
             .about = "New log entries of one other agency in a day. Beyond it, its objects and recalls arrive slowly."),
         DURATION("allowance.time", allowance_time_ms, 1000, 24 * 3600 * 1000,
                  .about = "Processor time for the data of one other agency in a day, with the same effect."),
+        TEXT("proxy.socks5", proxy_socks5, .empty = true, .problem = proxy_problem, .such = "proxy.example:1080",
+             .about = "A SOCKS5 proxy through which this node dials others: HOST:PORT, or \"\". It resolves their names."),
+        TEXT("proxy.login", proxy_login, .empty = true, .problem = path_problem, .such = "/etc/comity/proxy.login",
+             .about = "A file with USER:PASSWORD for the proxy; \"\" if it asks for none."),
+        TEXT("proxy.except", proxy_except, .empty = true, .problem = except_problem, .such = "node2.example .inner.example",
+             .about = "Hosts that are dialled without the proxy, with spaces between them; .example stands for all names below."),
     });
 
 enum err config_parse(struct config *out, struct bytes yaml, const char *file_name, char message[static CONFIG_ERROR_TEXT_MAX]) {

@@ -29,7 +29,10 @@ struct config {
     char web_client_ca[CONFIG_TEXT_MAX]; /* PEM file of the CAs for client certificates; empty: none is requested */
     char live_listen[CONFIG_TEXT_MAX];   /* the live feed's listener (ZeroMQ, CURVE), "HOST:PORT"; empty: there is none */
     char live_pub[CONFIG_TEXT_MAX]; /* its lossy publisher for tools that know MISP's ZeroMQ plugin, on the loopback; empty: none */
-    enum tlp live_pub_label_max;    /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
+    char proxy_socks5[CONFIG_TEXT_MAX]; /* "HOST:PORT" of the proxy for outbound links; empty: they are direct */
+    char proxy_login[CONFIG_TEXT_MAX];  /* file with USER:PASSWORD for it; empty: it asks for none */
+    char proxy_except[CONFIG_TEXT_MAX]; /* hosts that are dialled without it (node/net/proxy.h) */
+    enum tlp live_pub_label_max;        /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
 };
 
 /* The defaults for settings that a file omits; the agency's name and the endpoints are empty. */

@@ -31,7 +31,8 @@ enum frame_type {
     /* engine -> net; tag is the link number unless said otherwise */
     FRAME_NET_ALLOW = 20, /* body: all CURVE keys that may connect, 32 bytes each; links of others are closed at once */
     FRAME_NET_DIAL = 21,  /* body: 32-byte server key, u8 kinds of addresses that may be dialled (node/net/address_kind.h), literal
-                             endpoint text; the engine chooses an odd link number */
+                             endpoint text; if that is a proxy's, a space and the endpoint that the proxy is to reach. The engine
+                             chooses an odd link number */
     FRAME_NET_SEND = 22,  /* body: one message */
     FRAME_NET_CLOSE = 23, /* answered by NET_DOWN, as every end of a link */
     FRAME_NET_INVITE =

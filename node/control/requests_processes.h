@@ -33,6 +33,9 @@ VERB(ASK_HOOK, "list", "hook list", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_list
 /* Runs a hook now. Reply: [number of the run], once it is passed to the hook process. */
 VERB(ASK_HOOK, "run", "hook run", TABLE(ask_named), BY_LOGIN, 0, hooks_ask_run)
 VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_reload) /* reply: struct told_reload */
+/* Puts DIR/policy.yaml and DIR/hooks.yaml in force, both or neither. The name is RELOAD_BY_SIGNAL or empty. Reply: numbers in the
+   order of enum reloaded. */
+REQUEST(222, ASK_RELOAD, "reload", TABLE(ask_name), BY_LOGIN, CHANGES | NAME, hooks_ask_reload_all)
 
 #elif !defined NODE_REQUESTS_PROCESSES_H
 #define NODE_REQUESTS_PROCESSES_H
@@ -85,6 +88,9 @@ struct told_hook {
     struct bytes name;
 };
 SCHEMA_FOR(told_hook);
+
+#define RELOAD_BY_SIGNAL "SIGHUP"
+enum reloaded { RELOADED_POLICY_CHANGED, RELOADED_HOOKS_CHANGED, RELOADED_HOOKS, RELOADED_TWO_PERSONS_KEPT, RELOADED_COUNT };
 
 struct told_reload {
     uint64_t hooks;

@@ -11,6 +11,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/recall/narrow.h"
 #include "node/store/keys.h"
+#include "node/net/proxy.h"
 
 #include <stdlib.h>
 #include <stdio.h>
@@ -229,9 +230,12 @@ static void allow(struct engine *engine) {
 
 /* An endpoint is resolved by the parent; the answer carries the link's number and goes on to the network process. */
 static void dial(struct engine *engine, const struct action *action) {
-    struct bytes endpoint = bytes_of_text(action->dial.endpoint);
+    const struct engine_settings *settings = &engine->settings;
+    const bool proxied = settings->proxy[0] && !proxy_bypassed(settings->proxy_except, action->dial.endpoint);
+    const struct bytes first_hop = bytes_of_text(proxied ? settings->proxy : action->dial.endpoint);
+    const uint64_t tag = action->dial.link | (proxied ? ATTEMPT_BY_PROXY : 0);
     attempts_dial(&engine->attempts, action->dial.link, action->dial.curve_public, action->dial.endpoint);
-    if (channel_send(&engine->child.parent, FRAME_RESOLVE, action->dial.link, endpoint) != OK) engine->stopping = true;
+    if (channel_send(&engine->child.parent, FRAME_RESOLVE, tag, first_hop) != OK) engine->stopping = true;
 }
 
 void engine_act(struct engine *engine) {

@@ -145,19 +145,23 @@ static void on_resolved(struct engine *engine, const struct frame *frame) {
     struct cursor cursor = cursor_of(frame->body);
     struct bytes endpoint = cursor_take(&cursor, cursor_u8(&cursor));
     struct buf body = {0};
-    if (cursor.failed || endpoint.size == 0) {
+    const uint8_t *key = gossip_dial_key(engine->gossip, (uint32_t)frame->tag);
+    const bool proxied = (frame->tag & ATTEMPT_BY_PROXY) != 0;
+    const struct attempt *attempt = key ? attempts_find(&engine->attempts, key) : NULL;
+    if (cursor.failed || endpoint.size == 0 || (proxied && key && !attempt)) {
         struct event event = {.kind = EVENT_LINK_DOWN};
         event.link.link = (uint32_t)frame->tag;
-        attempts_down(&engine->attempts, event.link.link, bytes_of_text(reach_text(REACH_NO_NAME)), engine_monotonic_ms(engine));
+        attempts_down(&engine->attempts, event.link.link, bytes_of_text(reach_text(proxied ? REACH_NO_PROXY : REACH_NO_NAME)),
+                      engine_monotonic_ms(engine));
         engine_must_step(engine, &event);
         return;
     }
-    const uint8_t *key = gossip_dial_key(engine->gossip, (uint32_t)frame->tag);
     if (!key) return; /* the dial was abandoned meanwhile */
     buf_put_raw(&body, key, CURVE_KEY_BYTES);
     buf_put_u8(&body, (uint8_t)trust_address_kinds(engine, key));
     buf_put(&body, endpoint);
-    if (!body.failed) engine_to_net(engine, FRAME_NET_DIAL, frame->tag, bytes_of_buf(&body));
+    if (proxied) buf_put_format(&body, " %s", attempt->endpoint);
+    if (!body.failed) engine_to_net(engine, FRAME_NET_DIAL, (uint32_t)frame->tag, bytes_of_buf(&body));
     buf_free(&body);
 }
 

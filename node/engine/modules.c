@@ -4,6 +4,7 @@
 #include "gossip/statements/group_reply.h"
 #include "node/engine/admin/allowances.h"
 #include "node/engine/admin/node_matters.h"
+#include "node/engine/admin/root_keys.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -193,6 +194,7 @@ static const struct module list[] = {
     {.name = "retention", .load = retention_load},
     {.name = "reader", STATE(reader), .prepare = reader_init, .free = reader_free, .epoch_known = reader_released},
     {.name = "node", .matters = node_matters},
+    {.name = "root keys", STATE(root_keys), .matters = root_keys_matters},
     {.name = "allowances", STATE(allowances), .load = allowances_load, .work = allowances_work, .matters = allowances_matters},
     {.name = "alerts", .arrived = alert_arrived, .withdrawn = alert_withdrawn, .matters = alert_matters},
     {.name = "words about requests", .work = inquiry_words_pump},

@@ -61,6 +61,11 @@ static bool address_read(struct bytes endpoint, struct sockaddr_storage *out, so
     return true;
 }
 
+bool address_of_endpoint(struct bytes endpoint, struct sockaddr_storage *out, socklen_t *size) {
+    char host[ENDPOINT_HOST_MAX];
+    return address_read(endpoint, out, size, host);
+}
+
 static unsigned kind_of(const struct sockaddr_storage *address) {
     if (address->ss_family == AF_INET)
         return kind_ipv4(ntohl(((const struct sockaddr_in *)(const void *)address)->sin_addr.s_addr));

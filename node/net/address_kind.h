@@ -5,6 +5,8 @@
 
 #include "crypto/bytes.h"
 
+#include <sys/socket.h>
+
 /* Bit flags, so that a set of kinds can be allowed. */
 enum address_kind {
     ADDRESS_PUBLIC = 1,
@@ -18,6 +20,8 @@ enum address_kind {
 unsigned address_kind(struct bytes endpoint);
 /* Classifies the source address that the system would use to reach a literal endpoint. Nothing is sent. 0: there is no route. */
 unsigned address_kind_from(struct bytes endpoint);
+/* Converts a literal endpoint to a socket address; false for a host name. */
+bool address_of_endpoint(struct bytes endpoint, struct sockaddr_storage *out, socklen_t *size);
 /* Returns a kind's name, such as "private" or "loopback". */
 const char *address_kind_name(unsigned kind);
 

@@ -182,7 +182,7 @@ static void news_wait(struct net *net, int wait_ms) {
     if (!behind) poll_add(fds, &count, net->door.router.fd, POLLIN);
     for (size_t i = 0; i < net->link_count; i++) {
         struct net_link *link = net->links[i];
-        poll_add(fds, &count, link->monitor.fd, POLLIN);
+        poll_add(fds, &count, link->tunnel && !link->socket.sock ? tunnel_fd(link->tunnel) : link->monitor.fd, POLLIN);
         if (!behind) poll_add(fds, &count, link->socket.fd, POLLIN);
     }
     if (poll(fds, count, wait_ms) < 0 && errno != EINTR) log_warn("poll: %s", strerror(errno));

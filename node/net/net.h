@@ -12,6 +12,7 @@
 #include "gossip/codec/schema.h"
 #include "node/base/endpoint.h"
 #include "node/base/log.h"
+#include "node/net/proxy_login.h"
 
 #define NET_MESSAGE_BYTES_MAX        (512 * 1024) /* one content frame on the wire */
 #define NET_LINKS_MAX                64           /* authenticated, both directions */
@@ -34,6 +35,7 @@ struct net_settings {
     uint16_t links_max;              /* 1 to 1024; NET_LINKS_MAX by default */
     uint16_t strangers_max;          /* 1 to 1024; NET_STRANGERS_MAX by default */
     char listen[ENDPOINT_BYTES_MAX]; /* "tcp://ADDRESS:PORT", literal; port 0 picks a free one for tests; "": it only dials */
+    struct proxy_login proxy_login;
 };
 SCHEMA_FOR(net_settings);
 

@@ -1,7 +1,9 @@
 /* net_dial: outbound links: one DEALER and one attempt each; the engine decides about the next. */
 #include "node/net/address_kind.h"
 #include "node/net/net_state.h"
+#include "node/net/proxy.h"
 #include "node/base/clock.h"
+#include "node/base/fields.h"
 
 #include <errno.h>
 #include <string.h>
@@ -13,11 +15,26 @@ static void dial_refuse(struct net *net, uint64_t number, const char *reason) {
 /* PROTOCOL.md 7.1: where a certificate's address leads is judged here, by what will really be connected to. `vouched`: kinds that the
    engine knows to be in use or pinned. */
 static bool address_good(const struct net *net, struct bytes endpoint, unsigned vouched) {
-    unsigned kind = address_kind(endpoint);
+    unsigned kind = endpoint_literal(endpoint, false) ? address_kind(endpoint) : proxy_target_kind(endpoint);
     if (kind == ADDRESS_PUBLIC) return true;
     if (kind == ADDRESS_NOWHERE) return false;
     if (net->settings.listen[0] != 0) vouched |= address_kind(bytes_of_text(net->settings.listen));
     return (kind & vouched) != 0 || (kind == ADDRESS_PRIVATE && address_kind_from(endpoint) == ADDRESS_PRIVATE);
+}
+
+/* Null, or the reason why no attempt could be started. */
+static const char *socket_connect(struct net *net, struct net_link *link, const char *endpoint) {
+    if (curve_socket_dealer(&link->socket, &net_limits, net->curve, net->curve + CURVE_KEY_BYTES, link->key) != OK ||
+        curve_socket_monitor(&link->monitor, &link->socket) != OK)
+        return "no socket could be created";
+    return zmq_connect(link->socket.handle, endpoint) == 0 ? NULL : zmq_strerror(errno);
+}
+
+static const char *tunnel_begin(struct net *net, struct net_link *link, struct bytes proxy) {
+    char text[ENDPOINT_BYTES_MAX] = "";
+    memcpy(text, proxy.data, proxy.size);
+    link->tunnel = tunnel_open(text, link->endpoint, &net->settings.proxy_login);
+    return link->tunnel != NULL ? NULL : "no socket could be created";
 }
 
 void net_dial(struct net *net, uint64_t number, struct bytes body) {
@@ -29,10 +46,13 @@ void net_dial(struct net *net, uint64_t number, struct bytes body) {
     struct bytes key = cursor_take(&cursor, CURVE_KEY_BYTES);
     unsigned vouched = cursor_u8(&cursor);
     struct bytes endpoint = cursor_take(&cursor, cursor.left);
-    if (cursor.failed || !endpoint_literal(endpoint, false)) {
+    const struct bytes first_hop = fields_split(&endpoint, ' ');
+    if (cursor.failed || !endpoint_literal(first_hop, false)) {
         dial_refuse(net, number, "not a literal endpoint");
         return;
     }
+    const bool proxied = endpoint.size > 0;
+    if (!proxied) endpoint = first_hop;
     if (!address_good(net, endpoint, vouched)) {
         dial_refuse(net, number, reach_text(REACH_ADDRESS_KIND));
         return;
@@ -45,12 +65,18 @@ void net_dial(struct net *net, uint64_t number, struct bytes body) {
     memcpy(link->key, key.data, key.size);
     memcpy(link->endpoint, endpoint.data, endpoint.size);
     link->deadline_ms = clock_monotonic_ms() + NET_DIAL_MS;
-    if (curve_socket_dealer(&link->socket, &net_limits, net->curve, net->curve + CURVE_KEY_BYTES, link->key) != OK ||
-        curve_socket_monitor(&link->monitor, &link->socket) != OK) {
-        net_link_down(net, link, "no socket could be created");
-    } else if (zmq_connect(link->socket.handle, link->endpoint) != 0) {
-        net_link_down(net, link, zmq_strerror(errno));
-    }
+    const char *problem = proxied ? tunnel_begin(net, link, first_hop) : socket_connect(net, link, link->endpoint);
+    if (problem != NULL) net_link_down(net, link, problem);
+}
+
+/* The link has no socket yet. It gets one when its tunnel is open. */
+static void tunnel_look(struct net *net, struct net_link *link, uint64_t now_ms) {
+    const enum tunnel_state state = tunnel_state(link->tunnel);
+    if (link->closing || (state == TUNNEL_OPENING && now_ms < link->deadline_ms)) return;
+    link->reason =
+        state == TUNNEL_OPEN ? socket_connect(net, link, tunnel_endpoint(link->tunnel)) : reach_text(tunnel_failure(link->tunnel));
+    link->closing = link->reason != NULL;
+    link->deadline_ms = now_ms + NET_DIAL_MS;
 }
 
 static const char *handshake_failed(const struct net_link *link) {
@@ -61,7 +87,8 @@ static const char *handshake_failed(const struct net_link *link) {
    system knows the reason. */
 static void unconnected(struct net_link *link, uint64_t now_ms) {
     enum reach reach = REACH_SILENT;
-    if (now_ms + REACH_ASK_MS < link->deadline_ms) link->reach_fd = reach_ask(link->endpoint, &reach);
+    /* With a proxy, nothing is ever sent to the endpoint itself. */
+    if (link->tunnel == NULL && now_ms + REACH_ASK_MS < link->deadline_ms) link->reach_fd = reach_ask(link->endpoint, &reach);
     link->reason = reach_text(reach);
     link->closing = link->reach_fd < 0;
     link->asked_ms = now_ms;
@@ -78,6 +105,8 @@ static void reach_look(struct net_link *link, uint64_t now_ms) {
 void net_dial_step(struct net *net, struct net_link *link, uint64_t now_ms) {
     unsigned event;
     uint32_t value;
+    if (link->tunnel != NULL && link->socket.sock == NULL) tunnel_look(net, link, now_ms);
+    if (link->monitor.sock == NULL) return;
     while (curve_monitor_next(&link->monitor, &event, &value)) {
         switch (event) {
         case ZMQ_EVENT_CONNECTED:

@@ -54,6 +54,7 @@ static void link_free(struct net *net, struct net_link *link) {
         if (link->socket.sock != NULL) zmq_socket_monitor(link->socket.handle, NULL, 0);
         curve_socket_close(&link->monitor);
         curve_socket_close(&link->socket);
+        tunnel_close(link->tunnel);
         curve_guard_closed(&net->door.guard, link->connection);
     } else {
         curve_guard_cut(&net->door.guard, link->connection);

@@ -5,6 +5,7 @@
 #include "node/curve/curve_listener.h"
 #include "node/net/net.h"
 #include "node/net/reach.h"
+#include "node/net/tunnel.h"
 #include "node/process/proc.h"
 
 #define CALLERS_MAX         8    /* networks whose next connections are taken for an invited guest's */
@@ -30,6 +31,7 @@ struct net_link {
     /* outbound */
     struct curve_socket socket, monitor;
     char endpoint[ENDPOINT_BYTES_MAX];
+    struct tunnel *tunnel; /* through the proxy; null: the link is direct. `socket` is made once the tunnel is open */
     uint64_t deadline_ms;
     int reach_fd;      /* the question why nothing could be connected; -1: none */
     uint64_t asked_ms; /* since when */

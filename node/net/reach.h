@@ -15,6 +15,10 @@
     X(STRANGER, "stranger", "the server there has another key, or is not a Comity node")                                           \
     X(ADDRESS_KIND, "address", "its address is private or local, unlike this node's address and the one in its pinned card")       \
     X(NO_NAME, "no-name", "its host name cannot be resolved")                                                                      \
+    X(NO_PROXY, "no-proxy", "the proxy cannot be reached, or does not speak SOCKS5")                                               \
+    X(PROXY_LOGIN, "proxy-login", "the proxy refuses this node's login, or wants one")                                             \
+    X(PROXY_FORBIDS, "proxy-forbids", "the proxy's rules forbid this address")                                                     \
+    X(PROXY_FAILED, "proxy", "the proxy cannot resolve or reach this address")                                                     \
     X(FULL, "full", "this node has reached its link limit")                                                                        \
     X(HANDSHAKE, "handshake", "the link ended before both sides were authenticated")
 

@@ -6,6 +6,7 @@
 #include "node/base/log_event.h"
 #include "node/process/login.h"
 #include "node/process/proc_names.h"
+#include "node/process/proc_reload.h"
 #include "node/process/proc_spawn.h"
 
 #include <assert.h>
@@ -40,6 +41,8 @@ struct parent {
     const struct proc_options *options;
     struct child children[ROLE_COUNT]; /* ROLE_NET to ROLE_LAST */
     struct proc_names names;
+    struct proc_reload reload;
+    bool terminal; /* the log went to a terminal at the start */
     int signal_fd;
     uint64_t failures_ms[PROC_FAILURES_MAX]; /* times of the latest, as a ring */
     size_t failure_count;
@@ -437,7 +440,10 @@ static void signals_read(struct parent *parent) {
     struct signalfd_siginfo info;
     while (read(parent->signal_fd, &info, sizeof info) == (ssize_t)sizeof info) {
         if (info.ssi_signo == SIGCHLD) continue;
-        if (parent->asked) {
+        /* A terminal that was closed sends SIGHUP too, and ends the node that ran in it. */
+        if (info.ssi_signo == SIGHUP && (!parent->terminal || isatty(STDERR_FILENO))) {
+            parent->reload.wanted = true;
+        } else if (parent->asked) {
             log_warn("stopping at once");
             for (int role = ROLE_NET; role <= ROLE_LAST; role++) child_kill(parent, role);
         } else {
@@ -510,6 +516,7 @@ static void turn(struct parent *parent) {
     } else {
         leavers_end(parent);
         children_restart(parent);
+        proc_reload_step(&parent->reload, parent->options->dir, parent->running && inner_ready(parent));
     }
 }
 
@@ -544,7 +551,7 @@ static int signals_open(sigset_t *before) {
 }
 
 int proc_run(const struct proc_options *options) {
-    struct parent parent = {.options = options};
+    struct parent parent = {.options = options, .terminal = isatty(STDERR_FILENO)};
     sigset_t before;
     secrets_protect();
     signal(SIGPIPE, SIG_IGN);
@@ -564,6 +571,7 @@ int proc_run(const struct proc_options *options) {
         close(parent.signal_fd);
     }
     proc_names_end(&parent.names);
+    proc_reload_end(&parent.reload);
     buf_free(&parent.hooks);
     sigprocmask(SIG_SETMASK, &before, NULL);
     return parent.exit_code;

@@ -42,6 +42,7 @@ struct proc_options {
                                           secrets (the passphrase for the key role): the caller keeps them in secret_new memory */
     const char *exec_path;             /* null: /proc/self/exe */
     const char *const *exec_args;      /* null-terminated, put before "--role NAME"; may be null */
+    const char *dir;                   /* the node's directory, for the reload that SIGHUP asks for; null: none is made */
     const char *what;                  /* for the log: "node of Agency X in DIR"; may be null */
     /* The hook role's settings, made anew from its files when the engine asks (FRAME_RELOAD): into `out`, empty when it is not to run. An error
        with its text changes nothing. May be null. */

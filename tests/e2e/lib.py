@@ -379,6 +379,10 @@ class Node:
         more.setdefault("env", self.env)
         return comity(*words, "--dir", self.dir, **more)
 
+    def root_key_away(self):
+        """Moves the next root key out of the directory, as operators should. Until then the node has an open matter."""
+        os.rename(os.path.join(self.dir, "root-next.key"), self.dir + ".root-next.key")
+
     def fingerprint(self):
         if self.known_fingerprint is None:
             self.known_fingerprint = fingerprint_of(self.card_path)

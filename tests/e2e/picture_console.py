@@ -71,6 +71,7 @@ def picture(place):
     """What came, what rises, what waits."""
     node, police, ministry = nodes = place.mesh("cert.example", "police.example", "ministry.example", start=False)
     web.enable(node)
+    node.root_key_away()
     for step, hour in enumerate(HOURS):
         for each in nodes:
             each.stop()

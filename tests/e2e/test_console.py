@@ -192,7 +192,7 @@ def console(place):
     asked = partner("request", "send", "--to", node.name, "--kind", "context", "--deadline", "3h", "--text", LONG + MARKUP)
     check_equal(asked.code, 0, "somebody asks for information", asked)
     check_equal(node("group", "create", "nightfall", "--purpose", MARKUP + TURNED).code, 0, "and a group begins")
-    must(lambda: node("matter", "list", "--json").value["matters"], 20, "the request waits")
+    must(lambda: node("matter", "list", "--kind", "request", "--json").value["matters"], 20, "the request waits")
 
     page = Browser()
     try:

@@ -206,6 +206,7 @@ def chosen(place):
     taker = program(place, "taker", TAKER.replace("/taken", "/taken-%%s").replace('taken-%%s", "a"', 'taken-%%s" %% os.environ["COMITY_HOOK"], "a"') % {"out": out})
     line = "  %s:\n    command: [%s, '1']\n    max-label: TLP:GREEN\n    wait: 0 seconds\n    writes: [%s]\n"
     a, b = place.mesh("agency.a", "agency.b", start=False)
+    b.root_key_away()
     place.start(a, b)
     name, address = indicator("early.example"), indicator("x", pattern="[ipv4-addr:value = '8.9.4.4']")
     a.publish_good([name, address], "TLP:GREEN", [b])

@@ -1,11 +1,15 @@
 #!/usr/bin/python3
 """Links come back by themselves: after a move to another address, and after any absence."""
+import contextlib
 import os
+import pathlib
+import re
 import shutil
 import socket
+import subprocess
 
 from web import Authority
-from lib import NOT_RUNNING, Node, OK, bundle, check, check_equal, free_port, indicators, main, must, must_hold, story
+from lib import NOT_RUNNING, Node, OK, REFUSED, bundle, check, check_equal, free_port, indicators, main, must, must_hold, skip, story
 
 DAY_MS = 24 * 3600 * 1000
 
@@ -214,6 +218,65 @@ def why_it_stopped(place):
     must(lambda: a.process.poll() is not None, 30, "a mistake in comity.yaml", a.log_tail)
     a.process = None
     check("comity.yaml" in a("status").text, "is told as well", str(a("status")))
+
+
+@contextlib.contextmanager
+def socks_proxy(place, port):
+    """Debian's microsocks on the loopback, with a login. Yields a function that returns its log."""
+    if not shutil.which("microsocks"):
+        skip("microsocks is not installed")
+    with open(place.path("proxy.log"), "w+", encoding="utf-8") as log:
+        proxy = subprocess.Popen(["microsocks", "-i", "127.0.0.1", "-p", str(port), "-u", "node", "-P", "open:sesame"], stderr=log)
+        try:
+            with socket.socket() as probe:
+                must(lambda: probe.connect_ex(("127.0.0.1", port)) == 0, 10, "the proxy listens")
+            yield lambda: pathlib.Path(log.name).read_text(encoding="utf-8")
+        finally:
+            proxy.kill()
+            proxy.wait()
+
+
+def causes(node):
+    return [each["cause"] for each in node.status()["unlinked"]]
+
+
+@story
+def through_a_proxy(place):
+    """B may only dial through a proxy. It joins and links that way, names the host to the proxy, and never goes around it."""
+    a, port = place.node("agency.a", relayed=False, init=False), free_port()
+    a("init", "--agency", a.name, "--no-passphrase", "--listen", "tcp://127.0.0.1:%d" % a.port, "--advertise", "tcp://localhost:%d" % a.port)
+    b = dials_out(place, "agency.b")
+    configure(b, "proxy.socks5", "127.0.0.1:%d" % port)
+    configure(b, "proxy.login", place.path("login", "no colon\n"))
+    result = b("run")
+    check(result.code == REFUSED and b"USER:PASSWORD" in result.err, "a bad login file is named", result)
+    place.path("login", "node:open:sesame\n")
+    place.start(a, b, link=False)
+    code = a("invite", "--yes").text.strip()
+    result = b("join", code, "--yes")
+    check(result.code != OK and b"proxy cannot be reached" in result.err, "without the proxy, join says so", result)
+    with socks_proxy(place, port) as log:
+        check_equal(b("join", code, "--yes").code, OK, "join goes through the proxy", log)
+        place.link(a, b)
+        a.publish_good("".join("%s.example\n" % os.urandom(16).hex() for _ in range(8000)) + "there.example\n", "TLP:AMBER", [b])
+        b.publish_good("back.example\n", "TLP:AMBER", [a])
+        must(lambda: b.finds("there.example") and a.finds("back.example"), 20, "objects go both ways", b.log_tail)
+        a.stop()
+        must(lambda: causes(b) == ["refused"], 40, "the proxy's reason is passed on", lambda: b("status"))
+        a.start()
+        place.link(a, b)
+        targets = set(re.findall(r"connected to (\S+)", log()))
+        check_equal(targets, {"localhost:%d" % a.port}, "the proxy was given the name", log)
+    must(lambda: causes(b) == ["no-proxy"] and not b.links(), 40, "the link ends with the proxy", lambda: b("status"))
+    b.stop()
+    place.path("login", "node:wrong\n")
+    with socks_proxy(place, port):
+        b.start()
+        must(lambda: causes(b) == ["proxy-login"], 30, "a wrong login is named", lambda: b("status"))
+    b.stop()
+    configure(b, "proxy.except", "other.example localhost")
+    b.start()
+    place.link(a, b)
 
 
 main()

@@ -409,6 +409,7 @@ def status_and_top(place):
     check_equal(a("top", "--every", "0").code, USAGE, "0 seconds are refused")
     b.start()
     place.link(a, b)
+    a.root_key_away()
     must(lambda: "All is well." in a("status").text, 30, "with its partner all is well", lambda: a("status").text)
     check(len(a("status").text.splitlines()) <= 24, "on one screen", a("status").text)
     known = {"agency", "caught_up", "certificate_days", "cursor", "direct_pending", "disk_bytes", "entries", "fingerprint", "items", "links", "logs",

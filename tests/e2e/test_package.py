@@ -5,6 +5,7 @@ import json
 import os
 import platform
 import re
+import shlex
 import shutil
 import subprocess
 
@@ -405,7 +406,7 @@ def container_run(place):
         check_equal(machine.shell("stat -c '%u %g %a' " + said["VOLUME"])[1].strip(), "%s %s 700" % (user, group), "the volume is the user's")
         as_user = "cd / && exec env %s setpriv --reuid %s --regid %s --clear-groups --no-new-privs --bounding-set=-all " % (said["ENV"], user, group)
         entry, command, health = words(said["ENTRYPOINT"]), words(said["CMD"]), words(said["HEALTHCHECK"])
-        check(entry == ["comity"] and health == ["comity", "status"], "it is the program that runs and is asked", said)
+        check(entry == ["comity"] and health == ["comity", "status", "--alive"], "it is the program that runs and is asked", said)
         port = free_port()
         code, out = machine.shell(as_user + "comity init --agency cert.example --no-passphrase --listen tcp://127.0.0.1:%d" % port)
         check(code == 0, "a node is made in the volume", out)
@@ -414,6 +415,100 @@ def container_run(place):
         must(lambda: machine.shell(as_user + " ".join(health))[0] == 0, 30, "it runs and is healthy", lambda: machine.shell("cat /tmp/log")[1])
         machine.shell("kill -%s $(cat /tmp/pid)" % said["STOPSIGNAL"].replace("SIG", ""))
         must(lambda: not machine.running("comity"), 30, "it ends when it is told to", lambda: machine.shell("cat /tmp/log")[1])
+
+
+# The sources become a repository in the machine. Git's hook gives each clone the objects at hand, so that `make` only links.
+REPOSITORY = r"""set -e
+mkdir -p /srv/source /srv/template/hooks /srv/home /srv/stick
+tar -x -C /srv/source
+cd /srv/source
+mv build /srv/objects
+git init -q . && git add -A && git -c user.name=test -c user.email=test@example.invalid commit -q -m sources
+printf '#!/bin/sh\ncp -r /srv/objects build\n' >/srv/template/hooks/post-checkout
+chmod 755 /srv/template/hooks/post-checkout
+git config --system init.templateDir /srv/template
+# The machine has no service manager, and its root user needs no sudo.
+mkdir -p /run/systemd/system
+rm -f /usr/bin/systemctl /usr/bin/sudo
+printf '#!/bin/sh\n[ "$1" = -u ] || exec "$@"\nuser=$2; shift 2; exec runuser -u "$user" -- "$@"\n' >/usr/bin/sudo
+chmod 755 /usr/bin/sudo
+"""
+
+
+def blocks_of(text):
+    return re.findall(r"^```\w*\n(.*?)^```", text, re.M | re.S)
+
+
+class Newcomer:
+    """Somebody who types README.md's lines into one shell, on a copy of this machine."""
+
+    def __init__(self, machine, shell):
+        self.machine, self.shell = machine, shell
+        sources = ["Makefile", "README.md", "LICENSE", "crypto", "gossip", "node", "deploy"]
+        objects = ["build/" + part for part in ("crypto", "gossip", "node")]
+        packed = subprocess.run(["tar", "-c", "-C", ROOT, "--exclude=*.d", "--exclude=build/*.gz", *sources, *objects], stdout=subprocess.PIPE, check=True)
+        check_equal(machine.shell(REPOSITORY, input=packed.stdout, seconds=120), (0, ""), "the sources are in a local repository")
+        machine.shell("cat >/usr/bin/systemctl; chmod 755 /usr/bin/systemctl", input=MANAGER.encode())
+
+    def types(self, lines, where="/srv/home/comity", answers=None):
+        words = ["env", "-C", where, "DPKG_DEB_COMPRESSOR_LEVEL=0", self.shell, "-e", "-c", lines]
+        if answers is not None:
+            words = ["script", "-qec", shlex.join(words), "/dev/null"]
+        code, said = self.machine(*words, input=(answers or "").encode(), seconds=300)
+        check(code == 0, "%s: %s" % (self.shell, lines.splitlines()[0][:70]), said[-3000:])
+        return said
+
+    def session(self, text, where):
+        for written in set(re.findall(r"127\.0\.0\.1:\d+", text)):
+            text = text.replace(written, "127.0.0.1:%d" % free_port())
+        check("1 object found" in self.types(text + "kill $(cat $try/*/lock)", where), "the partner finds the value")
+
+    def installed_session(self, prefix):
+        """The session of the installed README, far from the checkout."""
+        text = self.machine("cat", prefix + "/share/doc/comity/README.md")[1]
+        self.session("PATH=%s/bin:$PATH\n" % prefix + next(each for each in blocks_of(text) if "comity init" in each), "/")
+
+
+def as_readme_says(place, shell):
+    if os.geteuid() != 0 or SANITIZED or not shutil.which(shell):
+        skip("this needs root, %s and the build for use" % shell)
+    with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as file:
+        build, session, service = blocks_of(file.read())  # a further block must be added here
+    with Clone(place.path("clone")) as machine:
+        if machine.why_not:
+            skip("no copy of this machine can be made: " + machine.why_not)
+        newcomer = Newcomer(machine, shell)
+        newcomer.types(build.replace("ADDRESS", "file:///srv/source"), "/srv/home")
+        newcomer.session(session, "/srv/home/comity")
+        newcomer.types("cp deploy/demo/sample.json bundle.json")
+        for line in service.splitlines():
+            line = re.sub(r"--advertise \S+", "--listen tcp://127.0.0.1:%d" % free_port(), line)
+            if "police.example" in line:
+                newcomer.types("comity init --dir /tmp/police --agency police.example --no-passphrase\n"
+                               "sudo -u comity comity trust add - --as police.example --yes </tmp/police/card")
+            said = newcomer.types(line, answers="/srv/stick\na passphrase\na passphrase\n" if "comity-setup" in line else None)
+        check("cert.example" in said and "root keys" not in said, "the service's node answers, and its root keys are away", said)
+        newcomer.installed_session("/usr")
+        newcomer.types("dpkg --purge comity")
+        listing = "find /usr/local -type f | sort"
+        before = machine.shell(listing)
+        newcomer.types("make && sudo make install")
+        newcomer.installed_session("/usr/local")
+        newcomer.types("sudo make uninstall")
+        check_equal(machine.shell(listing), before, "make uninstall leaves no file")
+        check_equal(machine("test", "-s", "/var/lib/comity/node.key")[0], 0, "but the node's")
+
+
+@story
+def readme_in_bash(place):
+    """Every block of README.md, from the clone to the service; the installed README's session; make install and make uninstall."""
+    as_readme_says(place, "bash")
+
+
+@story
+def readme_in_zsh(place):
+    """The same in zsh."""
+    as_readme_says(place, "zsh")
 
 
 main()

@@ -1,17 +1,22 @@
 #!/usr/bin/python3
 """The lines of README.md and of the manual for response teams, run as they stand there."""
+import glob
 import json
 import os
 import re
+import select
 import shlex
 import shutil
 import socket
+import ssl
 import subprocess
 import tempfile
+import urllib.request
 
-from lib import BUILD, OK, PATIENCE, REFUSED, ROOT, check, check_equal, comity, free_port, indicator, main, must, skip, story
+from lib import BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, check, check_equal, comity, free_port, indicator, main, must, skip, story
 from web import enable, start
 
+DEMO = os.path.join(ROOT, "deploy", "demo", "demo.sh")
 SAMPLE = os.path.join(ROOT, "deploy", "demo", "sample.json")
 
 
@@ -78,6 +83,7 @@ def pages(place):
     named = re.findall(r"\]\(([^)]+)\)", text) + re.findall(r"`((?:deploy|node|tests|gossip)/[\w./-]+)`", text)
     check(len(named) > 10, "it names pages", named)
     check_equal([name for name in named if not os.path.exists(os.path.join(ROOT, name))], [], "all are there")
+    check_equal([each for each in text.split("```")[1::2] if "#" in each], [], "no block has a comment: zsh would take it for arguments")
     check(text.count("\n") <= 90, "at most 90 lines", text.count("\n"))
 
 
@@ -128,6 +134,48 @@ def sample(place):
     result = a("publish", SAMPLE, "--tlp", "green", "--to", "agency.b")
     check_equal((result.code, b" 0 refused" in result.out), (OK, True), "nor under another label", result)
     must(lambda: len(b.feed_ids()) == 110, 20, "the partner has all of it", lambda: len(b.feed_ids()))
+
+
+def demo_environment(place):
+    if not shutil.which("jq"):
+        skip("jq is not installed")
+    return dict(os.environ, COMITY=COMITY, TMPDIR=place.dir, KEEP="")
+
+
+@story
+def demo_alone(place):
+    """Without a terminal the demonstration ends by itself, and leaves nothing."""
+    done = subprocess.run(["bash", DEMO], env=demo_environment(place), stdin=subprocess.DEVNULL, capture_output=True, text=True,
+                          timeout=180 * PATIENCE, check=False)
+    check_equal((done.returncode, os.listdir(place.dir)), (0, []), "it holds", done.stdout, done.stderr)
+
+
+@story
+def demo_on_a_terminal(place):
+    """It ends with a link into each agency's console, where matters wait, and runs until Enter."""
+    environment, said = demo_environment(place), ""
+    master, terminal = os.openpty()
+    demo = subprocess.Popen(["bash", DEMO], env=environment, stdin=terminal, stdout=terminal, stderr=terminal)
+    try:
+        while "Enter stops" not in said and demo.poll() is None:
+            if select.select([master], [], [], 1)[0]:
+                said += os.read(master, 65536).decode(errors="replace")
+        links = re.findall(r"(\S+) +(https://127\.0\.0\.1:\d+/\S*)#welcome/\S+", said)
+        check_equal(len(links), 3, "each agency has a link", said[-3000:])
+        for agency, address in links:
+            folder = glob.glob(os.path.join(place.dir, "*", agency))[0]
+            request = urllib.request.Request(address, headers={"Accept-Encoding": "gzip"})
+            with urllib.request.urlopen(request, context=ssl.create_default_context(cafile=folder + "/web.crt"), timeout=30) as page:
+                check(page.status == 200, "the console of %s answers" % agency)
+            kinds = {each["kind"] for each in comity("matter", "list", "--json", "--dir", folder).value["matters"]}
+            check(kinds & {"request", "seen"} and "problem" not in kinds, "work waits there, and no problem", kinds)
+        os.write(master, b"\n")
+        check_equal((demo.wait(30 * PATIENCE), os.listdir(place.dir)), (0, []), "Enter ends it")
+    finally:
+        demo.terminate()
+        demo.wait()
+        os.close(master)
+        os.close(terminal)
 
 
 main()

@@ -1,16 +1,23 @@
 #!/usr/bin/python3
-"""The service files: how far the unit shuts the node in, and what a node tells the service manager."""
+"""A node under a service manager or in a container: the unit, notifications, reloads, starts without a person."""
+import fcntl
+import http.client
 import json
 import os
+import re
 import shlex
 import shutil
+import signal
 import socket
 import subprocess
 import sys
+import tempfile
+import termios
+import textwrap
 
 import live
 import web
-from lib import BUILD, COMITY, ROOT, check, check_equal, free_port, main, must, note, skip, story
+from lib import BUILD, COMITY, NOT_FOUND, NOT_RUNNING, OK, REFUSED, ROOT, check, check_equal, free_port, main, must, note, skip, story
 
 DEPLOY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "deploy", "package", "systemd")
 EXPOSURE_MAX = 2.0
@@ -138,6 +145,167 @@ def confined(place):
     must(lambda: "1dnscontrol.com" not in text(os.path.join(zone, "rpz.zone")), 30, "and gone from the file", b.log_tail)
     for node in (a, b):
         check_equal(node.status()["restarts"], 0, "no process of %s had to be started again" % node.name, node.log_tail())
+
+
+def write(path, text):
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(text)
+
+
+def hook_file(folder):
+    return "version: 1\nhooks:\n  list:\n    file: %s/list.txt\n    format: list\n    max-label: TLP:AMBER\n" % folder
+
+
+def blocked(folder):
+    try:
+        with open(os.path.join(folder, "list.txt"), encoding="utf-8") as file:
+            return [line for line in file.read().split("\n") if line and not line.startswith("#")]
+    except FileNotFoundError:
+        return None
+
+
+def amber_may_go(node, to):
+    return node("lint", "-", "--tlp", "amber", "--to", to.name, input=b"evil.example\n").code == OK
+
+
+GREEN_AT_MOST = "version: 1\nexits:\n  publish: {label_max: TLP:GREEN}\n"
+
+
+@story
+def reload(place):
+    """The unit's ExecReload and SIGHUP put policy and hooks in force, both or neither, while the processes and links stay."""
+    a, b = place.mesh("agency.a", "agency.b")
+    policy, hooks, out = os.path.join(a.dir, "policy.yaml"), os.path.join(a.dir, "hooks.yaml"), place.path("out")
+    os.mkdir(out)
+    with open(os.path.join(DEPLOY, "comity.service"), encoding="utf-8") as unit:
+        command = next(line for line in unit if line.startswith("ExecReload=")).split()[1:-2]
+    processes = [a.pid_of(role) for role in ("engine", "net", "key")]
+    b.publish_good("amber.example\n", "TLP:AMBER", [a])
+    b.publish_good("green.example\n", "TLP:GREEN", [a])
+    write(policy, GREEN_AT_MOST)
+    write(hooks, "version: 1\nhoks: {}\n")
+    result = a(*command)
+    check(result.code == REFUSED and b"hooks.yaml:2" in result.err and amber_may_go(a, b), "bad hooks keep a good policy out", result)
+    write(policy, "version: 1\nexit: {}\n")
+    write(hooks, hook_file(out))
+    a.process.send_signal(signal.SIGHUP)
+    must(lambda: "policy.yaml:2" in a.log(), 20, "after SIGHUP the log says what is wrong", a.log_tail)
+    check_equal(a("hook", "list").code, NOT_FOUND, "a bad policy keeps good hooks out")
+    write(policy, GREEN_AT_MOST)
+    check_equal(a(*command, "--json").value, {"policy_changed": True, "hooks_changed": True, "hooks": 1, "two_persons_kept": False},
+                "both are put in force")
+    check(not amber_may_go(a, b), "the policy decides")
+    must(lambda: sorted(blocked(out) or []) == ["amber.example", "green.example"], 30, "the hook writes", lambda: blocked(out))
+    write(policy, "version: 1\nexits:\n  export-list: {label_max: TLP:GREEN}\n  export-blocking: {label_max: TLP:GREEN}\n")
+    a.process.send_signal(signal.SIGHUP)
+    must(lambda: amber_may_go(a, b), 20, "SIGHUP does the same", a.log_tail)
+    must(lambda: blocked(out) == ["green.example"], 30, "a file loses what the policy no longer lets out", lambda: blocked(out))
+    check("SIGHUP" in [each["by"] for each in a("grant", "list", "--json").value["grants"]], "no person is named for a signal")
+    write(os.path.join(a.dir, "never-block.txt"), "green.example\n")
+    check_equal(a(*command).code, OK, "the never-block list is reloaded too")
+    must(lambda: blocked(out) == [], 30, "and takes effect", lambda: blocked(out))
+    check_equal([a.pid_of(role) for role in ("engine", "net", "key")], processes, "nothing was restarted")
+
+
+@story
+def terminal_closed(place):
+    """The SIGHUP of a terminal that was closed ends the node that ran in it."""
+    node = place.node("agency.a")
+    master, terminal = os.openpty()
+    node.process = subprocess.Popen([COMITY, "run", "--dir", node.dir], stdin=terminal, stdout=terminal, stderr=terminal,
+                                    start_new_session=True, preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
+    os.close(terminal)
+    must(node.ready, 30, "it runs")
+    write(os.path.join(node.dir, "policy.yaml"), GREEN_AT_MOST)
+    node.process.send_signal(signal.SIGHUP)
+    must(lambda: not node.status()["policy_changed"], 20, "while the terminal is there, SIGHUP reloads")
+    os.close(master)
+    must(lambda: node.process.poll() == 0, 20, "without it the node ends")
+
+
+def config_map(folder, files):
+    """Writes or updates a folder as Kubernetes does for a ConfigMap: links to a folder that is replaced whole."""
+    os.makedirs(folder, exist_ok=True)
+    data = tempfile.mkdtemp(prefix="..", dir=folder)
+    for name, text in files.items():
+        write(os.path.join(data, name), text)
+    os.symlink(data, os.path.join(folder, "..data_tmp"))
+    os.rename(os.path.join(folder, "..data_tmp"), os.path.join(folder, "..data"))
+    for name in files.keys() - set(os.listdir(folder)):
+        os.symlink(os.path.join("..data", name), os.path.join(folder, name))
+
+
+def probe(port, path):
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
+    try:
+        connection.request("GET", path)
+        return connection.getresponse().status
+    except OSError:
+        return None
+    finally:
+        connection.close()
+
+
+@story
+def stateful_set(place):
+    """The example's settings, commands and probes, without a cluster: a first start without a person, a reload, a second start."""
+    with open(os.path.join(ROOT, "deploy/examples/containers/statefulset.yaml"), encoding="utf-8") as file:
+        example = file.read()
+    init, run = [words.split(", ") for words in re.findall(r"args: \[(.*)\]", example)]
+    metrics, settings, out = free_port(), place.path("settings"), place.path("out")
+    config = textwrap.dedent(re.search(r"comity\.yaml: \|\n((?:    .*\n)+)", example).group(1))
+    config = config.replace("0.0.0.0:7447", "127.0.0.1:%d" % free_port()).replace("0.0.0.0:9447", "127.0.0.1:%d" % metrics)
+    node = place.node("cert.example", relayed=False, init=False)
+    os.mkdir(out)
+    os.mkdir(place.path("credentials"))
+    place.path("credentials/passphrase", "an example passphrase\n")
+    node.env = {"COMITY_CONFIG": settings, "CREDENTIALS_DIRECTORY": place.path("credentials")}
+    check(all(name in example for name in node.env) and run == ["run"], "the example is started like this")
+    config_map(settings, {"comity.yaml": config, "policy.yaml": "version: 2\n"})
+    check_equal((node(*init).code, os.listdir(node.dir)), (REFUSED, []), "bad settings make nothing")
+    config_map(settings, {"comity.yaml": config, "policy.yaml": GREEN_AT_MOST})
+    first, again = node(*init, "--json").value, node(*init, "--json").value
+    check_equal((first["created"], first["passphrase"], again["created"], again["fingerprint"]),
+                (True, True, False, first["fingerprint"]), "the first start makes the agency, and the next one keeps it")
+    check_equal(node("status", "--alive").code, NOT_RUNNING, "it is not alive yet")
+    node.start(60)
+    for path in set(re.findall(r"path: (/\w+)", example)):
+        must(lambda path=path: probe(metrics, path) == 200, 20, "the probe %s succeeds" % path)
+    check_equal(node("status", "--alive", "--json").value, {"alive": True}, "it is alive")
+    config_map(settings, {"comity.yaml": config, "policy.yaml": "version: 1\n", "hooks.yaml": "hooks: 1\n"})
+    check_equal((node("reload").code, node.status()["policy_changed"]), (REFUSED, False), "of a bad update nothing is copied")
+    config_map(settings, {"comity.yaml": config + "cache: 8 MiB\n", "policy.yaml": "version: 1\n", "hooks.yaml": hook_file(out)})
+    result = node("reload", "--json", env={})
+    check(result.value["policy_changed"] and result.value["hooks"] == 1 and b"restart" in result.err, "a good one is taken", result)
+    config_map(settings, {"comity.yaml": config, "policy.yaml": "version: 1\n"})
+    check_equal(node("reload", "--json").value["hooks"], 0, "hooks end with their file")
+    node.stop()
+    other = place.path("other.yaml", "agency: other.example\n")
+    result = node("run", "--config", other)
+    check(result.code == REFUSED and b"other.example" in result.err, "another agency's settings are refused", result)
+
+
+@story
+def init_killed(place):
+    """An init that was killed while it sealed its keys is repeated. A finished node is never touched."""
+    node = place.node("agency.a", relayed=False, init=False)
+    words = ["init", "--config", place.path("a.yaml", "agency: agency.a\n"), "--if-missing"]
+    first = subprocess.Popen([COMITY, *words, "--dir", node.dir, "--passphrase-file", place.path("secret", "an example passphrase")])
+    try:
+        must(lambda: os.path.exists(os.path.join(node.dir, "root-next.key")), 60, "one key is written")
+        first.send_signal(signal.SIGSTOP)
+        if os.path.exists(os.path.join(node.dir, "card")):
+            skip("init ended before it could be stopped")
+        check_equal(node(*words, "--no-passphrase").code, REFUSED, "while it lives, another init leaves its files alone")
+    finally:
+        first.kill()
+        first.wait()
+    made = node(*words, "--no-passphrase", "--json").value
+    check(made["created"], "after its death the node is made")
+    write(os.path.join(node.dir, "init-unfinished"), "")
+    check_equal(node(*words, "--no-passphrase", "--json").value["fingerprint"], made["fingerprint"], "a mark that stayed costs no key")
+    check_equal(node("init", "--agency", "agency.b", "--if-missing", "--no-passphrase").code, REFUSED, "another name is refused")
+    node.start()
 
 
 main()

@@ -33,6 +33,7 @@ INSTALLED = {
     "jq": r"\bjq\b|demo\.sh",
     "zstd": r"\bzstd -|\.tar\.zst",
     "zsh": r"\bzsh\b",
+    "microsocks": r"\bmicrosocks\b",
     "mandoc": r"\bmandoc\b",
     "procps": r'"ps"',
     "iproute2": r"\bip link\b",

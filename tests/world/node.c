@@ -119,7 +119,15 @@ static void resolve(struct world_node *node, const struct frame *frame) {
     buf_free(&body);
 }
 
-/* Answers the engine's requests to its parent: for addresses, and for a local client's identity. */
+/* A world has no hook process, so there are never hooks. */
+static void hooks_reload(struct world_node *node, const struct frame *frame) {
+    struct buf body = {0};
+    assert_int_equal(proc_reloaded_write(&body, &(struct proc_reloaded){.err = OK}), OK);
+    assert_int_equal(channel_send(&node->engine_parent, FRAME_RELOADED, frame->tag, bytes_of_buf(&body)), OK);
+    buf_free(&body);
+}
+
+/* Answers the engine's requests to its parent: for addresses, for a reload, and for a local client's identity. */
 static bool parent_frames(struct world_node *node) {
     struct channel *channel = &node->engine_parent;
     struct frame frame;
@@ -128,6 +136,7 @@ static bool parent_frames(struct world_node *node) {
     while (channel_next(channel, &frame) == OK) {
         some = true;
         if (frame.type == FRAME_RESOLVE) resolve(node, &frame);
+        if (frame.type == FRAME_RELOAD) hooks_reload(node, &frame);
         if (frame.type == FRAME_WHO) {
             uint8_t user[4];
             put_be32(user, node->world->user);

@@ -1,6 +1,8 @@
 /* Open matters (the operator's to-do list) across several agencies: what a partner waits for, what expires, and alarms about
    trust. */
 #include "node/base/dir.h"
+#include "node/identity/keyref.h"
+#include "node/base/dir.h"
 #include "node/access/access_files.h"
 #include "node/engine/matters/matters.h"
 #include "node/engine/runtime/runtime.h"
@@ -30,6 +32,8 @@ static bool lists(struct world *world, size_t node, const char *text) {
 static void partners_wait(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
+    world_root_key_away(world, A);
+    world_root_key_away(world, B);
     world_must(world, A, "agreement propose %s", world_file(world, "treaty.yaml", TREATY));
     world_must(world, A, "request send --to b --kind context --deadline 3d --about 198.51.100.7 --text 'Who has seen it?'");
     world_run(world, 5 * SECOND);
@@ -258,11 +262,30 @@ static void revoked_while_running(void **state) {
     world_close(world);
 }
 
+/* Both root keys in a node's directory are a matter of that node. A reference to a hardware token is no key. */
+static void root_keys(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    struct buf reference = {0};
+    assert_true(lists(world, A, "problem-root-keys"));
+    assert_null(strstr(world_must(world, A, "status"), "All is well"));
+    world_root_key_away(world, A);
+    assert_false(lists(world, A, "problem-root-keys"));
+    assert_non_null(strstr(world_must(world, A, "status"), "All is well"));
+    assert_true(lists(world, B, "problem-root-keys"));
+    assert_int_equal(keyref_write(&reference, &(struct keyref){.kind = KEYFILE_ROOT, .url = "pkcs11:token=safe;object=next"}), OK);
+    assert_int_equal(dir_write(world_dir(world, B), DIR_ROOT_NEXT, bytes_of_buf(&reference), 0600), OK);
+    buf_free(&reference);
+    world_run(world, SECOND);
+    assert_false(lists(world, B, "problem-root-keys"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(partners_wait),          world_test(partners_warn),         world_test(stolen_ops_key),
         world_test(stolen_after_rotation),  world_test(new_node_waits),        world_test(acknowledged_elsewhere),
-        world_test(acknowledged_too_early), world_test(revoked_while_running),
+        world_test(acknowledged_too_early), world_test(revoked_while_running), world_test(root_keys),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -84,7 +84,7 @@ static void policy_noted(struct world *world, const char *id, bool noted) {
     assert_int_equal(strstr(world_blamed(world), "policy.yaml has changed") != NULL, noted);
 }
 
-/* An operator who tightens the policy is told that the node must be restarted. */
+/* An operator who tightens the policy is told that it is not in force yet. */
 static void test_policy_not_in_force(void **state) {
     (void)state;
     static const char policy[] = "version: 1\nexits:\n  publish: {label_max: TLP:GREEN}\n";

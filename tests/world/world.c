@@ -1,6 +1,7 @@
 #include "tests/world/world.h"
 
 #include "crypto/selftest.h"
+#include "node/base/dir.h"
 #include "node/base/folder.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
@@ -114,6 +115,14 @@ static void node_make(struct world *world) {
 }
 
 const char *world_dir(const struct world *world, size_t node) { return world->nodes[node].dir; }
+
+void world_root_key_away(struct world *world, size_t node) {
+    char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
+    (void)snprintf(from, sizeof from, "%s/" DIR_ROOT_NEXT, world_dir(world, node));
+    (void)snprintf(to, sizeof to, "%s." DIR_ROOT_NEXT, world_dir(world, node));
+    assert_int_equal(rename(from, to), 0);
+    world_run(world, SECOND);
+}
 
 size_t world_join(struct world *world, const char *how, ...) {
     char text[512];

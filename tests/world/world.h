@@ -41,6 +41,9 @@ int world_teardown(void **state);
 size_t world_join(struct world *world, const char *how, ...) __attribute__((format(printf, 2, 3)));
 const char *world_dir(const struct world *world, size_t node); /* the node's directory; the first cards are beside it, as a.card */
 
+/* Moves the next root key out of the node's directory, as operators should. Until then the node has an open matter. */
+void world_root_key_away(struct world *world, size_t node);
+
 /* Advances virtual time by `ms`. */
 void world_run(struct world *world, uint64_t ms);
 /* Like world_run, but all machines are suspended until the last minute, so hours cost no more than that minute. */

@@ -74,7 +74,7 @@ static enum outcome decide(const struct invocation *invocation, const char *id) 
     enum outcome outcome = client_once(invocation, QUESTION(GRANT, ask_named, asked_text(verb), asked_text(id)), &is_policy, 1);
     if (outcome == OUTCOME_SUCCESS)
         done_print(invocation, id, confirms ? "confirmed" : "discarded",
-                   confirms && is_policy ? "; " DIR_POLICY " is restored, and takes effect at each node's next start" : "");
+                   confirms && is_policy ? "; " DIR_POLICY " is restored, and takes effect at each node with `comity reload`" : "");
     return outcome;
 }
 

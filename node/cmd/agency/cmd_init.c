@@ -9,7 +9,9 @@
 #include "node/base/dir.h"
 #include "node/identity/genesis.h"
 #include "node/identity/passphrase.h"
+#include "node/cmd/agency/init_mark.h"
 #include "node/cmd/agency/place.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/agency/token_key.h"
 
 #include <string.h>
@@ -68,12 +70,14 @@ static enum err refs_write(const char *dir, struct tokens *tokens, const uint8_t
 /* The configuration comes last: a directory without one holds no node. After an error all new files are removed. */
 static enum err files_write(const char *dir, const struct genesis *genesis, const struct config *config, const struct seals *seals,
                             struct tokens *tokens, struct random *random) {
-    static const char *const made[] = {DIR_CARD, DIR_NODE_SIGNING, DIR_NODE_KEY, DIR_OPS_KEY, DIR_ROOT_KEY, DIR_ROOT_NEXT};
     const struct bytes passphrase = passphrase_bytes(&seals->keys);
     struct buf card = {0}, yaml = {0};
     char folder[DIR_PATH_MAX];
-    const bool configured = dir_state(dir) == DIR_SETTINGS;
-    enum err err = dir_path(folder, dir, DIR_TRUST);
+    int mark = -1;
+    const enum dir_state state = dir_state(dir);
+    const bool configured = state == DIR_SETTINGS;
+    enum err err = configured || state == DIR_EMPTY ? init_mark_set(&mark, dir) : ERR_EXISTS;
+    if (err == OK) err = dir_path(folder, dir, DIR_TRUST);
     if (err == OK) err = card_armour(&card, bytes_of_buf(&genesis->card));
     if (err == OK) err = config_write(&yaml, config);
     if (err == OK) err = refs_write(dir, tokens, genesis->agency.id);
@@ -86,8 +90,8 @@ static enum err files_write(const char *dir, const struct genesis *genesis, cons
     if (err == OK) err = dir_make(folder);
     if (err == OK) err = dir_create(dir, DIR_CARD, bytes_of_buf(&card), 0644);
     if (err == OK && !configured) err = dir_create(dir, DIR_CONFIG, bytes_of_buf(&yaml), 0600);
-    for (size_t i = 0; err != OK && err != ERR_EXISTS && i < sizeof made / sizeof *made; i++)
-        if (dir_remove(dir, made[i]) != OK) continue;
+    if (err != OK && err != ERR_EXISTS) init_files_remove(dir);
+    init_mark_remove(mark, dir);
     buf_free(&card);
     buf_free(&yaml);
     return err;
@@ -98,7 +102,7 @@ static void told_json(struct buf *out, const struct invocation *invocation, cons
     static const char *const files[] = {DIR_CONFIG, DIR_NODE_KEY, DIR_OPS_KEY, DIR_ROOT_KEY, DIR_ROOT_NEXT, DIR_CARD, DIR_TRUST};
     struct json_out json = json_out_of(out);
     json_out_object(&json);
-    json_out_keys(&json, KEY("dir", invocation->dir));
+    json_out_keys(&json, KEY("dir", invocation->dir), KEY("created", (bool)true));
     card_json(&json, card, clock_wall_ms());
     json_out_keys(&json, KEY("listen", config->listen), KEY("advertise", config->advertise), KEY("passphrase", sealed));
     json_out_key(&json, "files");
@@ -198,6 +202,43 @@ static enum outcome config_kept(const struct invocation *invocation, struct conf
     return outcome;
 }
 
+/* For --if-missing: the node that is there stays as it is, if it is of the agency that was asked for. */
+static enum outcome node_kept(const struct invocation *invocation) {
+    const char *agency = command_value(invocation, "agency");
+    struct card_file own = {0};
+    struct buf out = {0};
+    enum outcome outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS && agency && strcmp(agency, own.card.agency.name) != 0)
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s holds a node of %s, not of %s; nothing was changed",
+                               invocation->dir, own.card.agency.name, agency);
+    if (outcome == OUTCOME_SUCCESS && invocation->json) {
+        struct json_out json = json_out_of(&out);
+        json_out_object(&json);
+        json_out_keys(&json, KEY("dir", invocation->dir), KEY("created", (bool)false));
+        card_json(&json, &own.card, clock_wall_ms());
+        json_out_object_end(&json);
+        json_out_line(&json);
+    } else if (outcome == OUTCOME_SUCCESS) {
+        buf_put_format(&out, "%s already holds a node of %s; nothing was changed.\n", invocation->dir, own.card.agency.name);
+    }
+    command_print_buf(&out);
+    buf_free(&out);
+    card_file_free(&own);
+    return outcome;
+}
+
+/* Clears away an init that was killed. Then, unless the directory holds more than settings, brings those of --config there. */
+static enum outcome directory_prepare(const struct invocation *invocation) {
+    enum outcome outcome = setup_owner(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (init_mark_recover(invocation->dir) != OK)
+        return command_fail(invocation, OUTCOME_REFUSED, "another init is running in %s", invocation->dir);
+    const enum dir_state state = dir_state(invocation->dir);
+    if (!settings_source_given(invocation) || state == DIR_NODE) return OUTCOME_SUCCESS;
+    if (state != DIR_SETTINGS) outcome = place_empty(invocation);
+    return outcome == OUTCOME_SUCCESS ? settings_source_take(invocation) : outcome;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct seals seals = {0};
@@ -206,8 +247,12 @@ static enum outcome run(const struct invocation *invocation) {
     if ((file || next) && command_has(invocation, "no-passphrase"))
         return command_usage(invocation, "%s and --no-passphrase contradict each other",
                              file ? "--passphrase-file" : "--next-passphrase-file");
+    enum outcome outcome = directory_prepare(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (dir_state(invocation->dir) == DIR_NODE && command_has(invocation, "if-missing")) return node_kept(invocation);
+    if (dir_state(invocation->dir) == DIR_NODE && settings_source_given(invocation)) return place_empty(invocation);
     const bool configured = dir_state(invocation->dir) == DIR_SETTINGS;
-    enum outcome outcome =
+    outcome =
         configured ? config_kept(invocation, &config) : place_config(invocation, command_value(invocation, "agency"), &config);
     if (outcome == OUTCOME_SUCCESS && !configured) outcome = place_empty(invocation);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "no-passphrase")) outcome = seals_get(invocation, &seals);
@@ -232,6 +277,8 @@ static const struct command_option options[] = {
     {"ops-key", "URL", "the same for the ops key"},
     {"node-key", "URL", "the same for the key that signs the node's publications; the node needs the token all the time"},
     TOKEN_PIN_OPTION,
+    SETTINGS_SOURCE_OPTION,
+    {"if-missing", NULL, "succeed without a change if the directory already holds the node: for scripts and containers"},
     {"no-passphrase", NULL, "leave the keys unsealed: for tests and appliances"},
     {0},
 };

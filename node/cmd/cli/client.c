@@ -197,7 +197,8 @@ void client_policy_note(const struct invocation *invocation) {
     if (!command_has(invocation, "quiet") && link_once(invocation->dir, &question, &end) == OK &&
         document_flag(bytes_of_buf(&document), "policy_changed"))
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: " DIR_POLICY " has changed, and this node still uses the previous contents: restart the node, or test "
+                     "note: " DIR_POLICY
+                     " has changed, and this node still uses the previous contents: run `comity reload`, or test "
                      "the file with `comity lint --policy`");
     buf_free(&document);
 }

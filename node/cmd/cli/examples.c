@@ -83,6 +83,7 @@ static const struct example examples[] = {
     {"List what needs a person", "matter list"},
     {"Tell colleagues that you look after a matter", "matter acknowledge request-3 --note 'I answer it today'"},
     {"Print the node's figures once", "top --once"},
+    {"Put a changed policy and changed hooks in force", "reload"},
     {"List this agency's nodes", "node list"},
     {"Renew this node's certificate", "node renew"},
     {"Show the root keys, and how many must sign", "root show"},

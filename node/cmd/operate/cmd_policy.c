@@ -119,7 +119,7 @@ static void check_print(const struct invocation *invocation, const char *path, c
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "%s is valid. A running node reads it when it starts again.\n", path);
+        buf_put_format(&out, "%s is valid. A running node reads it at `comity reload`.\n", path);
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
             buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
         if (node) still_two_text(&out, "", &still);
@@ -150,8 +150,8 @@ const struct command cmd_policy = {
     .synopsis = "show | check [FILE]",
     .summary = "show a node's policy, with its defaults; check a policy file and report its errors",
     .details = "DIR/policy.yaml defines who may receive which data; without the file the defaults apply. A node reads the file\n"
-               "when it starts, and refuses to start if it does not fully understand it. Later changes apply from the next\n"
-               "start. `show` and `check` read the files and need no running node; `check` exits 3 for an invalid file.\n"
+               "when it starts, and refuses to start if it does not fully understand it. Later changes apply from\n"
+               "`comity reload`. `show` and `check` read the files and need no running node; `check` exits 3 for an invalid file.\n"
                "comity-policy(5) is the manual.",
     .prints_json = true,
     .verbs = verbs,

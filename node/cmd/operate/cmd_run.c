@@ -14,6 +14,7 @@
 #include "node/hook/settings/hook_settings.h"
 #include "node/net/net.h"
 #include "node/process/proc.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/token_key.h"
 #include "node/web/web.h"
@@ -36,6 +37,7 @@ struct settings {
 };
 
 static void settings_free(struct settings *settings) {
+    if (settings->net.data) secret_wipe(settings->net.data, settings->net.capacity);
     buf_free(&settings->net);
     buf_free(&settings->engine);
     if (settings->web.data) secret_wipe(settings->web.data, settings->web.capacity);
@@ -163,6 +165,7 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     struct net_settings net;
     struct engine_settings engine;
     struct web_term web_term = {0};
+    char problem[PROXY_LOGIN_PROBLEM_MAX];
     enum log_level level = LOG_LEVEL_INFO;
     log_level_of(config->log_level, &level);
     log_format_set(strcmp(config->log_format, "json") == 0 ? LOG_FORMAT_JSON : LOG_FORMAT_TEXT);
@@ -171,6 +174,8 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     net.log_level = key.log_level = level;
     enum outcome outcome = listen_resolve(invocation, "listen", config->listen, net.listen);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (proxy_login_read(&net.proxy_login, config->proxy_login, problem) != OK)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s", problem);
     outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &web_term);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = live_settings_make(invocation, dir, config, level, &out->live);
@@ -184,6 +189,7 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     out->key = (struct buf){.data = out->key_memory, .capacity = KEY_SETTINGS_BYTES_MAX, .size_max = KEY_SETTINGS_BYTES_MAX};
     enum err err = out->key_memory ? dir_path(key.key_path, dir, DIR_NODE_KEY) : ERR_MEMORY;
     if (err == OK) err = net_settings_write(&out->net, &net);
+    secret_wipe(&net.proxy_login, sizeof net.proxy_login);
     if (err == OK) err = engine_settings_write(&out->engine, &engine);
     if (err == OK) err = keyd_settings_write(&out->key, &key);
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "settings of the processes: %s", err_text(err));
@@ -200,7 +206,8 @@ static enum outcome processes_run(const struct settings *settings, const struct 
     char what[AGENCY_NAME_BYTES_MAX + COMMAND_DIR_MAX + 32];
     struct again again = {.dir = dir, .level = LOG_LEVEL_INFO, .background = background};
     char why[PROC_WHY_BYTES] = "";
-    struct proc_options options = {.what = what, .hooks_again = hooks_again, .running = is_running, .why = why, .context = &again};
+    struct proc_options options = {
+        .dir = dir, .what = what, .hooks_again = hooks_again, .running = is_running, .why = why, .context = &again};
     log_level_of(config->log_level, &again.level);
     snprintf(what, sizeof what, "node of %s in %s", config->agency_name, dir);
     options.settings[ROLE_NET] = bytes_of_buf(&settings->net);
@@ -259,13 +266,25 @@ static void refusal_keep(const struct invocation *invocation, int lock) {
     if (own >= 0) close(own);
 }
 
+/* Under the directory's lock, so that the files of a node that is running are not replaced. */
+static enum outcome source_take(const struct invocation *invocation) {
+    int lock = -1;
+    if (dir_state(invocation->dir) != DIR_NODE) return OUTCOME_SUCCESS;
+    enum outcome outcome = setup_owner(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_lock(invocation, &lock);
+    if (outcome == OUTCOME_SUCCESS) outcome = settings_source_take(invocation);
+    if (lock >= 0) close(lock);
+    return outcome;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct card_file own = {0};
     int lock = -1;
     if (invocation->json && !command_has(invocation, "background"))
         return command_usage(invocation, "--json needs --background: in the foreground the node prints only its log");
-    enum outcome outcome = setup_config(invocation, &config);
+    enum outcome outcome = source_take(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     struct background background = {.ready = -1, .log = -1};
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "background") && dir_state(invocation->dir) == DIR_NODE) {
         outcome = background_fork(invocation, &background);
@@ -299,18 +318,21 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     TOKEN_PIN_OPTION,
+    SETTINGS_SOURCE_OPTION,
     {"background", NULL, "return when the node is ready or has failed; it goes on, and logs to DIR/" BACKGROUND_LOG},
     {0},
 };
 
 const struct command cmd_run = {
     .name = "run",
-    .synopsis = "[--passphrase-file FILE] [--pin-file FILE] [--background]",
+    .synopsis = "[--passphrase-file FILE] [--pin-file FILE] [--config PATH] [--background]",
     .summary = "run the node, in the foreground, until SIGTERM",
     .details =
         "The passphrase comes from --passphrase-file, the systemd credential \"passphrase\", or the terminal.\n"
         "If the ops key or the node key is in a PKCS#11 token, the PIN comes from --pin-file, the credential \"pin\", or the\n"
-        "terminal.",
+        "terminal.\n"
+        "--config, or $COMITY_CONFIG, keeps the settings apart from DIR; the node copies them there at each start and reload.\n"
+        "SIGHUP does what `comity reload` does.",
     .prints_json = true,
     .options = options,
     .run = run,

@@ -69,8 +69,18 @@ static void stopped_print(const struct invocation *invocation) {
     buf_free(&out);
 }
 
+/* Liveness. A node that catches up after a restore, or whose disk is full, is not ready, but a restart would not help it. */
+static enum outcome alive_run(const struct invocation *invocation) {
+    struct buf document = {0};
+    const enum outcome outcome = client_fetch(invocation, &(struct link_question){.type = FRAME_ASK_STATUS}, &document);
+    buf_free(&document);
+    if (invocation->json) command_print(bytes_of_text(outcome == OUTCOME_SUCCESS ? "{\"alive\":true}\n" : "{\"alive\":false}\n"));
+    return outcome;
+}
+
 static enum outcome status_run(const struct invocation *invocation) {
     struct buf document = {0};
+    if (command_has(invocation, "alive")) return alive_run(invocation);
     enum outcome outcome = ask(invocation, FRAME_ASK_STATUS, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = matters_add(invocation, &document);
     if (outcome == OUTCOME_NOT_RUNNING) stopped_print(invocation);
@@ -93,11 +103,17 @@ static enum outcome peers_run(const struct invocation *invocation) {
     return outcome;
 }
 
+static const struct command_option status_options[] = {
+    {"alive", NULL, "print no page, and exit 0 if the node answers at all: for checks that restart it"},
+    {0},
+};
+
 const struct command cmd_status = {
     .name = "status",
-    .synopsis = "",
+    .synopsis = "[--alive]",
     .summary = "show open matters, problems and the node's state; exit 0 only when it accepts publications",
     .prints_json = true,
+    .options = status_options,
     .run = status_run,
 };
 

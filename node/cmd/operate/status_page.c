@@ -67,8 +67,7 @@ static void node_judge(struct page *page) {
     if (document_flag(page->document, "publishing") && !writes)
         wrong(page, "each publication waits in the outbox (%llu objects now): %s", (unsigned long long)number(page, "outbox"), why);
     if (document_flag(page->document, "policy_changed"))
-        wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity policy check`, then restart "
-                    "the node");
+        wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity reload`");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
         wrong(page, "restored from a backup: nothing is shown until a partner has reported the recalls since then");

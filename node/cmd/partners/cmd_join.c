@@ -246,13 +246,15 @@ static enum outcome run(const struct invocation *invocation) {
     struct join join = {.invocation = invocation};
     struct invitation_code code;
     struct invitation_keys keys;
+    struct config config;
     enum outcome outcome = code_get(invocation, &code);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.own);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "yes") && !isatty(STDIN_FILENO))
         outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
     if (outcome == OUTCOME_SUCCESS) {
         invitation_keys_make(&keys, code.secret);
-        guest_link_start(&join.line, &code, &keys);
+        guest_link_start(&join.line, &code, &keys, &config);
         outcome = cards_swap(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = judge(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = others_take(&join);

@@ -1,10 +1,12 @@
 #include "node/cmd/partners/guest_link.h"
 
+#include "crypto/secret.h"
 #include "node/base/clock.h"
 #include "node/net/net.h"
-#include "node/net/reach.h"
+#include "node/net/proxy.h"
 
 #include <netdb.h>
+#include <poll.h>
 #include <stdio.h>
 
 #define ADDRESSES_MAX 8
@@ -14,8 +16,9 @@
 #define TRIES_MAX    6
 #define TRY_PAUSE_MS 250
 
-void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys) {
-    *line = (struct guest_link){.code = code, .keys = keys, .socket.fd = -1, .monitor.fd = -1};
+void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys,
+                      const struct config *config) {
+    *line = (struct guest_link){.code = code, .keys = keys, .config = config, .socket.fd = -1, .monitor.fd = -1};
     curve_socket_setup();
 }
 
@@ -23,11 +26,14 @@ static void line_close(struct guest_link *line) {
     if (line->socket.sock != NULL) zmq_socket_monitor(line->socket.handle, NULL, 0);
     curve_socket_close(&line->monitor);
     curve_socket_close(&line->socket);
+    tunnel_close(line->tunnel);
+    line->tunnel = NULL;
 }
 
 void guest_link_end(struct guest_link *line) {
     line_close(line);
     buf_free(&line->heard);
+    secret_wipe(&line->login, sizeof line->login);
     curve_socket_teardown();
 }
 
@@ -55,17 +61,30 @@ static enum attempt attempt_wait(struct guest_link *line) {
     }
 }
 
+static bool tunnel_wait(struct guest_link *line, const char *proxy) {
+    line->tunnel = tunnel_open(proxy, line->target, &line->login);
+    line->proxy_failure = REACH_NO_PROXY;
+    if (!line->tunnel) return false;
+    (void)poll(&(struct pollfd){.fd = tunnel_fd(line->tunnel), .events = POLLIN}, 1, CONNECT_MS);
+    line->proxy_failure = tunnel_failure(line->tunnel);
+    return tunnel_state(line->tunnel) == TUNNEL_OPEN;
+}
+
+/* `endpoint` is the proxy's if there is one. */
 static enum attempt attempt(struct guest_link *line, const char *endpoint) {
     line_close(line);
     if (curve_socket_dealer(&line->socket, &net_limits, line->keys->guest_public, line->keys->guest_secret,
                             line->keys->host_public) != OK ||
-        curve_socket_monitor(&line->monitor, &line->socket) != OK || zmq_connect(line->socket.handle, endpoint) != 0)
+        curve_socket_monitor(&line->monitor, &line->socket) != OK)
         return ATTEMPT_SILENT;
+    if (line->proxied && !tunnel_wait(line, endpoint)) return ATTEMPT_SILENT;
+    if (zmq_connect(line->socket.handle, line->proxied ? tunnel_endpoint(line->tunnel) : endpoint) != 0) return ATTEMPT_SILENT;
     return attempt_wait(line);
 }
 
 /* Describes why no connection could be made. */
-static const char *silence(const char *endpoint) {
+static const char *silence(const struct guest_link *line, const char *endpoint) {
+    if (line->proxied) return reach_text(line->proxy_failure);
     enum reach reach = REACH_SILENT;
     int fd = reach_ask(endpoint, &reach);
     uint64_t deadline_ms = clock_monotonic_ms() + REACH_MS;
@@ -73,24 +92,27 @@ static const char *silence(const char *endpoint) {
     return reach_text(reach);
 }
 
+/* The addresses of the first hop: the proxy, or else the inviting node. */
 static size_t resolve(struct guest_link *line, char out[][ENDPOINT_BYTES_MAX]) {
-    char host[INVITATION_HOST_BYTES], address[NI_MAXHOST];
+    char host[ENDPOINT_HOST_MAX], address[NI_MAXHOST], proxy[ENDPOINT_BYTES_MAX];
     struct addrinfo wanted = {.ai_socktype = SOCK_STREAM}, *found = NULL;
-    const char *name = line->code->host;
+    uint16_t port = 0;
     size_t count = 0;
-    snprintf(host, sizeof host, "%s", name[0] == '[' ? name + 1 : name);
-    if (name[0] == '[' && strchr(host, ']')) *strchr(host, ']') = 0;
-    int failed = getaddrinfo(host, NULL, &wanted, &found);
-    if (failed != 0) {
+    snprintf(proxy, sizeof proxy, "tcp://%s", line->config->proxy_socks5);
+    const bool split = endpoint_split(bytes_of_text(line->proxied ? proxy : line->target), host, &port) == OK;
+    int failed = split ? getaddrinfo(host, NULL, &wanted, &found) : EAI_NONAME;
+    if (failed != 0 && line->proxied)
+        snprintf(line->problem, sizeof line->problem, "proxy.socks5: %s cannot be resolved (%s)", line->config->proxy_socks5,
+                 gai_strerror(failed));
+    else if (failed != 0)
         snprintf(line->problem, sizeof line->problem,
                  "the address in the code, %s, cannot be resolved (%s): compare the part before the '/', or ask for the address",
-                 name, gai_strerror(failed));
-        return 0;
-    }
+                 line->code->host, gai_strerror(failed));
+    if (failed != 0) return 0;
     for (const struct addrinfo *at = found; at && count < ADDRESSES_MAX; at = at->ai_next) {
         if (getnameinfo(at->ai_addr, at->ai_addrlen, address, sizeof address, NULL, 0, NI_NUMERICHOST) != 0) continue;
         int size = snprintf(out[count], ENDPOINT_BYTES_MAX, at->ai_family == AF_INET6 ? "tcp://[%s]:%u" : "tcp://%s:%u", address,
-                            (unsigned)line->code->port);
+                            (unsigned)port);
         if (size > 0 && size < ENDPOINT_BYTES_MAX) count++;
     }
     freeaddrinfo(found);
@@ -99,6 +121,9 @@ static size_t resolve(struct guest_link *line, char out[][ENDPOINT_BYTES_MAX]) {
 
 enum err guest_link_open(struct guest_link *line) {
     char endpoints[ADDRESSES_MAX][ENDPOINT_BYTES_MAX];
+    snprintf(line->target, sizeof line->target, "tcp://%s:%u", line->code->host, (unsigned)line->code->port);
+    line->proxied = line->config->proxy_socks5[0] && !proxy_bypassed(line->config->proxy_except, line->target);
+    if (line->proxied && proxy_login_read(&line->login, line->config->proxy_login, line->problem) != OK) return ERR_NOT_FOUND;
     size_t count = resolve(line, endpoints);
     bool answered = false;
     for (size_t i = 0; i < count; i++) {
@@ -121,7 +146,7 @@ enum err guest_link_open(struct guest_link *line) {
     if (count > 0)
         snprintf(line->problem, sizeof line->problem,
                  "no connection to %s, port %u: %s.\nIs the address before the '/' right, and your partner's node running?",
-                 line->code->host, (unsigned)line->code->port, silence(endpoints[0]));
+                 line->code->host, (unsigned)line->code->port, silence(line, endpoints[0]));
     return ERR_NOT_FOUND;
 }
 

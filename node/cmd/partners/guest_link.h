@@ -4,17 +4,27 @@
 #define NODE_GUEST_LINK_H
 
 #include "gossip/statements/invitation.h"
+#include "node/base/endpoint.h"
+#include "node/config/config.h"
 #include "node/curve/curve_socket.h"
+#include "node/net/tunnel.h"
 
 struct guest_link {
     struct curve_socket socket, monitor;
     const struct invitation_code *code;
     const struct invitation_keys *keys;
-    struct buf heard; /* the last message received: its views point into this buffer */
+    const struct config *config;     /* says whether a proxy is used */
+    char target[ENDPOINT_BYTES_MAX]; /* the inviting node, as the code names it */
+    bool proxied;
+    struct proxy_login login;
+    struct tunnel *tunnel;
+    enum reach proxy_failure; /* of the last attempt */
+    struct buf heard;         /* the last message received: its views point into this buffer */
     char problem[512];
 };
 
-void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys);
+void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys,
+                      const struct config *config);
 void guest_link_end(struct guest_link *line);
 
 /* Connects to the inviting node. ERR_NOT_FOUND: the name or address does not answer; ERR_KEY: a node answers, but does not know the

@@ -6,6 +6,8 @@
 #include "node/engine/admin/hooks.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/admin/reload.h"
+#include "node/engine/sharing/two_persons.h"
 
 #include <string.h>
 
@@ -22,15 +24,23 @@ static struct client *process_of(struct engine *engine) {
 static void reload_done(struct engine *engine, bool changed) {
     struct hook_desk *desk = hook_desk_of(engine);
     const struct told_reload told = {desk->reload_count, changed};
-    if (desk->reloader) server_record(desk->reloader, FRAME_ANSWER_DONE, desk->reload_tag, told_reload_schema(), &told);
+    const uint64_t all[RELOADED_COUNT] = {[RELOADED_POLICY_CHANGED] = desk->policy_changed,
+                                          [RELOADED_HOOKS_CHANGED] = changed,
+                                          [RELOADED_HOOKS] = desk->reload_count,
+                                          [RELOADED_TWO_PERSONS_KEPT] = two_persons_contested(engine)};
+    if (desk->reloader && desk->with_policy)
+        server_counts(desk->reloader, desk->reload_tag, all, RELOADED_COUNT);
+    else if (desk->reloader)
+        server_record(desk->reloader, FRAME_ANSWER_DONE, desk->reload_tag, told_reload_schema(), &told);
     desk->reloader = NULL;
     desk->reload_waits = desk->reload_fresh = false;
 }
 
-enum err hooks_ask_reload(struct engine *engine, struct client *client, const struct frame *frame) {
+static enum err reload_begin(struct engine *engine, struct client *client, const struct frame *frame, bool with_policy) {
     struct hook_desk *desk = hook_desk_of(engine);
     if (desk->reloader) return server_refuse(client, ERR_BUSY, "another client is already reloading the hooks");
-    ledger_act(engine, NULL, client, "hook", "reload");
+    if (!with_policy) ledger_act(engine, NULL, client, "hook", "reload");
+    desk->with_policy = with_policy;
     desk->reload_waits = desk->reload_fresh = false;
     if (channel_send(&engine->child.parent, FRAME_RELOAD, ++desk->reload_number, bytes_of(NULL, 0)) != OK)
         return server_refuse(client, ERR_CLOSED, "the node is stopping");
@@ -39,14 +49,40 @@ enum err hooks_ask_reload(struct engine *engine, struct client *client, const st
     return OK;
 }
 
+enum err hooks_ask_reload(struct engine *engine, struct client *client, const struct frame *frame) {
+    return reload_begin(engine, client, frame, false);
+}
+
+enum err hooks_ask_reload_all(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_name *ask = frame->record;
+    char message[POLICY_FILE_ERROR_MAX];
+    enum err err = reload_policy_check(engine, message);
+    if (err != OK) return server_refuse(client, err, "nothing was changed: %s", message);
+    err = reload_begin(engine, client, frame, true);
+    if (err == OK) hook_desk_of(engine)->by_signal = bytes_equal_text(ask->name, RELOAD_BY_SIGNAL);
+    return err;
+}
+
+/* False if the policy file has become invalid since it was checked; the client is told. */
+static bool policy_follows(struct engine *engine) {
+    struct hook_desk *desk = hook_desk_of(engine);
+    char message[POLICY_FILE_ERROR_MAX];
+    const enum err err = reload_policy(engine, desk->reloader, desk->by_signal, &desk->policy_changed, message);
+    if (err == OK) return true;
+    server_error(desk->reloader, desk->reload_tag, err, "the hooks were reloaded, but the policy was not: %s", message);
+    desk->reloader = NULL;
+    return false;
+}
+
 void hooks_reloaded(struct engine *engine, const struct frame *frame) {
     struct hook_desk *desk = hook_desk_of(engine);
     struct proc_reloaded told;
     if (!proc_reloaded_read(&told, frame->body)) return;
     desk->reload_count = told.hooks;
     if (frame->tag != desk->reload_number || !desk->reloader) return;
+    if (told.err == OK && desk->with_policy && !policy_follows(engine)) return;
     if (told.err != OK) {
-        server_error(desk->reloader, desk->reload_tag, told.err, "%.*s", (int)told.why.size,
+        server_error(desk->reloader, desk->reload_tag, told.err, "nothing was changed: %.*s", (int)told.why.size,
                      told.why.size > 0 ? (const char *)told.why.data : "");
         desk->reloader = NULL;
     } else if (!told.changed || told.hooks == 0) {

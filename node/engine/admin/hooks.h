@@ -19,6 +19,8 @@ struct hook_desk {
     uint32_t reload_count; /* number of hooks in the new file */
     /* reload_waits: the reload waits for a new hook process; reload_fresh: that process has connected */
     bool reload_waits, reload_fresh;
+    /* with_policy: it is `comity reload`, which puts the policy file in force once the parent has accepted the hooks */
+    bool with_policy, by_signal, policy_changed;
 };
 MODULE_STATE(hook_desk);
 

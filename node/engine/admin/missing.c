@@ -25,6 +25,8 @@ static const char *what_to_do(enum reach reach) {
     case REACH_REFUSED:
     case REACH_SILENT:
     case REACH_NO_NAME: return ". If it has moved: `comity trust update` with its new card";
+    case REACH_NO_PROXY: return ". See proxy.socks5 in comity.yaml";
+    case REACH_PROXY_LOGIN: return ". See proxy.login in comity.yaml";
     case REACH_ADDRESS_KIND: return ". If it is right: `comity trust card`, and `comity trust update` with that";
     default: return "";
     }

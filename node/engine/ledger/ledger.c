@@ -81,12 +81,23 @@ static void begin_row(struct engine *engine, struct store_batch *batch) {
     row_add(engine, batch, DISCLOSURE_BEGIN, &details);
 }
 
+static void policy_hash(uint8_t out[static HASH_BYTES], struct bytes file) {
+    hash_of(out, "comity-ledger-policy", file, bytes_of(NULL, 0));
+}
+
 static void policy_look(const struct engine *engine, uint8_t out[static HASH_BYTES]) {
     struct buf file = {0};
     memset(out, 0, HASH_BYTES);
-    if (dir_read(&file, engine->settings.dir, DIR_POLICY, LEDGER_POLICY_BYTES_MAX) == OK)
-        hash_of(out, "comity-ledger-policy", bytes_of_buf(&file), bytes_of(NULL, 0));
+    if (dir_read(&file, engine->settings.dir, DIR_POLICY, LEDGER_POLICY_BYTES_MAX) == OK) policy_hash(out, bytes_of_buf(&file));
     buf_free(&file);
+}
+
+bool ledger_policy_set(struct engine *engine, struct bytes file) {
+    uint8_t hash[HASH_BYTES] = {0};
+    if (file.size > 0) policy_hash(hash, file);
+    const bool changed = memcmp(hash, ledger_of(engine)->policy_hash, HASH_BYTES) != 0;
+    memcpy(ledger_of(engine)->policy_hash, hash, HASH_BYTES);
+    return changed;
 }
 
 void ledger_policy(struct engine *engine) { policy_look(engine, ledger_of(engine)->policy_hash); }

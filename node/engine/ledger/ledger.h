@@ -144,6 +144,8 @@ bool ledger_witness_due(const struct engine *engine);
 enum err ledger_open(struct engine *engine) MUST_USE;
 /* Notes the hash of the policy file that was just read, for the start row. */
 void ledger_policy(struct engine *engine);
+/* The same for a reload, from the file's text; empty: there is no file. True if it differs from the file that was in force. */
+bool ledger_policy_set(struct engine *engine, struct bytes file);
 bool ledger_policy_changed(const struct engine *engine); /* True if the policy file has changed since it was read. */
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms);
 void ledger_stored(struct engine *engine, uint64_t ticket);

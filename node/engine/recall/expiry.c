@@ -130,6 +130,11 @@ static void sweep(struct engine *engine, uint64_t now_ms) {
     withdraw_commit(engine, batch);
 }
 
+void expiry_anew(struct engine *engine) {
+    recalls_of(engine)->expired_until_ms = 0;
+    recalls_of(engine)->sweep_due_ms = 0;
+}
+
 void expiry_pump(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_task *task = &recalls->expired;

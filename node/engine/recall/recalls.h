@@ -270,5 +270,7 @@ void retention_payload(struct engine *engine, struct store_batch *batch, const u
 /* At startup: if the retention limits in the policy file changed since the last start, schedules other agencies' pages for a
    check. */
 enum err retention_load(struct engine *engine) MUST_USE;
+void expiry_anew(
+    struct engine *engine); /* call after retention_load in a running node: it may have added dates that are long past */
 
 #endif

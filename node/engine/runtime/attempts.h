@@ -5,6 +5,9 @@
 #include "crypto/agency.h"
 #include "node/net/reach.h"
 
+/* In the tag of FRAME_RESOLVE, above the link's number: the name is the proxy's, which is to reach the attempt's endpoint. */
+#define ATTEMPT_BY_PROXY (UINT64_C(1) << 32)
+
 struct attempt {
     uint8_t curve_public[CURVE_KEY_BYTES];
     uint32_t trying, open; /* numbers of the link being set up and of the open link; 0: none */

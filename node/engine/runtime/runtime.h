@@ -81,7 +81,7 @@ struct engine {
     size_t follow_up_count, follow_up_capacity;
     struct random random;
     struct block_codec *codec;
-    struct policy_settings policy; /* the policy file as it was read at start-up */
+    struct policy_settings policy; /* the policy file as it was read at start-up or at the last reload */
     struct buf scratch, scratch_entry, scratch_page;
 
     uint8_t agency_id[AGENCY_ID_BYTES];

@@ -16,6 +16,8 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
                                     .live_pub_max = config->live_pub[0] ? config->live_pub_label_max : TLP_NONE};
     log_level_of(config->log_level, &out->log_level);
     snprintf(out->dir, sizeof out->dir, "%s", dir);
+    if (config->proxy_socks5[0]) snprintf(out->proxy, sizeof out->proxy, "tcp://%s", config->proxy_socks5);
+    memcpy(out->proxy_except, config->proxy_except, sizeof out->proxy_except);
     /* The configuration rejects an endpoint that would not fit. */
     size_t size = strlen(config->advertise);
     if (size < sizeof out->advertise) memcpy(out->advertise, config->advertise, size);
@@ -25,4 +27,4 @@ static bool sound(const void *record) { return ((const struct engine_settings *)
 
 LAYOUT_WITH(engine_settings, 0, sound, IS8(1), U8(log_level), FLAG(sync), U64(cache_bytes), U64(payload_quota_bytes), CHARS16(dir),
             CHARS16(advertise), U64(web_begins_ms), U64(web_ends_ms), U8(live_pub_max, 0, TLP_AMBER_STRICT),
-            U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms));
+            U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms), CHARS16(proxy), CHARS8(proxy_except));

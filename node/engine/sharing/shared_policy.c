@@ -1,5 +1,5 @@
-/* Distributes policy.yaml to all nodes of the agency. The file is read at startup, so a change takes effect at each node's next
-   start. A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
+/* Distributes policy.yaml to all nodes of the agency. A change takes effect at each node's next start or reload.
+   A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
    A node whose operators gave it a separate policy keeps that policy.
 
    The entry's text: a count (1 byte), that many hashes (32 bytes each, newest first), the file. Meta "secret/policy-here": the hash
@@ -110,8 +110,8 @@ static void heard(struct engine *engine, const struct access_line *line) {
     err = file_replace(engine, told.file);
     if (err == OK) here_put(engine, there);
     if (err == OK)
-        engine_notice(engine, DIR_POLICY
-                      " was changed at another node of this agency and copied here: it takes effect at this node's next start");
+        engine_notice(engine,
+                      DIR_POLICY " was changed at another node of this agency and copied here: `comity reload` puts it in force");
     else
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
 }

@@ -127,7 +127,7 @@ static void state_hash(uint8_t out[static HASH_BYTES], struct bytes state) {
 
 /* --- suspending --- */
 
-/* Reverts a policy change in the running policy too, since the policy file is read only at startup. */
+/* Reverts a policy change in the running policy too, since the policy file is read only at a start or reload. */
 static enum err running_policy_narrow(struct engine *engine, const struct grant_change *change) {
     struct policy_settings *before = policy_text_parse(change->before), *after = policy_text_parse(change->after);
     enum err err = before && after ? policy_take_back(&engine->policy, before, after) : OK;

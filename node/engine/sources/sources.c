@@ -409,6 +409,10 @@ static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t no
     return now_ms + THREAD_MS;
 }
 
+void sources_outdated(struct engine *engine) {
+    if (sources_of(engine)) sources_of(engine)->seen_cursor = UINT64_MAX;
+}
+
 void sources_work(struct engine *engine) {
     struct sources *sources = sources_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);

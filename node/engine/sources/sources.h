@@ -45,6 +45,7 @@ const struct source_record *sources_record(const struct engine *engine, const ui
 enum err sources_load(struct engine *engine) MUST_USE;
 void sources_free(struct engine *engine);
 void sources_work(struct engine *engine);
+void sources_outdated(struct engine *engine);   /* the policy has changed: judge the sources again, even without new objects */
 bool sources_busy(const struct engine *engine); /* is the estimating thread running? For tests */
 
 /* Does the author mark the item as harmless (indicator_types, a label)? */

@@ -1,0 +1,22 @@
+/* settings_source: settings that are kept apart from the node's state (--config), such as a ConfigMap or /etc/comity. The source is
+   only read. Its files are checked, then copied into the node's directory, where the sandboxed engine, all commands and backups
+   find them. The source rules: a copy that differs is replaced, and one whose original is gone is removed. */
+#ifndef NODE_SETTINGS_SOURCE_H
+#define NODE_SETTINGS_SOURCE_H
+
+#include "node/cmd/cli/command.h"
+
+#define SETTINGS_SOURCE_OPTION                                                                                                     \
+    { "config", "PATH", "take the settings from this file, or this folder with comity.yaml, policy.yaml, hooks.yaml" }
+
+/* --config, else $COMITY_CONFIG; null: neither is given. */
+const char *settings_source_given(const struct invocation *invocation);
+
+/* For a start: copies the given source's files into the directory, and notes the source there. Without a source, the directory's
+   own files count from now on. If a file is invalid, nothing is copied. The caller holds the directory's lock, or makes the node. */
+enum outcome settings_source_take(const struct invocation *invocation) MUST_USE;
+
+/* For a reload: the same from the source that the start noted, if any. comity.yaml is left as the running node has it. */
+enum outcome settings_source_again(const struct invocation *invocation) MUST_USE;
+
+#endif

@@ -1,0 +1,18 @@
+/* reload: puts DIR/policy.yaml and DIR/hooks.yaml in force while the node runs. Both files are checked before either takes effect. */
+#ifndef NODE_RELOAD_H
+#define NODE_RELOAD_H
+
+#include "node/engine/policy/policy_file.h"
+
+struct client;
+struct engine;
+
+/* Is DIR/policy.yaml valid or absent? Otherwise `message` says why not. */
+enum err reload_policy_check(const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
+
+/* Reads DIR/policy.yaml, and does for it all that a start of the node does. After an error the running policy is unchanged.
+   `by_signal`: the client only passes on a SIGHUP, so it is not named as the origin of the change. */
+enum err reload_policy(struct engine *engine, const struct client *client, bool by_signal, bool *changed,
+                       char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
+
+#endif

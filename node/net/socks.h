@@ -1,0 +1,30 @@
+/* socks: a client's side of the SOCKS5 handshake (RFC 1928), with a user and password (RFC 1929) if the proxy wants them. Pure.
+   Host names go to the proxy as they are. The caller sends `out` whenever it is filled, and passes on the proxy's bytes one by one,
+   so that nothing of the stream behind the handshake is taken. */
+#ifndef NODE_SOCKS_H
+#define NODE_SOCKS_H
+
+#include "node/base/endpoint.h"
+#include "node/net/proxy_login.h"
+#include "node/net/reach.h"
+
+enum socks_step { SOCKS_METHOD, SOCKS_LOGIN, SOCKS_REPLY, SOCKS_OPEN, SOCKS_FAILED }; /* the first three await that answer */
+
+struct socks {
+    enum socks_step step;
+    enum reach failure; /* why the handshake failed, or would have if the proxy fell silent now */
+    struct proxy_login login;
+    char host[ENDPOINT_HOST_MAX];
+    uint16_t port;
+    uint8_t out[3 + 2 * 255]; /* to be sent; the caller then sets out_bytes to 0. May hold the password */
+    size_t out_bytes;
+    uint8_t head[5]; /* the beginning of the awaited answer */
+    size_t heard_bytes;
+};
+
+/* Begins a connection to "tcp://HOST:PORT". ERR_SYNTAX, ERR_RANGE: that is no endpoint. */
+enum err socks_begin(struct socks *socks, const char *target, const struct proxy_login *login) MUST_USE;
+/* Call only while an answer is awaited. */
+void socks_hear(struct socks *socks, uint8_t byte);
+
+#endif

@@ -1,0 +1,163 @@
+/* `comity reload` does for a changed policy all that a restart does, and a bad file changes nothing. */
+#include "node/base/dir.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define GREEN_AT_MOST "version: 1\nexits:\n  publish: {label_max: TLP:GREEN}\n"
+
+static bool says(struct world *world, size_t node, const char *line, const char *text) {
+    return strstr(world_must(world, node, "%s", line), text) != NULL;
+}
+
+static void policy_write(struct world *world, size_t node, const char *text) {
+    assert_int_equal(dir_write(world_dir(world, node), DIR_POLICY, bytes_of_text(text), 0600), OK);
+}
+
+static void policy_reload(struct world *world, size_t node, const char *text) {
+    policy_write(world, node, text);
+    assert_true(says(world, node, "reload --json", "\"policy_changed\":true"));
+}
+
+static bool amber_may_go(struct world *world, size_t node) {
+    return world_ask(world, node, "lint %s --tlp amber --to b", world_file(world, "value.txt", "evil.example")) == 0;
+}
+
+static size_t sibling(struct world *world, size_t of) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, of));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void test_in_force_at_once(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    assert_true(says(world, A, "reload --json", "\"policy_changed\":false"));
+    policy_write(world, A, GREEN_AT_MOST);
+    assert_true(amber_may_go(world, A));
+    policy_reload(world, A, GREEN_AT_MOST);
+    assert_false(amber_may_go(world, A));
+    assert_true(says(world, A, "status --json", "\"policy_changed\":false"));
+    assert_true(says(world, A, "ledger show --kind act --json", "\"act\":\"policy\""));
+    static const char *const bad[] = {"version: 1\nexit: {}\n", ""};
+    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+        policy_write(world, A, bad[i]);
+        world_refused(world, A, DIR_POLICY ":", "reload");
+        assert_false(amber_may_go(world, A));
+    }
+    assert_int_equal(dir_remove(world_dir(world, A), DIR_POLICY), OK);
+    world_must(world, A, "reload");
+    assert_true(amber_may_go(world, A));
+    world_must(world, A, "ledger verify");
+    world_close(world);
+}
+
+/* A shorter retention applies to objects that arrived long before. */
+static void test_retention_of_stored_objects(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    world_publish(world, A, "old.example", "amber", "b");
+    world_publish(world, A, "stays.example", "green", "b");
+    world_run(world, 10 * MINUTE);
+    assert_true(world_holds(world, B, "old.example"));
+    policy_reload(world, B, "version: 1\nlabels:\n  TLP:AMBER: {retention_max: 1 minute}\n");
+    world_run(world, 10 * SECOND);
+    assert_false(world_holds(world, B, "old.example"));
+    assert_true(world_finds(world, B, "stays.example"));
+    world_close(world);
+}
+
+static void test_new_nodes_wait(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 3);
+    policy_reload(world, A, "version: 1\nconfirm_new_nodes: yes\n");
+    const size_t newcomer = sibling(world, B);
+    assert_true(says(world, A, "matter list", "nothing is sealed"));
+    policy_reload(world, A, "version: 1\n");
+    world_publish(world, A, "later.example", "amber", "b");
+    world_run(world, MINUTE);
+    assert_false(says(world, A, "matter list", "nothing is sealed"));
+    assert_true(world_finds(world, newcomer, "later.example"));
+    world_close(world);
+}
+
+static bool a_lacks_c(size_t by, size_t whom) { return by != A || whom != C; }
+
+static void test_waiting_introduction(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 4, a_lacks_c);
+    world_must(world, B, "introduce c --to a");
+    world_run(world, MINUTE);
+    assert_false(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    policy_reload(world, A, "version: 1\nintroductions: {accept: 1 of [b], label_max: TLP:GREEN}\n");
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, A, "trust list --json", "\"accepted_by_policy\":true"));
+    world_close(world);
+}
+
+/* A reload starts the two-person rule at all nodes, and does not end it. */
+static void test_two_persons_stay(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 5);
+    const size_t second = sibling(world, A);
+    world_user(world, 1001);
+    world_must(world, A, "group create harbour");
+    policy_reload(world, A, "version: 1\ntwo_persons: [close]\n");
+    world_run(world, 10 * SECOND);
+    world_refused(world, second, "two_persons: [close]", "group close harbour");
+    policy_reload(world, A, "version: 1\n");
+    assert_non_null(strstr(world_said(world), "\"two_persons_kept\":true"));
+    world_run(world, 10 * SECOND);
+    world_refused(world, A, "two_persons: [close]", "group close harbour");
+    assert_true(says(world, second, "policy show", "two_persons: [close]"));
+    world_close(world);
+}
+
+/* Only suspended grants have an id. */
+static void suspended_id(char out[static 80], struct world *world) {
+    const char *at = world_must(world, A, "grant list --json");
+    while ((at = strstr(at + 1, "\"id\":\"")) && sscanf(at, "\"id\":\"%79[^\"]", out) != 1) continue;
+    assert_non_null(at);
+}
+
+/* A reload records who made it, so what a stolen node permitted that way is suspended until a person confirms it. */
+static void test_origin_of_a_reload(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    char node[80], grant[80];
+    policy_reload(world, A, GREEN_AT_MOST);
+    const size_t stolen = sibling(world, A);
+    hex_encode(node, bytes_of(world->nodes[stolen].engine->node_id, NODE_ID_BYTES));
+    world_user(world, 1007);
+    policy_reload(world, stolen, "version: 1\n");
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, A, "grant list --json", "\"by\":\"login 1007\""));
+    world_user(world, 1001);
+    assert_false(amber_may_go(world, A));
+    world_must(world, A, "reload");
+    assert_true(amber_may_go(world, A));
+    world_stop(world, stolen);
+    world_must(world, A, "node revoke %s --stolen --key %s/root.key", node, world_dir(world, A));
+    world_run(world, 10 * SECOND);
+    assert_false(amber_may_go(world, A));
+    suspended_id(grant, world);
+    /* The file is again the one of the last reload, but the running policy is not. */
+    world_must(world, A, "grant confirm %s", grant);
+    assert_true(says(world, A, "reload --json", "\"policy_changed\":true"));
+    assert_true(amber_may_go(world, A));
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_in_force_at_once), world_test(test_retention_of_stored_objects),
+                                       world_test(test_new_nodes_wait),   world_test(test_waiting_introduction),
+                                       world_test(test_two_persons_stay), world_test(test_origin_of_a_reload)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
