@@ -148,6 +148,7 @@ def events(place, rules, conversations, settings, more=""):
     with open(os.path.join(folder, "conf"), "w", encoding="ascii") as file:
         file.write(HEAD.replace("[alert]", "[alert%s]" % more)
                    + "classification-file: %s/classes\nreference-config-file: %s/references\n" % (folder, folder)
+                   + "threshold-file: /dev/null\n"
                    + settings)
     with open(os.path.join(folder, "classes"), "w", encoding="ascii") as file:
         file.write("config classification: trojan-activity,A Network Trojan was detected,1\n")
