@@ -306,7 +306,8 @@ static void exchange(void **state) {
     request_add(inquiries, true, INQUIRY_SENT, INQUIRY_NORMAL, now_ms - 31 * DAY_MS);
     assert_string_equal(listed(),
                         "!request-3: comity request answer ab000000000000000000000000000000 FILE, request-5: comity request "
-                        "list, request-1: comity request answer ab000000000000000000000000000000 FILE, permission-3: comity "
+                        "show ab000000000000000000000000000000, "
+                        "request-1: comity request answer ab000000000000000000000000000000 FILE, permission-3: comity "
                         "permission grant indicator--3, permission-4: comity permission list, ");
     records_free(permissions);
     records_free(inquiries);
