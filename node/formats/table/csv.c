@@ -279,8 +279,8 @@ static void columns_note(struct csv *csv) {
         if (column->name.size == 0) snprintf(name, sizeof name, "%zu", i + 1);
         if (column->doubt) {
             char doubt[INTAKE_REASON_BYTES];
-            snprintf(doubt, sizeof doubt, "column \"%s\" is left out: %s; --column \"%s=value\" takes it", name, column->doubt,
-                     name);
+            snprintf(doubt, sizeof doubt, "column \"%s\" is left out: %s; --column \"%s=%s\" takes it", name, column->doubt, name,
+                     tlsprint_named(column->name) == TLSPRINT_CERTIFICATE ? "x509" : "value");
             csv->options->note(csv->options->context, &place, doubt);
         } else if (used + strlen(name) + 32 < sizeof text) {
             used += (size_t)snprintf(text + used, sizeof text - used, "%s\"%s\"", count++ ? ", " : "columns left out: ", name);

@@ -261,13 +261,14 @@ static void named_settle(struct judging *judging) {
     static const char *const contacts[] = {"email", "e mail", "emails", NULL};
     struct table *table = judging->table;
     bool network = false;
-    size_t values = 0;
+    size_t values = 0, prints = 0;
     unsigned others = 0; /* rows whose type says that they hold something else, such as a mutex */
     for (size_t i = 0; i < table->count; i++) {
         if (table->columns[i].column.use == COLUMN_TYPE)
             others = judging->cells->columns[i].filled - judging->cells->columns[i].kinded;
         network = network || table->columns[i].column.use == COLUMN_PREFIX || table->columns[i].column.use == COLUMN_END;
         values += table->columns[i].column.use == COLUMN_VALUE;
+        prints += kinds_print(table->columns[i].column.kinds) != TLSPRINT_NONE;
     }
     for (size_t i = 0; i < table->count; i++) {
         struct table_column *column = &table->columns[i];
@@ -282,6 +283,8 @@ static void named_settle(struct judging *judging) {
         else if (values > 1 && column->column.kinds == KINDS_OF(OBSERVABLE_EMAIL) && seen->filled > 0 && seen->alone == 0 &&
                  begins(column->name, contacts))
             leave_out(column, "e-mail addresses beside each value are often contacts");
+        else if (values > prints && kinds_print(column->column.kinds) == TLSPRINT_CERTIFICATE && seen->alone == 0)
+            leave_out(column, "a certificate beside each value may be an innocent signer's or host's");
     }
 }
 

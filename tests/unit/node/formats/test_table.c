@@ -315,7 +315,7 @@ static void test_whole_rows(void **state) {
          "2 url:http://www.shared.example/a; 3 domain:own.example; 3 url:http://other.example/a; 4 domain:alone.example; "},
         {"url,ip\nhttp://203.0.113.4:81/a,203.0.113.4\n", "2 url:http://203.0.113.4:81/a; "},
         /* Columns of TLS fingerprints are not taken for file hashes. */
-        {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; 2 text:" MD5 "; 2 sha1:" SHA1 "; "},
+        {"ip,ja3_md5,SSL SHA1\n203.0.113.4," MD5 "," SHA1 "\n", "2 ipv4:203.0.113.4; 2 text:" MD5 "; "},
         {"ja3_md5,family\n" MD5 ",x\n", "2 text:" MD5 "; "},
         {"imphash,family\n" MD5 ",x\n", "1 refused; "},
         /* Tables that begin with unsupported kinds, have rows that look like comments, or have several values in a cell. */
