@@ -72,7 +72,7 @@ def cost(node: Node, work: Callable[[], Any]) -> float:
 
 def settle(node: Node) -> None:
     """Waits until the node's background work is done."""
-    wait_until(lambda: cost(node, lambda: time.sleep(2)) < 0.04, 900)
+    wait_until(lambda: cost(node, lambda: time.sleep(2)) < 0.02, 900)
 
 
 def web_peak_mb(node: Node) -> float:
@@ -97,7 +97,8 @@ class Firewall:
         self.again(path, status)
 
     def again(self, path: str, status: int) -> None:
-        self.connection.request("GET", "/lists/" + path, headers=dict(self.headers, **{"If-None-Match": self.etag * (status == 304)}))
+        headers = dict(self.headers, **{"If-None-Match": self.etag}) if status == 304 else self.headers
+        self.connection.request("GET", "/lists/" + path, headers=headers)
         answer = self.connection.getresponse()
         self.body, self.etag = answer.read(), answer.getheader("ETag") or ""
         if answer.status != status:

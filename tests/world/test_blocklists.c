@@ -58,9 +58,14 @@ static void erased_and_rebuilt(void **state) {
     struct world *world = world_open(2, 1);
     blocker.told.position = 0;
     said_publish(world, B, (struct said){1, .value = "secret.example"});
+    said_publish(world, B, (struct said){2, "benign.example", .more = SAID_BENIGN});
     span_fill(world);
     assert_true(summary_has(world, "secret.example"));
     equals_export(world);
+    /* A feed takes its verdicts from the summary too. */
+    const char *feed = world_must(world, A, "feed --json --limit 3");
+    const char *benign = strstr(feed, "\"verdict\":\"harmless\""), *last = benign ? strchr(benign, '\n') : NULL;
+    assert_true(last && strstr(feed, "\"verdict\":\"block\"") < benign && strstr(last, "\"verdict\":\"block\""));
     world_must(world, B, "recall %s --reason wrong", said_id(1));
     world_run(world, 5 * SECOND);
     assert_false(summary_has(world, "secret.example"));
@@ -171,8 +176,9 @@ static void random_stories(void **state) {
     }
 }
 
-int main(void) {
+int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes), world_test(benign_network),
                                        world_test(random_stories)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

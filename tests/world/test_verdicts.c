@@ -346,7 +346,27 @@ static void seen_here(void **unused) {
     world_close(world);
 }
 
-int main(void) {
-    const struct CMUnitTest tests[] = {world_test(seams), world_test(seen_here)};
+/* `related` tells the verdict on the values that it reaches. */
+static void related_values(void **unused) {
+    (void)unused;
+    struct world *world = world_open(2, 3);
+    struct scene scene = {.world = world, .node = A};
+    const char *const pair =
+        "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--6b1d7c30-52e4-4a9f-8d17-000000000009\","
+        "\"created\":\"2020-01-01T00:00:00.000Z\",\"modified\":\"2020-01-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:"
+        "00Z\","
+        "\"pattern_type\":\"stix\",\"pattern\":\"[domain-name:value IN ('start.example', 'next.example')]\"}";
+    world_must(world, B, "publish %s --tlp green --to a", world_file(world, "pair.json", pair));
+    world_run(world, 2 * SECOND);
+    assert_int_equal(of_all(&scene, "related --json start.example", "next.example"), VERDICT_REPORTED);
+    said_publish(world, A, (struct said){1, "next.example", .more = SAID_BENIGN});
+    assert_int_equal(of_all(&scene, "related --json start.example", "next.example"), VERDICT_OWN_BENIGN);
+    assert_true(lists(&scene, "export list", "start.example") && !lists(&scene, "export list", "next.example"));
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(seams), world_test(seen_here), world_test(related_values)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

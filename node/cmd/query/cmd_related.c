@@ -7,6 +7,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/observable.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/control/verdict_told.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,7 +46,18 @@ static void line_put(struct buf *out, const struct related *related, uint32_t no
     buf_put_u8(out, '\n');
 }
 
-static void line_json(struct buf *out, const struct related *related, uint32_t node) {
+static enum outcome verdict_fetch(struct related_look *look, uint32_t node, struct told_verdict *told) {
+    struct buf list = {0};
+    const struct bytes key = look->related.nodes[node].key;
+    const struct observable value = {(enum observable_kind)key.data[0], bytes_of(key.data + 1, key.size - 1)};
+    const struct ask_values ask = {observables_list(&list, &value, 1)};
+    const enum outcome outcome =
+        client_exchange(&look->client, QUESTION_OF(VERDICT, ask_values, &ask, TOLD(told_verdict, told)), NULL, NULL, NULL);
+    buf_free(&list);
+    return outcome;
+}
+
+static void line_json(struct buf *out, const struct related *related, uint32_t node, enum verdict_reason verdict) {
     struct json_out json = json_out_of(out);
     uint32_t way[STEPS_MAX];
     char strength[16];
@@ -58,6 +70,7 @@ static void line_json(struct buf *out, const struct related *related, uint32_t n
     json_out_text(&json, observable_kind_name((enum observable_kind)related->nodes[node].key.data[0]));
     json_out_key(&json, "strength");
     json_out_raw(&json, bytes_of_text(strength));
+    verdict_json(&json, verdict);
     json_out_key(&json, "path");
     json_out_array(&json);
     for (size_t i = 0; i < count; i++) {
@@ -90,17 +103,24 @@ static enum outcome follow(struct related_look *look, uint32_t start) {
 
 static enum outcome show(const struct invocation *invocation, struct related_look *look, uint32_t start) {
     struct buf out = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
     size_t count;
     uint32_t *list = related_list(&look->related, false, command_has(invocation, "all") ? RELATED_FOLLOWED : RELATED_SHOWN, &count);
     if (!command_has(invocation, "svg")) terminal_table("strength 8, value 40, linked through");
-    if (command_has(invocation, "svg"))
-        related_svg(&out, &look->related, start, list, count);
-    else
-        for (size_t i = 0; i < count; i++) (invocation->json ? line_json : line_put)(&out, &look->related, list[i]);
+    if (command_has(invocation, "svg")) related_svg(&out, &look->related, start, list, count);
+    for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS && !command_has(invocation, "svg"); i++) {
+        struct told_verdict told = {0};
+        if (invocation->json && i < STEPS_MAX) outcome = verdict_fetch(look, list[i], &told);
+        if (invocation->json)
+            line_json(&out, &look->related, list[i], told.verdict.reason);
+        else
+            line_put(&out, &look->related, list[i]);
+    }
     enum err err = list ? buf_result(&out) : ERR_MEMORY;
     command_print_buf(&out);
     buf_free(&out);
     free(list);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     if (look->objects == 0) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here mentions it");
     if (count == 0)

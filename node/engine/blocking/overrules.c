@@ -201,4 +201,5 @@ enum err overrules_load(struct engine *engine) {
 void overrules_free(struct engine *engine) {
     free(overrules_of(engine)->slots);
     claims_free(&overrules_of(engine)->claims);
+    claims_free(&overrules_of(engine)->attached);
 }

@@ -26,7 +26,8 @@ struct overrules {
     uint64_t seen_end, idle_ms; /* claims_end at the last look, and the monotonic time from which the node counts as idle */
     /* Told of each value whose verdict may change for another reason than a new report of it. Null: nobody listens. */
     void (*touched)(struct engine *engine, struct observable value, bool overrules);
-    struct claims claims;
+    struct claims claims;   /* this module's own pass */
+    struct claims attached; /* the pass of verdict_attach */
 };
 MODULE_STATE(overrules);
 

@@ -49,6 +49,7 @@ bool verdict_reader_turn(struct verdict_reader *out, struct engine *engine, cons
     else
         verdict_reader_at(out, engine, turn->exit, turn->labels, turn->scope);
     out->followed = true;
+    out->in_order = true;
     return true;
 }
 
@@ -312,14 +313,28 @@ static void weakest(enum verdict_reason *so_far, enum verdict_reason reason) {
     if (*so_far == VERDICT_UNREPORTED || reason < *so_far) *so_far = reason;
 }
 
+/* The object's claim from its span's summary, which spares parsing its JSON. Null: it has to be parsed. */
+static const struct claim *claim_stored(struct verdict_reader *reader, const struct object_view *view) {
+    struct claims *claims = &overrules_of(reader->engine)->attached;
+    const uint64_t cursor = view->cursor;
+    if (!reader->in_order || cursor / STORE_SPAN_CURSORS >= claims_end(reader->engine) / STORE_SPAN_CURSORS) return NULL;
+    if (cursor <= claims->after || cursor > claims->last || cursor < claims->view.cursor) {
+        claims->view.cursor = 0;
+        if (claims_after(claims, reader->engine, cursor - 1) != OK) claims->last = 0;
+    }
+    while (claims->view.cursor < cursor && claims_next(claims)) continue;
+    return claims->view.cursor == cursor ? &claims->claim : NULL;
+}
+
 static struct object_verdict object_verdict_of(struct verdict_reader *reader, const struct object_view *view) {
     struct object_verdict out = {0};
     struct claim claim;
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     size_t reads = ATTACHED_READS;
     if (!claim_possible(&view->item)) return out;
-    claim_read(&claim, &view->item);
-    if (!verdict_weigh(reader, view, &claim, reasons)) return out;
+    const struct claim *stored = claim_stored(reader, view);
+    if (!stored) claim_read(&claim, &view->item);
+    if (!verdict_weigh(reader, view, stored ? stored : &claim, reasons)) return out;
     for (size_t i = 0; i < view->item.observable_count; i++) {
         if (reasons[i] == VERDICT_MENTIONED || observable_doubles(&view->item, i)) continue;
         struct value_verdict verdict = {.reason = (enum verdict_reason)reasons[i]};
@@ -330,6 +345,7 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
         weakest(&out.value, verdict.reason);
     }
     if (out.own != VERDICT_UNREPORTED) return out;
+    if (stored) claim_read(&claim, &view->item); /* a summary tells only of values */
     const enum verdict_reason whole = said_now(reader, &claim, claim.text == VERDICT_REPORTED ? VERDICT_PATTERN : claim.text);
     return (struct object_verdict){whole, whole};
 }

@@ -27,6 +27,7 @@ struct verdict_reader {
     const struct scope *scope; /* borrowed; null: all groups */
     bool blocks;               /* the reader also sees whatever the policy lets into blocking exports */
     bool followed;             /* overrules.h knows enough to be asked instead of the index */
+    bool in_order;             /* objects are attached by rising cursor, so their claims come from the summaries */
     bool conditional;          /* set when a verdict depended on a group, an agreement or a permission */
     struct policy_facts seen, blocking;
 };
