@@ -84,30 +84,33 @@ size_t overrules_find(const struct engine *engine, struct observable value, uint
 
 /* --- who has to hear of a change --- */
 
-/* May another object than the one with this id have the value? A network may contain any stored address. */
-static bool others_have(struct engine *engine, struct observable value, struct bytes id) {
+/* May another object than this author's with this id have the value? A network may contain any stored address. */
+static bool others_have(struct engine *engine, struct observable value, struct bytes id, const uint8_t *author) {
     struct object_view other;
     uint64_t cursors[HOLDERS_MAX];
     if (is_address(value) && value.value.data[value.value.size - 1] < 8 * (value.value.size - 1)) return true;
     const size_t count = store_find_value(engine->store, value, cursors, HOLDERS_MAX);
     for (size_t i = 0; i < count; i++)
-        if (object_view_at(engine, &other, cursors[i]) == OK && claim_possible(&other.item) && !bytes_equal(other.item.id, id))
+        if (object_view_at(engine, &other, cursors[i]) == OK && claim_possible(&other.item) &&
+            (!bytes_equal(other.item.id, id) || memcmp(other.author, author, AGENCY_ID_BYTES) != 0))
             return true;
     return count == HOLDERS_MAX;
 }
 
-/* `item` points into the caller's memory. `all_values`: also tell of values that it merely reports. */
-static void item_touch(struct engine *engine, const struct item *item, const struct claim *claim, bool all_values, bool own) {
+static bool is_own(const struct engine *engine, const uint8_t *author) {
+    return memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+/* `item` and `author` point into the caller's memory. `all_values`: also tell of values that it merely reports. */
+static void item_touch(struct engine *engine, const struct item *item, const struct claim *claim, bool all_values,
+                       const uint8_t *author) {
+    const bool own = is_own(engine, author);
     struct overrules *all = overrules_of(engine);
     for (size_t i = 0; i < item->observable_count; i++) {
         const bool overrules = claim_overrules(claim, i, own);
         if (all->touched && (overrules || all_values)) all->touched(engine, item->observables[i], overrules);
-        if (overrules && !all->fence) all->fence = others_have(engine, item->observables[i], item->id);
+        if (overrules && !all->fence) all->fence = others_have(engine, item->observables[i], item->id, author);
     }
-}
-
-static bool is_own(const struct engine *engine, const uint8_t *author) {
-    return memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
 /* A version that comes hides the one before, and a version that goes may uncover one. */
@@ -123,7 +126,7 @@ static void versions_touch(struct engine *engine, const struct item *item, uint6
     for (size_t i = count > VERSIONS_MAX ? count - VERSIONS_MAX : 0; i < count; i++) {
         if (cursors[i] == cursor || object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
         claim_read(&claim, &other.item);
-        item_touch(engine, &other.item, &claim, true, is_own(engine, other.author));
+        item_touch(engine, &other.item, &claim, true, other.author);
     }
 }
 
@@ -133,7 +136,7 @@ void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const
     (void)batch;
     if (!claim_possible(object->item) || (!all->touched && all->count == 0 && all->at >= object->cursor)) return;
     claim_read(&claim, object->item);
-    item_touch(engine, object->item, &claim, true, is_own(engine, object->author));
+    item_touch(engine, object->item, &claim, true, object->author);
     versions_touch(engine, object->item, object->cursor);
 }
 
@@ -146,7 +149,7 @@ static void claim_take(struct engine *engine, const struct claims *claims) {
     for (size_t i = 0; i < view->item.observable_count; i++)
         if (claim_overrules(&claims->claim, i, own)) table_add(engine, view->item.observables[i], view->cursor);
     if (view->cursor <= all->told) return;
-    item_touch(engine, &view->item, &claims->claim, false, own);
+    item_touch(engine, &view->item, &claims->claim, false, view->author);
     versions_touch(engine, &view->item, view->cursor);
 }
 
