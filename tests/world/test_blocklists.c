@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/blockers.h"
 #include "tests/world/parts.h"
+#include "node/base/dir.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -90,7 +91,7 @@ static void never_block_write(struct world *world, const char *text) {
     world_must(world, A, "never-block reload");
 }
 
-/* Only what a principal sees moves its position, and a change of the lists or the clock arrives as a difference. */
+/* Only what a principal sees moves its position, and a change of the clock, the lists or the policy arrives as a difference. */
 static void only_changes(void **state) {
     struct asker token;
     (void)state;
@@ -116,6 +117,11 @@ static void only_changes(void **state) {
     blocker.told.position++;
     blocker_follow(&blocker, &token);
     assert_true(blocker.told.reset && blocker.count == 1);
+    const struct bytes policy = bytes_of_text("version: 1\nexits:\n  export-blocking:\n    max_label: TLP:CLEAR\n");
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", policy, 0600), OK);
+    world_must(world, A, "reload");
+    blocker_follow(&blocker, &token);
+    assert_true(!blocker.told.reset && blocker.told.count == 1 && blocker.count == 0);
     asker_close(&token);
     world_close(world);
 }

@@ -9,6 +9,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
+#include "node/engine/ledger/ledger.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -200,7 +201,9 @@ static enum err claims_weigh(struct verdict_reader *reader, struct blocklist *li
 /* --- keeping a list current --- */
 
 static uint64_t terms_now(const struct engine *engine) {
-    return overrules_other_fence(engine) << 2 | (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
+    /* A change counts at once, before its fence is written. */
+    const unsigned pending = (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
+    return (overrules_other_fence(engine) << 2 | pending) ^ get_be64(ledger_of(engine)->policy_hash);
 }
 
 static uint64_t conditions_now(struct engine *engine) {
