@@ -117,7 +117,7 @@ static void only_changes(void **state) {
     blocker.told.position++;
     blocker_follow(&blocker, &token);
     assert_true(blocker.told.reset && blocker.count == 1);
-    const struct bytes policy = bytes_of_text("version: 1\nexits:\n  export-blocking:\n    max_label: TLP:CLEAR\n");
+    const struct bytes policy = bytes_of_text("version: 1\nexits:\n  export-blocking:\n    label_max: TLP:CLEAR\n");
     assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", policy, 0600), OK);
     world_must(world, A, "reload");
     blocker_follow(&blocker, &token);
