@@ -254,8 +254,9 @@ check check-all:
 	@programs=$$($(RUN) --programs build-san) && $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
 	@$(RUN) --jobs $(JOBS) $(if $(RESULTS),--results $(RESULTS))
 
-# Stories of processes are left out: a sandboxed process may not write its counters. The table comes even if a test failed.
-coverage: RUN = tests/run.py --all --build build-cov --suite unit,world,fuzz,sim --without sim/sim,sim/scale $(FILTER)
+# Stories and the tests of the network process are left out: a sandboxed process may not write its counters. The table comes even if a test failed.
+coverage: RUN = tests/run.py --all --build build-cov --suite unit,world,fuzz,sim $(FILTER) \
+                --without sim/sim,sim/scale,unit/node/net/test_net,unit/node/net/test_net_damage
 coverage:
 	@$(RUN) --provide
 	@programs=$$($(RUN) --programs build-cov) && $(MAKE) --no-print-directory SAN= COVERAGE=1 programs PROGRAMS="$$programs"

@@ -1,7 +1,9 @@
 /* The console's data stays correct through any events: the counts of received objects, and users who log in at any node of the
    agency. */
 #include "node/control/requests_console.h"
+#include "node/engine/policy/accounts.h"
 #include "tests/world/askers.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -160,8 +162,37 @@ static void test_only_erased_is_new(void **state) {
     world_close(world);
 }
 
+static struct principal anna_logs_in(struct world *world) {
+    struct asker asker;
+    asker_of_user(&asker, world, A, "anna");
+    asker_close(&asker);
+    return asker.principal;
+}
+
+/* A restart keeps a user's session, and the group that her rights mean: a later group of the same name is not hers. */
+static void test_rights_outlive_a_restart(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    world_must(world, A, "group create nightfall");
+    world_must(world, A, "user add anna --role analyst --groups nightfall");
+    const struct principal before = anna_logs_in(world);
+    assert_int_equal(before.scope.count, 1);
+    world_must(world, A, "group close nightfall");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    size_t kept = 0;
+    for (size_t i = 0; i < ACCOUNTS_SESSIONS_MAX; i++)
+        kept += accounts_sessions(world->nodes[A].engine)[i].number == before.session;
+    assert_int_equal(kept, 1);
+    world_must(world, A, "group create nightfall");
+    assert_int_equal(anna_logs_in(world).scope.count, 0);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_sums), world_test(test_concerns), world_test(test_users_are_the_agencys),
-                                       world_test(test_only_erased_is_new)};
+                                       world_test(test_only_erased_is_new), world_test(test_rights_outlive_a_restart)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

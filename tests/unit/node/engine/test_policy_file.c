@@ -17,7 +17,8 @@ static enum err parse(const char *yaml, char *message) {
     return policy_file_parse(&settings, bytes_of_text(yaml), "policy.yaml", message);
 }
 
-#define V1 "version: 1\n"
+#define V1       "version: 1\n"
+#define TOO_LONG "a-name-of-more-bytes-than-any-name-in-a-policy-file-may-have-0123456789"
 
 static const struct {
     const char *yaml, *place, *part;
@@ -47,6 +48,8 @@ static const struct {
     {V1 "own: {accreditations: {EU: R-UE/EU-R}}\n", "2:24:", "not under \"authorities\""},
     {V1 "authorities: {EU: known}\nown: {accreditations: {EU: SECRET}}\n",
      "3:28:", "no level \"SECRET\"; valid values: R-UE/EU-R, C-UE/EU-C, S-UE/EU-S, TS-UE/EU-TS"},
+    {V1 "authorities: {" TOO_LONG ": [A]}\n", "2:15:", "a name has 1 to"},
+    {V1 "own_sources: {" TOO_LONG ": our sensors}\n", "2:15:", "a name has at most"},
     {V1 "authorities: {ZZ: known}\n", "2:19:", "write \"known\" for EU"},
     {V1 "authorities: {EU: [A, B]}\n", "2:19:", "write \"known\" for EU"},
     {V1 "authorities: {ZZ: []}\n", "2:19:", "1 or more are expected"},

@@ -4,6 +4,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -134,5 +135,10 @@ int main(void) {
         cmocka_unit_test_setup_teardown(part, setup, teardown),
         cmocka_unit_test_setup_teardown(full, setup, teardown),
     };
+    /* A login may open 1,024 files unless it asks for more, and each place takes two. */
+    struct rlimit files;
+    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return 1;
+    files.rlim_cur = files.rlim_max;
+    if (setrlimit(RLIMIT_NOFILE, &files) != 0) return 1;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
