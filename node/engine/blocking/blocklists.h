@@ -2,8 +2,8 @@
 
    A list is in memory and holds keyed hashes, not values. It is filled from the stored claims (claims.h) when it is first asked
    for. After that, new indicators are weighed as they come, and a value is decided again when one of its indicators is removed,
-   replaced or overruled, or comes into force or ends. Only a change of the policy, the lists, the quarantine, the pins or the groups has all
-   claims weighed again, and consumers then still get only the differences. */
+   replaced or overruled, or comes into force or ends. Only a change of the policy, the lists, the quarantine, the pins or the
+   groups has all claims weighed again, and consumers then still get only the differences. */
 #ifndef NODE_BLOCKLISTS_H
 #define NODE_BLOCKLISTS_H
 
