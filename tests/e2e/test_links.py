@@ -9,7 +9,8 @@ import socket
 import subprocess
 
 from web import Authority
-from lib import NOT_RUNNING, Node, OK, REFUSED, bundle, check, check_equal, free_port, indicators, main, must, must_hold, skip, story
+from lib import (NOT_RUNNING, Node, OK, REFUSED, bundle, check, check_equal, free_port, indicators, main, must, must_hold, skip,
+                 story)
 
 DAY_MS = 24 * 3600 * 1000
 
@@ -244,7 +245,8 @@ def causes(node):
 def through_a_proxy(place):
     """B may only dial through a proxy. It joins and links that way, names the host to the proxy, and never goes around it."""
     a, port = place.node("agency.a", relayed=False, init=False), free_port()
-    a("init", "--agency", a.name, "--no-passphrase", "--listen", "tcp://127.0.0.1:%d" % a.port, "--advertise", "tcp://localhost:%d" % a.port)
+    a("init", "--agency", a.name, "--no-passphrase", "--listen", "tcp://127.0.0.1:%d" % a.port,
+      "--advertise", "tcp://localhost:%d" % a.port)
     b = dials_out(place, "agency.b")
     configure(b, "proxy.socks5", "127.0.0.1:%d" % port)
     configure(b, "proxy.login", place.path("login", "no colon\n"))

@@ -1,6 +1,6 @@
-/* init_mark: lets `comity init` be repeated after it was killed, for example for lack of memory. DIR_INIT exists, locked, while init
-   writes its files. An init that finds it unlocked, and no finished node, removes what the earlier one wrote. Nobody can depend on
-   those keys: no node has run with them. */
+/* init_mark: lets `comity init` be repeated after it was killed, for example for lack of memory. DIR_INIT exists, locked, while
+   init writes its files. An init that finds it unlocked, and no finished node, removes what the earlier one wrote. Nobody can
+   depend on those keys: no node has run with them. */
 #ifndef NODE_INIT_MARK_H
 #define NODE_INIT_MARK_H
 

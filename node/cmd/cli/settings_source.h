@@ -13,7 +13,8 @@
 const char *settings_source_given(const struct invocation *invocation);
 
 /* For a start: copies the given source's files into the directory, and notes the source there. Without a source, the directory's
-   own files count from now on. If a file is invalid, nothing is copied. The caller holds the directory's lock, or makes the node. */
+   own files count from now on. If a file is invalid, nothing is copied. The caller holds the directory's lock, or makes the node.
+   */
 enum outcome settings_source_take(const struct invocation *invocation) MUST_USE;
 
 /* For a reload: the same from the source that the start noted, if any. comity.yaml is left as the running node has it. */

@@ -1,4 +1,5 @@
-/* reload: puts DIR/policy.yaml and DIR/hooks.yaml in force while the node runs. Both files are checked before either takes effect. */
+/* reload: puts DIR/policy.yaml and DIR/hooks.yaml in force while the node runs. Both files are checked before either takes effect.
+   */
 #ifndef NODE_RELOAD_H
 #define NODE_RELOAD_H
 

@@ -38,7 +38,8 @@ void access_do(struct engine *engine, uint64_t file, access_act *act);
 /* call after access_do has run for all kinds; true: this is the first call since startup */
 bool access_done(struct engine *engine);
 
-/* shared_policy.c: at a start or reload, sends policy.yaml if it was changed here. Another node's file replaces it for the next one. */
+/* shared_policy.c: at a start or reload, sends policy.yaml if it was changed here. Another node's file replaces it for the next
+   one. */
 void policy_tell(struct engine *engine);
 void policy_hear(struct engine *engine);
 /* appends this node's policy file to `out`; nothing if there is none */
