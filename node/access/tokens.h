@@ -1,6 +1,6 @@
 /* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure.
    A token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
-   name, hash, label, rights ("r", "w", "rw"), expiry (milliseconds, 0: none), requests per second, collections
+   name, hash, label, rights (letters: r read, w write, p --misp-published), expiry (milliseconds, 0: none), requests per second, collections
    ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for none) and, if the token is bound to
    a client certificate, the certificate's fingerprint (SHA-256, hexadecimal). */
 #ifndef NODE_TOKENS_H
@@ -31,6 +31,7 @@ struct token {
     uint8_t hash[HASH_BYTES];
     enum tlp label_max; /* CLEAR to AMBER_STRICT */
     bool read, write;
+    bool misp_published;     /* its MISP feed marks events above TLP:CLEAR as published too */
     uint64_t expires_ms;     /* 0: no end */
     unsigned rate;           /* requests a second, from 1 */
     unsigned collections;    /* a bit for each of labels, and COLLECTION_ALL */

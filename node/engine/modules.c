@@ -12,6 +12,8 @@
 #include "node/engine/trust/preshared_ask.h"
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/matters/matters.h"
+#include "node/engine/misp/catch_up.h"
+#include "node/engine/misp/feed_ask.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/policy/accounts.h"
@@ -182,6 +184,13 @@ static const struct module list[] = {
     {.name = "queries", CLIENT(query_client), .left = query_left},
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
+    {.name = "MISP feed",
+     STATE(misp_catalogues),
+     .load = catalogues_load,
+     .free = catalogues_free,
+     .work = catch_up_work,
+     CLIENT(misp_asking),
+     .left = misp_feed_left},
     {.name = "watchers", CLIENT(watching), .work = watch_work},
     {.name = "ledger",
      STATE(ledger),

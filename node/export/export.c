@@ -195,7 +195,7 @@ static void begin(struct export *work) {
 
 /* --- taking objects --- */
 
-static bool carries_values(struct bytes type) {
+bool export_carries_values(struct bytes type) {
     static const char *const types[] = {"indicator", "ipv4-addr",  "ipv6-addr", "domain-name",
                                         "url",       "email-addr", "file",      "observed-data"};
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
@@ -223,7 +223,7 @@ static enum export_reason object_judge(const struct export_format *format, const
     if (answer->problem) return EXPORT_UNSOUND;
     if (!format->row && !format->values) return EXPORT_FITS;
     if (answer->item.revoked) return EXPORT_REVOKED;
-    if (!carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
+    if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
     return format->blocking ? reason_of(verdict_of_text(&answer->blockable), &answer->item) : EXPORT_FITS;
 }
 

@@ -125,6 +125,8 @@ struct export_source {
 };
 /* Of a format with `row`, instead of export_add and export_finish: writes the whole file of these rows. Views of a row live until the end. */
 enum err export_write_rows(struct export *work, const struct export_source *source) MUST_USE;
+/* Do objects of this STIX type stand for their values in the formats that carry values? */
+bool export_carries_values(struct bytes type);
 /* Does export_add accept values of this object while the object is in force, and which ones? Values that it would leave out or skip
    do not fit. */
 bool export_object_fits(const struct export_options *options, const struct answer *answer);

@@ -1,12 +1,9 @@
 #include "node/export/misp_events.h"
 
+#include "node/export/misp_tags.h"
+
 #include <stdlib.h>
 #include <string.h>
-
-const char *misp_label_tag(enum tlp tlp) {
-    static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};
-    return tags[tlp];
-}
 
 struct misp_events *misp_events_of(struct export *work) {
     struct misp_events *state = export_state(work, sizeof *state);
@@ -117,12 +114,9 @@ void misp_events_release(void *memory) {
     struct misp_events *state = memory;
     for (size_t i = 0; i < state->count; i++) {
         buf_free(&state->events[i].attributes);
-        buf_free(&state->events[i].hashes);
-        buf_free(&state->events[i].present);
         free(state->events[i].parts);
     }
     free(state->events);
     free(state->table);
-    free(state->gone);
     misp_back_free(state->reader);
 }

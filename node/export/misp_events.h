@@ -27,18 +27,9 @@ struct misp_made {
     uint64_t gone_ms;                                         /* when something of it was withdrawn last; 0: nothing was */
     size_t keeper;     /* index of the event that has the UUID of `origin`: this one, unless it is derived */
     uint64_t source_s; /* the time of this UUID's event in this agency's own MISP, as far as it was published; 0: it is not there */
-    struct buf present;    /* UUIDs of its attributes, 16 bytes each; of a feed */
     struct buf attributes; /* JSON, commas between */
-    struct buf hashes;     /* lines of hashes.csv */
     struct misp_part *parts;
     size_t part_count, part_room;
-};
-
-/* An attribute that was withdrawn. */
-struct misp_gone {
-    size_t event; /* index */
-    uint8_t uuid[UUID_BYTES];
-    uint64_t time_ms;
 };
 
 struct misp_events {
@@ -47,9 +38,6 @@ struct misp_events {
     uint32_t *table; /* open addressing, by key; 0: free, else index + 1 */
     size_t table_size;
     struct misp_back_reader *reader;
-    bool feed;
-    struct misp_gone *gone;
-    size_t gone_count, gone_room;
 };
 
 /* Of this export. Null without memory, which the export then hears. */
@@ -63,7 +51,5 @@ struct misp_made *misp_made_of(struct export *work, struct misp_events *events, 
 /* The event that has this UUID from this author, or, without one, the event that is made of the author's other objects of this label. Null: it is
    not among them. */
 struct misp_made *misp_made_find(const struct misp_events *events, struct bytes author, struct bytes uuid, enum tlp tlp);
-
-const char *misp_label_tag(enum tlp tlp); /* "tlp:green" */
 
 #endif

@@ -1,7 +1,6 @@
 #include "node/export/misp_tags.h"
 #include "node/formats/json/document_map.h"
 
-#include "node/export/misp_events.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/leveltag.h"
 #include "node/formats/markings/markrefs.h"
@@ -10,6 +9,18 @@
 #include <strings.h>
 
 void misp_tag(struct json_out *json, struct bytes name) { json_out_map(json, KEY("name", name)); }
+
+const char *misp_label_tag(enum tlp tlp) {
+    static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};
+    return tags[tlp];
+}
+
+void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before) {
+    misp_tag(json, bytes_of_text(misp_label_tag(tlp)));
+    for (enum tlp other = TLP_CLEAR; other <= TLP_RED; other++)
+        if (other != tlp && (before >> other & 1))
+            json_out_map(json, KEY("name", misp_label_tag(other)), KEY("deleted", (bool)true));
+}
 
 bool misp_tag_labels(struct bytes tag, const char *space) {
     while (tag.size > 0 && tag.data[0] == ' ') tag = bytes_of(tag.data + 1, tag.size - 1);
@@ -69,7 +80,7 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
     if (own || label.pap != PAP_NONE || conditions.size > 0) {
         json_out_key(json, "Tag");
         json_out_array(json);
-        misp_tag(json, bytes_of_text(misp_label_tag(label.tlp)));
+        misp_tags_label(json, label.tlp, own ? own->labels_before : 0);
         if (label.pap != PAP_NONE) misp_tag(json, bytes_of_text(pap_name(label.pap)));
         for (size_t i = 0; own && i < own->count; i++)
             if (own->tags[i].size > 0 && !misp_tag_labels(own->tags[i], "tlp:") && !misp_tag_labels(own->tags[i], "pap:"))

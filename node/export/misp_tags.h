@@ -9,11 +9,16 @@
 /* Writes {"name": ...} as an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);
 
+/* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted: a MISP removes no other tag. */
+void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before);
+const char *misp_label_tag(enum tlp tlp); /* "tlp:green" */
+
 /* The tags that an object's author gave it. If a null pointer is passed instead, the key "Tag" is written only if there is more to
    say than the event's TLP label. */
 struct misp_own_tags {
     const struct bytes *tags;
     size_t count;
+    unsigned labels_before; /* as for misp_tags_label */
 };
 void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, const struct misp_own_tags *own);
 

@@ -4,6 +4,7 @@
 
 #include "node/base/clock.h"
 #include "node/base/outfile.h"
+#include "node/export/misp_feed.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -16,7 +17,6 @@
 #include <unistd.h>
 
 #define DIGEST_BYTES   32
-#define FILES_MAX      4096 /* of a folder */
 #define NAME_BYTES_MAX 100
 #define AGAIN_MS       3600000        /* rewrite even without changes: the policy's decisions depend on the time */
 #define REST           1              /* a file that takes long to make is made less often: this many times as long is rested */
@@ -31,8 +31,8 @@ struct written {
 struct view {
     struct hook_work *work;
     const struct hook *hook;
-    struct written *files;
-    size_t count;
+    struct written *files; /* sorted by name */
+    size_t count, room;
     bool changed;          /* something was placed or removed in this round */
     bool due;              /* something was, and is not loaded yet */
     struct hook_rows rows; /* of a format that can */
@@ -48,10 +48,22 @@ struct view {
 
 /* --- where the text goes --- */
 
+/* The number of files whose name sorts before this one. */
+static size_t written_place(const struct view *view, const char *name) {
+    size_t low = 0, high = view->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (strcmp(view->files[middle].name, name) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 static struct written *written_find(struct view *view, const char *name) {
-    for (size_t i = 0; i < view->count; i++)
-        if (strcmp(view->files[i].name, name) == 0) return &view->files[i];
-    return NULL;
+    const size_t at = written_place(view, name);
+    return at < view->count && strcmp(view->files[at].name, name) == 0 ? &view->files[at] : NULL;
 }
 
 static bool still_there(const struct outfile *file) {
@@ -71,11 +83,12 @@ static enum err file_close(struct view *view) {
         return OK;
     }
     if (!written) {
-        if (view->count == FILES_MAX) return ERR_FULL;
-        struct written *grown = realloc(view->files, (view->count + 1) * sizeof *grown);
+        const size_t at = written_place(view, view->name);
+        struct written *grown = array_room(view->files, view->count, &view->room, sizeof *grown);
         if (!grown) return ERR_MEMORY;
         view->files = grown;
-        written = &view->files[view->count++];
+        written = &view->files[at];
+        memmove(written + 1, written, (view->count++ - at) * sizeof *written);
         *written = (struct written){0};
         snprintf(written->name, sizeof written->name, "%s", view->name);
     }
@@ -222,6 +235,27 @@ static bool files_there(const struct view *view) {
     return view->count > 0;
 }
 
+struct asking {
+    struct hook_work *work;
+    char *why;
+};
+
+static enum err feed_ask(void *context, const struct link_question *question) {
+    const struct asking *asking = context;
+    return hook_ask(asking->work, question, asking->why);
+}
+
+static enum err feed_write(struct view *view, char why[static HOOK_WHY_BYTES]) {
+    const struct hook *hook = view->hook;
+    const struct misp_choice choice = {.kinds = hook->kinds,
+                                       .filter = bytes_of_text(hook->filter ? hook->filter : ""),
+                                       .subscription = bytes_of_text(hook->subscription ? hook->subscription : "")};
+    const struct misp_feed_source source = {&(struct asking){view->work, why}, feed_ask, {.choice = choice}};
+    const enum err err = misp_feed_write(&source, &export_options_of(view->export)->sink);
+    if (err == ERR_LIMIT) snprintf(why, HOOK_WHY_BYTES, MISP_FEED_TOO_LARGE);
+    return err;
+}
+
 /* Asks for all, and writes as it comes. */
 static enum err objects_write(struct view *view, char why[static HOOK_WHY_BYTES]) {
     struct fetch_end taken = {.more = true};
@@ -232,6 +266,7 @@ static enum err objects_write(struct view *view, char why[static HOOK_WHY_BYTES]
         snprintf(why, HOOK_WHY_BYTES, "the list of withdrawals was truncated while it was read");
         err = ERR_BUSY;
     }
+    if (err == OK && view->hook->format == &export_misp_feed) err = feed_write(view, why);
     return err == OK ? export_finish(view->export) : err;
 }
 
@@ -241,6 +276,13 @@ static enum err file_problem(const struct view *view, enum err err, char why[sta
                  err == ERR_DENIED ? "; the folder must belong to the node's user, and be listed in the service's ReadWritePaths="
                                    : "");
     return err;
+}
+
+static void unseen_forget(struct view *view) {
+    size_t kept = 0;
+    for (size_t i = 0; i < view->count; i++)
+        if (view->files[i].seen) view->files[kept++] = view->files[i];
+    view->count = kept;
 }
 
 /* Writes it; view->changed tells whether it is another. */
@@ -260,8 +302,7 @@ static enum err round_make(struct view *view, bool asked, char why[static HOOK_W
     if (err == OK) err = file_close(view);
     export_drop(view);
     if (err == OK && folder) err = folder_clear(view, false);
-    for (size_t i = 0; err == OK && i < view->count; i++)
-        if (!view->files[i].seen) view->files[i--] = view->files[--view->count];
+    if (err == OK) unseen_forget(view);
     if (err == OK) view->rows.table.changed = false;
     return file_problem(view, err, why);
 }

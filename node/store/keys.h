@@ -173,6 +173,12 @@
 #define META_SUBSCRIPTION      "secret/subscription/"     /* numbered; each is a subscription's definition */
 #define META_SUBSCRIPTION_AT   "subscription/"            /* numbered; each is a subscription's read position and counters */
 
+/* --- What MISP servers were offered (misp/) --- */
+#define META_MISP_SINCE        "misp-since"               /* the first cursor that no release before 0.3 has offered */
+#define META_MISP_CATALOGUE    "secret/~misp/"            /* per hash of a reader's rights: how far its catalogue is current */
+#define META_MISP_EVENT        "secret/~misp-event/"      /* per hash, number: an event of that catalogue */
+#define META_MISP_ROWS         "secret/~misp-rows/"       /* per hash, number: the UUIDs and times of that event's attributes */
+
 /* --- Exports that block (blocking/) --- */
 #define META_QUARANTINE        "secret/~held/"            /* numbered; each is a quarantine entry */
 #define META_QUARANTINE_LAST   "held-number"              /* the last number given to a quarantine entry */

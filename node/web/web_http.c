@@ -31,6 +31,13 @@ static bool headers_add(struct MHD_Response *response, const struct web_answer *
     return good;
 }
 
+enum MHD_Result web_respond(struct web_request *request, const struct web_answer *answer, struct MHD_Response *response) {
+    enum MHD_Result result =
+        headers_add(response, answer) ? MHD_queue_response(request->connection, answer->status, response) : MHD_NO;
+    MHD_destroy_response(response);
+    return result;
+}
+
 enum MHD_Result web_answer(struct web_request *request, struct web_answer *answer) {
     struct web *web = request->web;
     struct MHD_Response *response = NULL;
@@ -44,10 +51,7 @@ enum MHD_Result web_answer(struct web_request *request, struct web_answer *answe
     atomic_fetch_add(&web->answers_bytes, size);
     if (request->share) atomic_fetch_add(&request->share->bytes, size);
     atomic_fetch_add(&web->bytes_sent, size);
-    enum MHD_Result result =
-        headers_add(response, answer) ? MHD_queue_response(request->connection, answer->status, response) : MHD_NO;
-    MHD_destroy_response(response);
-    return result;
+    return web_respond(request, answer, response);
 }
 
 static const char *status_title(unsigned status) {

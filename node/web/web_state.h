@@ -178,6 +178,8 @@ struct web_answer {
     const char *headers[9];
 };
 enum MHD_Result web_answer(struct web_request *request, struct web_answer *answer);
+/* Like web_answer, with the body in `response`, which it takes over. */
+enum MHD_Result web_respond(struct web_request *request, const struct web_answer *answer, struct MHD_Response *response);
 /* The standard's error body. */
 enum MHD_Result web_error(struct web_request *request, unsigned status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

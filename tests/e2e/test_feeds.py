@@ -202,19 +202,21 @@ def lists(place):
     written = place.path("feed")
     check_equal(b("export", "misp-feed", "--out", written).code, OK, "the node writes the same feed")
     with open(os.path.join(written, "manifest.json"), encoding="utf-8") as file:
-        check_equal(json.load(file), web("/misp/manifest.json").value, "with the same times")
+        check_equal(set(json.load(file)), set(web("/misp/manifest.json").value), "with the same events")
     own = dict(told["Event"], uuid=str(uuid.uuid4()), Attribute=[dict(each, uuid=str(uuid.uuid4()), value="own-" + each["value"]) for each in seen])
     check_equal(b("publish", "-", "--to", "agency.a", input=json.dumps({"Event": own}).encode()).code, OK, "an event of B's own MISP")
+    must(lambda: own["uuid"] in web("/misp/others/manifest.json").value, 20, "is in the feed")
     check_equal(b("recall", "indicator--" + own["Attribute"][1]["uuid"], "--reason", "a mistake").code, OK, "loses an attribute")
     served = lambda path: int(web(path + "manifest.json").value.get(own["uuid"], {}).get("timestamp", 0))
     must(lambda: served("/misp/others/") > 1767225600, 20, "for other MISPs its time rises")
     check_equal(served("/misp/"), 1767225600, "for its source it does not")
     times = [next(int(each["Event"]["timestamp"]) for each in json.loads(b("export", "misp", *words).out)["response"] if each["Event"]["uuid"] == own["uuid"])
              for words in ([], ["--for-others"])]
-    check_equal(times, [1767225600, served("/misp/others/")], "and so it is in an export")
+    check(times[0] == 1767225600 < times[1], "and so it is in an export", times)
     check_equal(b("recall", "indicator--" + own["Attribute"][0]["uuid"], "--reason", "x").code, OK, "the rest of that event goes")
     check_equal(a("recall", "indicator--" + keys[1], "--reason", "x").code, OK, "the other one goes as well")
-    must(lambda: keys[0] not in web("/misp/manifest.json").value, 20, "and with it the event")
+    must(lambda: [each["deleted"] for each in event(keys[0])["Attribute"]] == [True] * 2, 20, "its event has only deletions left")
+    check_equal(served("/misp/"), 0, "an emptied event is not offered to its source")
 
     poster = Web(a, "poster", token(a, "poster", "--read", "--write", "--publish-to", "agency.b"))
     where = poster.collection("green") + "objects/%s/" % indicator("one.example")["id"]

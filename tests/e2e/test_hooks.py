@@ -194,7 +194,7 @@ def many_files(place):
     must(lambda: list(json.loads(read(out + "/manifest.json") or "{}")) == [events()[0][:-5]], 20, "which the manifest names, placed behind it")
     check_equal([name for name in os.listdir(out) if "tmp-" in name], [], "what an ended process left is removed")
     check_equal(a("recall", bad["id"], "--reason", "a mistake").code, OK, "its object is recalled")
-    must(lambda: not events(), 30, "the event leaves the folder", lambda: (os.listdir(out), b("hook", "list")))
+    must(lambda: '"deleted":true' in read(os.path.join(out, events()[0])), 30, "the event has the deletion", lambda: (os.listdir(out), b("hook", "list")))
     check_equal(sorted(os.listdir(other)), ["precious", "precious.tmp-17"], "the other folder is as it was")
     check("it contains other files" in row(b, "wrong")["problem"], "and the hook says why", lambda: row(b, "wrong"))
 

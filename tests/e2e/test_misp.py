@@ -266,7 +266,10 @@ def marks(place):
         check_equal(a("recall", "indicator--" + each["uuid"], "--reason", "a mistake").code, OK, "A recalls what is in it")
     must(lambda: not b.finds("good.example"), 30, "it is gone at B (what is PAP:RED was never in the feed)", b.log_tail)
     export(b, "misp-feed", name="feed")
-    check(EVENT + ".json" not in os.listdir(folder) and "own.json" in os.listdir(folder), "and so is the event's file, but no other", os.listdir(folder))
+    (emptied,) = events_of(read(os.path.join(folder, EVENT + ".json")))
+    check_equal([each["deleted"] for each in emptied["Attribute"]], [True], "the feed's event has the deletion")
+    export(b, "misp-feed", "--tlp-max", "clear", name="feed")
+    check(EVENT + ".json" not in os.listdir(folder) and "own.json" in os.listdir(folder), "an event that leaves loses its file, and no other does", os.listdir(folder))
     check_equal(b("export", "misp", "--distribution", "4").code, USAGE, "--distribution 4 is none")
     check_equal(b("export", "list", "--distribution", "1").code, USAGE, "nor has a list one")
 

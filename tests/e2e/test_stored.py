@@ -2,6 +2,7 @@
 """Directories that the releases left behind open completely: the nodes of one mesh, beside what that version answered about them.
 They stand in the shared folder next to the checkout; without it there is nothing to open."""
 import datetime
+import glob
 import json
 import os
 import subprocess
@@ -159,6 +160,19 @@ def answers_as_before(place, node, name, kinds=None):
     check(len(questions) > 20 and not other, "%s answers as %s did" % (node.name, name), *other)
 
 
+def misp_places(node, form):
+    """The event and UUID of each attribute. The format misp gives those that the release's feed gave."""
+    path = node.place.path("%s-%s" % (node.name, form))
+    check_equal(node("export", form, "--out", path, "--for-others", "--quiet").code, OK, "export %s" % form)
+    events = []
+    for name in glob.glob(path + "/*-*.json") if form == "misp-feed" else [path]:
+        with open(name, encoding="utf-8") as file:
+            found = json.load(file)
+        events += [each["Event"] for each in found.get("response", [found])]
+    return {(event["uuid"], each["uuid"]) for event in events for holder in [event] + event.get("Object", [])
+            for each in holder["Attribute"] if not each["deleted"]}
+
+
 @story
 def what_the_second_release_stored(place):
     """Five nodes and a backup answer as they did, each alone, so that no partner makes up for a loss. Then they go on together."""
@@ -184,6 +198,7 @@ def what_the_second_release_stored(place):
         answers_as_before(place, node, name, kinds)
         check_equal([node("get", facts[each]).code for each in ("recalled", "court")], [NOT_FOUND] * 2,
                     "what was recalled stays so")
+        check_equal(misp_places(node, "misp-feed"), misp_places(node, "misp"), "a subscribed MISP finds each value where it has it")
         check_equal(node("ledger", "show").code, OK, "its ledger can be read")
         node.stop()
         check_equal(node("ledger", "verify").code, OK, "and is whole")

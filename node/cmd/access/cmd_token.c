@@ -70,8 +70,10 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
     const char *to = command_value(invocation, "publish-to");
     token->read = command_has(invocation, "read") || !command_has(invocation, "write");
     token->write = command_has(invocation, "write");
+    token->misp_published = command_has(invocation, "misp-published");
     token->recipients = bytes_of_text(to ? to : "-");
     bool group = !token_groups_all(token) && token_groups_some(token);
+    if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
     if (to && !token->write) return command_usage(invocation, "--publish-to needs --write");
     if (token->write && !to && !group)
         return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
@@ -177,7 +179,7 @@ static enum outcome add(const struct invocation *invocation) {
 static void token_json(struct json_out *json, const struct token *token) {
     json_out_object(json);
     json_out_keys(json, KEY("name", token->name), KEY("max_label", tlp_name(token->label_max)), KEY("read", token->read),
-                  KEY("write", token->write));
+                  KEY("write", token->write), KEY("misp_published", token->misp_published));
     json_out_key(json, "collections");
     json_out_array(json);
     for (struct bytes rest = token->scope; rest.size > 0;) json_out_string(json, fields_split(&rest, ','));
@@ -198,6 +200,7 @@ static void token_line(struct buf *out, const struct token *token) {
     buf_put_text(out, "\tto ");
     buf_put(out, token->recipients);
     if (token->bound) buf_put_text(out, "\twith its certificate");
+    if (token->misp_published) buf_put_text(out, "\tMISP events published");
     buf_put_text(out, "\n");
 }
 
@@ -252,6 +255,9 @@ static const struct command_option options[] = {
     {"read", NULL, "add: may read; this is the default for a token without --write"},
     {"write", NULL, "add: may post objects, which the node publishes"},
     {"publish-to", "NAME[,NAME...]", "add: the pinned agencies that may read the posted objects; * for all"},
+    {"misp-published", NULL,
+     "add: the MISP feed marks events above TLP:CLEAR as published too, so that MISP's rule exports take them. First set the "
+     "feed's distribution in MISP to \"Inherit from feed\", or MISP passes these events on to other servers"},
     {"certificate", "FINGERPRINT",
      "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
     {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},

@@ -14,6 +14,7 @@
 #include "node/cmd/query/misp_sweep.h"
 #include "node/cmd/query/write_behind.h"
 #include "node/export/export.h"
+#include "node/export/misp_feed.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/neverblock/stops.h"
@@ -174,6 +175,8 @@ static enum outcome options_read(struct work *work, struct export_options *optio
         return command_usage(invocation, "--kind: %s carries objects, not values", work->format->name);
     if (command_has(invocation, "for-others") && !writes_misp(work))
         return command_usage(invocation, "--for-others is for misp and misp-feed");
+    if (command_has(invocation, "misp-published") && work->format != &export_misp_feed)
+        return command_usage(invocation, "--misp-published is for misp-feed");
     options->misp_source = command_has(invocation, "for-others") ? NULL : work->agency;
     options->format = work->format;
     options->now_ms = clock_wall_ms();
@@ -302,6 +305,32 @@ static enum outcome definitions_take(struct work *work, struct client *client) {
     return outcome;
 }
 
+/* A connection, and the outcome of its last request. */
+struct asking {
+    struct client *client;
+    enum outcome outcome;
+};
+
+static enum err feed_ask(void *context, const struct link_question *question) {
+    struct asking *asking = context;
+    asking->outcome = client_exchange(asking->client, question, question->part, question->context, NULL);
+    return asking->outcome == OUTCOME_SUCCESS ? OK : ERR_CLOSED;
+}
+
+static enum outcome feed_write(struct work *work, struct client *client, const struct ask_feed *ask) {
+    const struct export_options *options = export_options_of(work->export);
+    struct asking asking = {client, OUTCOME_SUCCESS};
+    const struct ask_misp_feed feed = {
+        .others = command_has(work->invocation, "for-others"),
+        .published = command_has(work->invocation, "misp-published"),
+        .distribution = options->distribution,
+        .choice = {ask->tlp_max, options->kinds_wanted, ask->type, ask->author, ask->filter, ask->subscription}};
+    const enum err err = misp_feed_write(&(struct misp_feed_source){&asking, feed_ask, feed}, &options->sink);
+    if (err == OK || asking.outcome != OUTCOME_SUCCESS) return asking.outcome;
+    return command_fail(work->invocation, command_outcome(err), "%s: %s", work->path,
+                        err == ERR_LIMIT ? MISP_FEED_TOO_LARGE : err_text(err));
+}
+
 static enum outcome finish(struct work *work) {
     enum err err = export_finish(work->export);
     if (err == OK && work->path) err = file_place(work);
@@ -332,11 +361,12 @@ static enum outcome run(const struct invocation *invocation) {
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS && writes_misp(&work)) outcome = agency_ask(&work, &client);
+    if (outcome == OUTCOME_SUCCESS && work.format == &export_misp) outcome = agency_ask(&work, &client);
     if (outcome == OUTCOME_SUCCESS) outcome = objects_take(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS) outcome = definitions_take(&work, &client);
-    if (outcome == OUTCOME_SUCCESS && writes_misp(&work))
+    if (outcome == OUTCOME_SUCCESS && work.format == &export_misp)
         outcome = export_withdrawn(work.export, &client, export_exit(work.format));
+    if (outcome == OUTCOME_SUCCESS && work.format == &export_misp_feed) outcome = feed_write(&work, &client, &ask);
     if (outcome == OUTCOME_SUCCESS && work.format->blocking) work.held = held_count(&client);
     if (outcome == OUTCOME_SUCCESS) outcome = finish(&work);
     misp_manifest_free(&work.before);
@@ -359,6 +389,9 @@ static const struct command_option options_known[] = {
     {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
     {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
     {"for-others", NULL, "for misp: recalls also raise the time of this agency's own events; never load that into their source"},
+    {"misp-published", NULL,
+     "for misp-feed: events above TLP:CLEAR are published too. First set the feed's distribution in MISP to \"Inherit from feed\", "
+     "or MISP passes these events on to other servers"},
     REASON_OPTION,
     {"quiet", NULL, "print no report"},
     {0},

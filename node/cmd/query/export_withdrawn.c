@@ -18,7 +18,6 @@ static enum err row_take(void *context, const struct page_record *record) {
     if (item_decode(item, record->encoded) != OK) return ERR_FORMAT;
     uint8_t event[UUID_CHARS];
     export_misp_withdrawn(taking->work, &(struct export_withdrawal){.author = record->author,
-                                                                    .id = item->id,
                                                                     .event = property_withdrawn_event(item->text, event),
                                                                     .tlp = record->tlp,
                                                                     .time_ms = item->modified_ms});

@@ -60,11 +60,11 @@ static const struct {
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,page,take,taken,subscription "
-               "show,recall,groups,kept,matter list,matter show,"},
+               "show,recall,groups,kept,matter list,matter show,misp feed,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
-    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,"},
+    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,"},
     {BY_READER, ",user self,user logout,today,look value,look newest,matter list,"},
     {BY_ANALYST, ",user self,user logout,today,look value,look newest,matter list,look readers,why,peers,links,work,"},
     {BY_OFFICER,

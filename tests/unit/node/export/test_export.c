@@ -329,6 +329,7 @@ static void test_observed(void **state) {
         struct export *work = export_new(&options);
         answer_of(answer, OBSERVABLE_IPV4, address, 5, "observed-data--1");
         answer->item.type = bytes_of_text("observed-data");
+        answer->blockable.answer = BLOCKABLE_NOTHING;
         assert_int_equal(export_add(work, answer), OK);
         assert_int_equal(export_finish(work), OK);
         assert_int_equal(export_counted(work)->left_out[EXPORT_OBSERVED], formats[i]->blocking);

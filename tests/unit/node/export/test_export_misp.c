@@ -1,5 +1,4 @@
-/* export_misp: a MISP feed's timestamps rise with every change, and withdrawn attributes are exported as deleted, without their
-   value. */
+/* export_misp: the timestamps of exported MISP events rise with every change, but not for the MISP that an event came from. */
 #include "node/export/export_misp.h"
 #include "tests/unit/support/fixture_intake.h"
 
@@ -14,7 +13,6 @@
 #define EVENT  "5b7a4000-1d2c-4e5f-8a90-000000000001"
 #define FIRST  "5b7a4000-1d2c-4e5f-8a90-000000000002"
 #define SECOND "5b7a4000-1d2c-4e5f-8a90-000000000003"
-#define THIRD  "5b7a4000-1d2c-4e5f-8a90-000000000004"
 #define TOLD_S 1767225600ull /* the event's own timestamp */
 
 #define ATTRIBUTE(uuid, value)                                                                                                     \
@@ -35,11 +33,12 @@ static const char *source;                                        /* the value f
 static const char *authors[2] = {"cert.example", "cert.example"}; /* the authors of the two exported attributes */
 
 /* Exports two attributes of one event that arrive at these times, followed by the withdrawals. */
-static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals, size_t count) {
+static const char *exported(struct buf *out, const uint64_t arrived_ms[2], const struct export_withdrawal *withdrawals,
+                            size_t count) {
     static struct item item;
     struct taking taking;
     const struct export_options options = {
-        .format = &export_misp_feed, .now_ms = 2 * TOLD_S * 1000, .sink = {out, on_open, on_write}, .misp_source = source};
+        .format = &export_misp, .now_ms = 2 * TOLD_S * 1000, .sink = {out, on_open, on_write}, .misp_source = source};
     struct export *export = export_new(&options);
     assert_non_null(export);
     taking_init(&taking);
@@ -68,46 +67,30 @@ static const char *feed(struct buf *out, const uint64_t arrived_ms[2], const str
     return (const char *)out->data;
 }
 
-/* The event's timestamp in the manifest. */
+/* The first event's timestamp. */
 static uint64_t time_of(const char *text) {
-    const char *manifest = strstr(text, "\nmanifest.json: ");
-    assert_non_null(manifest);
-    const char *time = strstr(manifest, "\"timestamp\":\"");
+    const char *time = strstr(text, "\"timestamp\":\"");
     assert_non_null(time);
     return strtoull(time + strlen("\"timestamp\":\""), NULL, 10);
-}
-
-static size_t times_in(const char *text, const char *part) {
-    size_t count = 0;
-    while ((text = strstr(text, part))) {
-        text += strlen(part);
-        count++;
-    }
-    return count;
 }
 
 static void times_rise(void **state) {
     const uint64_t later_ms = (TOLD_S + 500) * 1000;
     const uint64_t together[2] = {later_ms, later_ms}, apart[2] = {later_ms, later_ms + 60000};
     struct export_withdrawal gone[] = {
-        {bytes_of_text("cert.example"), bytes_of_text("indicator--" THIRD), bytes_of_text(EVENT), TLP_GREEN, later_ms + 90000},
-        {bytes_of_text("cert.example"), bytes_of_text("observed-data--" THIRD), bytes_of_text(EVENT), TLP_GREEN, later_ms + 1},
-        {bytes_of_text("cert.example"), bytes_of_text("observed-data--" FIRST), bytes_of_text(EVENT), TLP_GREEN, later_ms + 2},
-        {bytes_of_text("other.example"), bytes_of_text("indicator--" SECOND), bytes_of_text(EVENT), TLP_GREEN, later_ms + 900000},
+        {bytes_of_text("cert.example"), bytes_of_text(EVENT), TLP_GREEN, later_ms + 90000},
+        {bytes_of_text("cert.example"), bytes_of_text(EVENT), TLP_GREEN, later_ms + 1},
+        {bytes_of_text("cert.example"), bytes_of_text(EVENT), TLP_GREEN, later_ms + 2},
+        {bytes_of_text("other.example"), bytes_of_text(EVENT), TLP_GREEN, later_ms + 900000},
     };
     struct buf out = {0};
     (void)state;
-    assert_int_equal(time_of(feed(&out, together, NULL, 0)), TOLD_S); /* the author's timestamp */
+    assert_int_equal(time_of(exported(&out, together, NULL, 0)), TOLD_S); /* the author's timestamp */
     buf_clear(&out);
-    assert_int_equal(time_of(feed(&out, apart, NULL, 0)), TOLD_S + 560); /* an attribute came later */
+    assert_int_equal(time_of(exported(&out, apart, NULL, 0)), TOLD_S + 560); /* an attribute came later */
     buf_clear(&out);
-    const char *text = feed(&out, together, gone, sizeof gone / sizeof *gone);
+    const char *text = exported(&out, together, gone, sizeof gone / sizeof *gone);
     assert_int_equal(time_of(text), TOLD_S + 591);
-    /* An attribute withdrawn in two forms is deleted once. One that still exists in another form, or has another author, stays. */
-    assert_int_equal(times_in(text, "\"deleted\":true"), 1);
-    assert_non_null(
-        strstr(text, "{\"uuid\":\"" THIRD "\",\"type\":\"comment\",\"category\":\"Other\",\"to_ids\":false,\"value\":\"deleted\""));
-    assert_int_equal(times_in(text, "one.example") > 0 && times_in(text, "two.example") > 0, 1);
     buf_free(&out);
 }
 
@@ -115,18 +98,17 @@ static void times_rise(void **state) {
    arrival, a recall or a partner's copy. */
 static void own_event_is_never_newer(void **state) {
     const uint64_t apart[2] = {(TOLD_S + 500) * 1000, (TOLD_S + 560) * 1000};
-    struct export_withdrawal gone = {bytes_of_text("cert.example"), bytes_of_text("indicator--" THIRD), bytes_of_text(EVENT),
-                                     TLP_GREEN, (TOLD_S + 590) * 1000};
+    struct export_withdrawal gone = {bytes_of_text("cert.example"), bytes_of_text(EVENT), TLP_GREEN, (TOLD_S + 590) * 1000};
     struct buf out = {0};
     (void)state;
     source = "cert.example";
-    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
+    assert_int_equal(time_of(exported(&out, apart, &gone, 1)), TOLD_S);
     buf_clear(&out);
     source = "police.example";
-    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S + 591); /* the timestamp of a partner's event still rises */
+    assert_int_equal(time_of(exported(&out, apart, &gone, 1)), TOLD_S + 591); /* the timestamp of a partner's event still rises */
     buf_clear(&out);
     authors[1] = "police.example"; /* a partner's copy of the attribute arrived first, and has its UUID */
-    assert_int_equal(time_of(feed(&out, apart, &gone, 1)), TOLD_S);
+    assert_int_equal(time_of(exported(&out, apart, &gone, 1)), TOLD_S);
     buf_free(&out);
 }
 

@@ -1,0 +1,465 @@
+#include "node/engine/misp/catalogue.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define KEY_BYTES   (STORE_META_KEY_BYTES_MAX + 1)
+#define EXPORTS_MAX 16 /* catalogues of exports; one more replaces the one that was used longest ago */
+#define SWEEP_MS    (CATALOGUE_DAY_S * 1000)
+
+SCHEMA(misp_row, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s), UINT(bytes),
+       UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale));
+SCHEMA(misp_head, FIXED(uuid), FIXED_OR_EMPTY(extends), FIXED(author), UINT(kind, MISP_EVENT_ORIGINAL, MISP_EVENT_RELEASED),
+       UINT(part), UINT(number), UINT(arrived_s), UINT(made_s), UINT(changed_s), UINT(source_s), UINT(top), UINT(due_s),
+       UINT(touched_from), UINT(touched_to), UINT(tlp, 0, TLP_RED), UINT(labels_before), UINT(labels_ever),
+       BITS(grouped_ever, stale), UINT(labels), UINT(bytes), UINT(cursor_low), UINT(cursor_high), UINT(sample), UINT(prune_s));
+SCHEMA(misp_catalogue_state, UINT(cursor), UINT(tombstone), UINT(terms), UINT(again), UINT(again_end), UINT(compared_s),
+       UINT(changed_s), UINT(used_s), UINT(events), BOOL(of_export));
+
+static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
+
+static const char *state_key(char out[static KEY_BYTES], uint64_t key) {
+    snprintf(out, KEY_BYTES, META_MISP_CATALOGUE "%016" PRIx64, key);
+    return out;
+}
+
+static const char *heads_prefix(char out[static KEY_BYTES], uint64_t key) {
+    snprintf(out, KEY_BYTES, META_MISP_EVENT "%016" PRIx64 "/", key);
+    return out;
+}
+
+static const char *event_key(char out[static KEY_BYTES], const char *prefix, uint64_t key, uint64_t number) {
+    snprintf(out, KEY_BYTES, "%s%016" PRIx64 "/%016" PRIx64, prefix, key, number);
+    return out;
+}
+
+static void *failed(struct misp_catalogue *catalogue, enum err err) {
+    if (catalogue->err == OK) catalogue->err = err;
+    return NULL;
+}
+
+uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogue *catalogue) {
+    const uint64_t least = catalogue->state.changed_s + (catalogue->state.changed_s <= catalogue->shown_s);
+    return now_s(engine) > least ? now_s(engine) : least;
+}
+
+/* --- events --- */
+
+/* The number of events with a lower UUID. */
+static size_t uuid_place(const struct misp_catalogue *catalogue, const uint8_t *uuid) {
+    size_t low = 0, high = catalogue->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (memcmp(catalogue->by_uuid[middle]->uuid, uuid, UUID_BYTES) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+struct misp_head *catalogue_event(const struct misp_catalogue *catalogue, const uint8_t uuid[static UUID_BYTES]) {
+    const size_t at = uuid_place(catalogue, uuid);
+    return at < catalogue->count && memcmp(catalogue->by_uuid[at]->uuid, uuid, UUID_BYTES) == 0 ? catalogue->by_uuid[at] : NULL;
+}
+
+size_t catalogue_after(const struct misp_catalogue *catalogue, uint64_t number) {
+    size_t low = 0, high = catalogue->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (catalogue->heads[middle]->number <= number)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* Appends a copy of the event to both lists. */
+static struct misp_head *head_keep(struct misp_catalogue *catalogue, const struct misp_head *event) {
+    struct misp_head **heads = array_room(catalogue->heads, catalogue->count, &catalogue->room, sizeof(void *));
+    struct misp_head **by_uuid = array_room(catalogue->by_uuid, catalogue->count, &catalogue->by_uuid_room, sizeof(void *));
+    if (heads) catalogue->heads = heads;
+    if (by_uuid) catalogue->by_uuid = by_uuid;
+    struct misp_head *kept = heads && by_uuid ? malloc(sizeof *kept) : NULL;
+    if (!kept) return failed(catalogue, ERR_MEMORY);
+    *kept = *event;
+    heads[catalogue->count] = by_uuid[catalogue->count] = kept;
+    catalogue->count++;
+    return kept;
+}
+
+struct misp_head *catalogue_event_add(struct misp_catalogue *catalogue, const struct misp_head *event) {
+    const size_t at = uuid_place(catalogue, event->uuid);
+    struct misp_head *kept = head_keep(catalogue, event);
+    if (!kept) return NULL;
+    memmove(&catalogue->by_uuid[at + 1], &catalogue->by_uuid[at], (catalogue->count - 1 - at) * sizeof(void *));
+    catalogue->by_uuid[at] = kept;
+    kept->number = ++catalogue->state.events;
+    kept->rows = calloc(1, sizeof *kept->rows);
+    kept->rows_changed = true;
+    catalogue_event_changed(catalogue, kept);
+    return kept->rows ? kept : failed(catalogue, ERR_MEMORY);
+}
+
+void catalogue_event_changed(struct misp_catalogue *catalogue, struct misp_head *event) {
+    if (event->listed) return;
+    struct misp_head **grown = array_room(catalogue->listed, catalogue->listed_count, &catalogue->listed_room, sizeof(void *));
+    if (!grown) {
+        failed(catalogue, ERR_MEMORY);
+        return;
+    }
+    catalogue->listed = grown;
+    catalogue->listed[catalogue->listed_count++] = event;
+    event->listed = true;
+}
+
+/* Releases all that was read for the event. */
+static void head_close(struct misp_head *event) {
+    if (event->rows) {
+        free(event->rows->list);
+        free(event->rows->table);
+    }
+    free(event->rows);
+    buf_free(&event->facts);
+    buf_free(&event->tags);
+    event->rows = NULL;
+    event->listed = event->rows_changed = false;
+}
+
+static void head_free(struct misp_head *event) {
+    head_close(event);
+    free(event);
+}
+
+/* --- rows --- */
+
+enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
+                             struct misp_rows *out) {
+    char key[KEY_BYTES];
+    struct buf value = {0};
+    *out = (struct misp_rows){0};
+    enum err err = store_meta(engine->store, event_key(key, META_MISP_ROWS, catalogue->view.key, event->number), &value);
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&value));
+    while (err == OK && reader.cursor.left > 0) {
+        struct misp_row *grown = array_room(out->list, out->count, &out->room, sizeof *grown);
+        if (grown) out->list = grown;
+        reader = pack_reader_of(bytes_of(value.data + value.size - reader.cursor.left, reader.cursor.left));
+        err = !grown ? ERR_MEMORY : schema_next(&out->list[out->count++], misp_row_schema(), &reader) ? OK : ERR_CORRUPT;
+    }
+    buf_free(&value);
+    return err == ERR_NOT_FOUND ? ERR_CORRUPT : err;
+}
+
+struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event) {
+    if (catalogue->err != OK) return NULL;
+    if (event->rows) return event->rows;
+    catalogue_event_changed(catalogue, event);
+    event->rows = malloc(sizeof *event->rows);
+    const enum err err = event->rows ? catalogue_rows_read(engine, catalogue, event, event->rows) : ERR_MEMORY;
+    if (err != OK) return failed(catalogue, err);
+    catalogue->rows_open += event->rows->count;
+    return event->rows;
+}
+
+/* The slot of this row, or the free one where it belongs. The hash is keyed, because partners choose the UUIDs. */
+static uint32_t *slot_of(const struct engine *engine, const struct misp_rows *rows, const struct misp_row *like) {
+    const size_t mask = rows->table_size - 1, name_bytes = offsetof(struct misp_row, cursor);
+    size_t at = store_id_mark(engine->store, bytes_of(like, name_bytes)) & mask;
+    while (rows->table[at] && memcmp(&rows->list[rows->table[at] - 1], like, name_bytes) != 0) at = (at + 1) & mask;
+    return &rows->table[at];
+}
+
+/* Makes room in the table for one more row. */
+static bool table_ready(const struct engine *engine, struct misp_rows *rows) {
+    size_t size = 16;
+    if (rows->table_size > 2 * rows->count) return true;
+    while (size <= 4 * rows->count) size *= 2;
+    free(rows->table);
+    rows->table = calloc(size, sizeof *rows->table);
+    rows->table_size = rows->table ? size : 0;
+    for (size_t i = 0; rows->table && i < rows->count; i++) *slot_of(engine, rows, &rows->list[i]) = (uint32_t)i + 1;
+    return rows->table != NULL;
+}
+
+struct misp_row *catalogue_row(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
+                               const struct misp_row *like) {
+    struct misp_rows *rows = catalogue_rows(engine, catalogue, event);
+    if (!rows || !table_ready(engine, rows)) return failed(catalogue, ERR_MEMORY);
+    const uint32_t found = *slot_of(engine, rows, like);
+    return found ? &rows->list[found - 1] : NULL;
+}
+
+struct misp_row *catalogue_row_add(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
+                                   const struct misp_row *row) {
+    struct misp_rows *rows = catalogue_rows(engine, catalogue, event);
+    if (!rows || !table_ready(engine, rows)) return failed(catalogue, ERR_MEMORY);
+    struct misp_row *grown = array_room(rows->list, rows->count, &rows->room, sizeof *grown);
+    if (!grown) return failed(catalogue, ERR_MEMORY);
+    rows->list = grown;
+    *slot_of(engine, rows, row) = (uint32_t)rows->count + 1;
+    rows->list[rows->count] = *row;
+    catalogue->rows_open++;
+    return &rows->list[rows->count++];
+}
+
+/* --- writing --- */
+
+static void range_add(struct misp_head *event, uint64_t cursor) {
+    if (cursor != 0 && (event->cursor_low == 0 || cursor < event->cursor_low)) event->cursor_low = cursor;
+    if (cursor > event->cursor_high) event->cursor_high = cursor;
+}
+
+/* Deletions leave at midnight, so that files are rewritten for them once a day. */
+static uint64_t prune_time(const struct misp_row *row) {
+    return (row->changed_s + CATALOGUE_DELETED_S) / CATALOGUE_DAY_S * CATALOGUE_DAY_S + CATALOGUE_DAY_S;
+}
+
+static void sums_add(struct misp_head *event, const struct misp_row *row, uint64_t prune_s) {
+    event->bytes += row->bytes;
+    if (row->deleted) {
+        if (event->prune_s == 0 || prune_s < event->prune_s) event->prune_s = prune_s;
+        return;
+    }
+    const uint64_t sample = event->kind == MISP_EVENT_ORIGINAL ? row->cursor : row->report;
+    if (sample > event->sample) event->sample = sample;
+    event->stale |= row->stale;
+    event->labels |= (uint8_t)(1u << row->tlp);
+    range_add(event, row->cursor);
+    range_add(event, row->first);
+    range_add(event, row->report);
+}
+
+/* Encodes the rows that stay, and makes the head's sums. Returns whether a deletion left because its time is over. */
+static bool rows_sum(const struct engine *engine, const struct misp_catalogue *catalogue, struct misp_head *event,
+                     struct buf *out) {
+    const uint64_t now = now_s(engine);
+    bool pruned = false;
+    event->stale = false;
+    event->labels = 0;
+    event->bytes = event->cursor_low = event->cursor_high = event->sample = event->prune_s = 0;
+    for (size_t i = 0; i < event->rows->count; i++) {
+        const struct misp_row *row = &event->rows->list[i];
+        const bool over = row->deleted && prune_time(row) <= now, shown = row->changed_s <= catalogue->shown_s;
+        pruned |= over && shown;
+        if ((over && shown) || (row->deleted && row->fresh)) continue;
+        sums_add(event, row, over ? now + CATALOGUE_DAY_S : prune_time(row));
+        out->failed |= misp_row_write(out, row) != OK;
+    }
+    const enum tlp least = event->labels ? (enum tlp)__builtin_ctz(event->labels) : event->tlp;
+    if (event->made_s <= catalogue->shown_s)
+        event->labels_before = (uint8_t)((event->labels_before | 1u << event->tlp) & ~(1u << least));
+    event->tlp = least;
+    return pruned;
+}
+
+/* Returns false if the event has no row left, and is deleted. */
+static bool event_write(struct engine *engine, struct misp_catalogue *catalogue, struct store_batch *batch,
+                        struct misp_head *event) {
+    char head_key[KEY_BYTES], rows_key[KEY_BYTES];
+    struct buf rows = {0}, head = {0};
+    event_key(head_key, META_MISP_EVENT, catalogue->view.key, event->number);
+    event_key(rows_key, META_MISP_ROWS, catalogue->view.key, event->number);
+    const bool pruned = event->rows && rows_sum(engine, catalogue, event, &rows), stays = !event->rows || rows.size > 0;
+    if (misp_head_write(&head, event) != OK || head.failed || rows.failed) failed(catalogue, ERR_MEMORY);
+    if (pruned) store_batch_erase_between(batch, rows_key, rows_key);
+    if (stays) store_batch_meta(batch, head_key, bytes_of_buf(&head));
+    if (stays && (event->rows_changed || pruned)) store_batch_meta(batch, rows_key, bytes_of_buf(&rows));
+    if (!stays) {
+        store_batch_meta_delete(batch, head_key);
+        store_batch_meta_delete(batch, rows_key);
+    }
+    buf_free(&rows);
+    buf_free(&head);
+    return stays;
+}
+
+/* Takes the events out of memory whose number was set to 0. */
+static void events_drop(struct misp_catalogue *catalogue) {
+    size_t kept = 0;
+    for (size_t i = 0; i < catalogue->count; i++)
+        if (catalogue->by_uuid[i]->number != 0) catalogue->by_uuid[kept++] = catalogue->by_uuid[i];
+    kept = 0;
+    for (size_t i = 0; i < catalogue->count; i++) {
+        struct misp_head *event = catalogue->heads[i];
+        event->next_part = NULL;
+        if (event->number != 0) {
+            catalogue->heads[kept++] = event;
+            continue;
+        }
+        head_free(event);
+    }
+    catalogue->count = kept;
+}
+
+static void catalogue_close(struct engine *engine, struct misp_catalogue *catalogue) {
+    struct misp_catalogue **link = &misp_catalogues_of(engine)->first;
+    while (*link != catalogue) link = &(*link)->next;
+    *link = catalogue->next;
+    for (size_t i = 0; i < catalogue->count; i++) head_free(catalogue->heads[i]);
+    free(catalogue->by_uuid);
+    selection_free(&catalogue->view.selection);
+    free(catalogue->heads);
+    free(catalogue->listed);
+    free(catalogue);
+}
+
+enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue) {
+    char key[KEY_BYTES];
+    struct buf state = {0};
+    bool dropped = false;
+    struct store_batch *batch = store_batch_new(engine->store);
+    catalogue->state.used_s = catalogue->used_s;
+    if (!batch || misp_catalogue_state_write(&state, &catalogue->state) != OK || state.failed) failed(catalogue, ERR_MEMORY);
+    if (catalogue->err == OK) store_batch_meta(batch, state_key(key, catalogue->view.key), bytes_of_buf(&state));
+    buf_free(&state);
+    for (size_t i = 0; catalogue->err == OK && i < catalogue->listed_count; i++) {
+        struct misp_head *event = catalogue->listed[i];
+        if (!event_write(engine, catalogue, batch, event)) event->number = 0;
+        dropped |= event->number == 0;
+        head_close(event);
+    }
+    const enum err err = catalogue->err;
+    if (err != OK) {
+        if (batch) store_batch_free(batch);
+        catalogue_close(engine, catalogue);
+        return err;
+    }
+    catalogue->listed_count = catalogue->rows_open = 0;
+    if (dropped) events_drop(catalogue);
+    store_commit(engine->store, batch, 0);
+    store_wait(engine->store); /* an attribute that is offered before its row is on disk could never be deleted after a crash */
+    return OK;
+}
+
+/* --- whole catalogues --- */
+
+struct misp_catalogue *catalogue_find(const struct engine *engine, uint64_t key) {
+    struct misp_catalogue *catalogue = misp_catalogues_of(engine)->first;
+    while (catalogue && catalogue->view.key != key) catalogue = catalogue->next;
+    return catalogue;
+}
+
+static bool key_erase(void *batch, const char *key, struct bytes value) {
+    char rows[KEY_BYTES];
+    (void)value;
+    snprintf(rows, sizeof rows, META_MISP_ROWS "%s", key + strlen(META_MISP_EVENT));
+    store_batch_erase_meta(batch, key);
+    store_batch_erase_meta(batch, rows);
+    return true;
+}
+
+static void catalogue_delete(struct engine *engine, uint64_t key) {
+    char text[KEY_BYTES];
+    struct misp_catalogue *open = catalogue_find(engine, key);
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return;
+    if (store_meta_each(engine->store, heads_prefix(text, key), key_erase, batch) != OK) {
+        store_batch_free(batch);
+        return;
+    }
+    if (open) catalogue_close(engine, open);
+    store_batch_meta_delete(batch, state_key(text, key));
+    store_commit(engine->store, batch, 0);
+    store_wait(engine->store);
+}
+
+/* Finds the catalogue that was used longest ago: [0] among those of tokens, [1] among those of exports. */
+struct oldest {
+    uint64_t key[2], used_s[2], count[2];
+};
+
+static bool oldest_note(void *context, const char *key, struct bytes value) {
+    struct oldest *oldest = context;
+    struct misp_catalogue_state state;
+    if (!misp_catalogue_state_read(&state, value)) state = (struct misp_catalogue_state){0};
+    const size_t which = state.of_export;
+    if (oldest->count[which]++ > 0 && state.used_s >= oldest->used_s[which]) return true;
+    oldest->key[which] = strtoull(key + strlen(META_MISP_CATALOGUE), NULL, 16);
+    oldest->used_s[which] = state.used_s;
+    return true;
+}
+
+void catalogues_sweep(struct engine *engine) {
+    struct misp_catalogues *all = misp_catalogues_of(engine);
+    struct oldest oldest = {0};
+    if (engine_monotonic_ms(engine) < all->sweep_due_ms) return;
+    all->sweep_due_ms = engine_monotonic_ms(engine) + SWEEP_MS;
+    if (store_meta_each(engine->store, META_MISP_CATALOGUE, oldest_note, &oldest) != OK) return;
+    for (size_t i = 0; i < 2; i++) {
+        const bool idle = oldest.count[i] > 0 && oldest.used_s[i] + CATALOGUE_IDLE_S < now_s(engine);
+        if (!idle && (i == 0 || oldest.count[i] <= EXPORTS_MAX)) continue;
+        catalogue_delete(engine, oldest.key[i]);
+        all->sweep_due_ms = engine_monotonic_ms(engine) + 1000; /* there may be more */
+    }
+}
+
+static bool head_load(void *context, const char *key, struct bytes value) {
+    struct misp_head event = {0};
+    (void)key;
+    return (misp_head_read(&event, value) ? head_keep(context, &event) : failed(context, ERR_CORRUPT)) != NULL;
+}
+
+static int uuid_order(const void *one, const void *other) {
+    const struct misp_head *const *a = one, *const *b = other;
+    return memcmp((*a)->uuid, (*b)->uuid, UUID_BYTES);
+}
+
+static enum err catalogue_load(struct engine *engine, struct misp_catalogue *catalogue) {
+    char key[KEY_BYTES];
+    struct buf value = {0};
+    enum err err = store_meta(engine->store, state_key(key, catalogue->view.key), &value);
+    if (err == OK && !misp_catalogue_state_read(&catalogue->state, bytes_of_buf(&value))) err = ERR_CORRUPT;
+    buf_free(&value);
+    if (err == ERR_NOT_FOUND) {
+        catalogue->state =
+            (struct misp_catalogue_state){.tombstone = tombstones_of(engine)->last, .of_export = catalogue->view.of_export};
+        misp_catalogues_of(engine)->sweep_due_ms = 0;
+        return OK;
+    }
+    catalogue->shown_s = catalogue->state.changed_s;
+    if (err == OK) err = store_meta_each(engine->store, heads_prefix(key, catalogue->view.key), head_load, catalogue);
+    if (catalogue->count > 1) qsort(catalogue->by_uuid, catalogue->count, sizeof(void *), uuid_order);
+    return err == OK ? catalogue->err : err;
+}
+
+enum err catalogue_open(struct engine *engine, struct misp_view *view, struct misp_catalogue **out) {
+    struct misp_catalogues *all = misp_catalogues_of(engine);
+    struct misp_catalogue *catalogue = catalogue_find(engine, view->key);
+    const bool known = catalogue != NULL;
+    if (!known) catalogue = calloc(1, sizeof *catalogue);
+    selection_free(catalogue ? &catalogue->view.selection : &view->selection);
+    if (!catalogue) return ERR_MEMORY;
+    catalogue->view = *view;
+    catalogue->used_s = now_s(engine);
+    *out = catalogue;
+    if (known) return OK;
+    catalogue->next = all->first;
+    all->first = catalogue;
+    const enum err err = catalogue_load(engine, catalogue);
+    if (err != OK) catalogue_close(engine, catalogue);
+    return err;
+}
+
+enum err catalogues_load(struct engine *engine) {
+    uint64_t *end = &misp_catalogues_of(engine)->released_end;
+    const enum err err = meta_numbers(engine->store, META_MISP_SINCE, end, 1);
+    if (err != ERR_NOT_FOUND) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    *end = store_cursor_next(engine->store);
+    meta_numbers_put(batch, META_MISP_SINCE, end, 1);
+    store_commit(engine->store, batch, 0);
+    return OK;
+}
+
+void catalogues_free(struct engine *engine) {
+    while (misp_catalogues_of(engine)->first) catalogue_close(engine, misp_catalogues_of(engine)->first);
+}

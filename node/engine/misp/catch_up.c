@@ -1,0 +1,335 @@
+#include "node/engine/misp/catch_up.h"
+
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/quarantine.h"
+#include "node/engine/misp/compare.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/references.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define TURN_WORK       2048   /* objects and attributes of one turn */
+#define TURN_ROWS       200000 /* a turn opens no further event when it holds so many rows */
+#define TURN_TOMBSTONES 4096
+#define HITS_MAX        1024
+#define AHEAD_S         1                     /* how far a timestamp may be ahead of the clock */
+#define CLOCK_BACK_S    10                    /* further ahead, the clock was set back: there is no use in waiting */
+#define WORK_MS         60000                 /* between the job's looks at the catalogues */
+#define WORK_IDLE_S     (2 * CATALOGUE_DAY_S) /* the job leaves a catalogue alone that was not asked for so long */
+
+struct turn {
+    struct comparing comparing;
+    uint64_t *touched; /* cursors whose rows have to be compared again */
+    size_t touched_count, touched_room;
+    bool touched_all;
+};
+
+static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
+
+static bool turn_over(const struct turn *turn) {
+    const struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    return turn->comparing.work >= TURN_WORK || catalogue->rows_open >= TURN_ROWS || catalogue->err != OK;
+}
+
+static void turn_fail(struct turn *turn, enum err err) {
+    if (turn->comparing.catalogue->err == OK) turn->comparing.catalogue->err = err;
+}
+
+static void cursor_compare(struct turn *turn, uint64_t cursor) {
+    if (offer_load(turn->comparing.offer, cursor))
+        compare_object(&turn->comparing);
+    else
+        turn->comparing.work++;
+}
+
+/* --- rows that have to be compared again --- */
+
+static void touch(struct turn *turn, uint64_t cursor) {
+    uint64_t *grown = array_room(turn->touched, turn->touched_count, &turn->touched_room, sizeof *grown);
+    if (!grown) {
+        turn_fail(turn, ERR_MEMORY);
+        return;
+    }
+    turn->touched = grown;
+    turn->touched[turn->touched_count++] = cursor;
+}
+
+static void event_touch(struct misp_catalogue *catalogue, struct misp_head *event, uint64_t from, uint64_t to) {
+    if (event->touched_from == 0 || from < event->touched_from) event->touched_from = from;
+    if (to > event->touched_to) event->touched_to = to;
+    catalogue_event_changed(catalogue, event);
+}
+
+static int cursor_order(const void *one, const void *other) {
+    const uint64_t *a = one, *b = other;
+    return *a < *b ? -1 : *a > *b;
+}
+
+/* The number of touched cursors below this one. */
+static size_t touched_below(const struct turn *turn, uint64_t cursor) {
+    size_t low = 0, high = turn->touched_count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (turn->touched[middle] < cursor)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+/* Notes the touched cursors in the events that may have them, so that they are written with the catalogue's new position. */
+static void touched_note(struct turn *turn) {
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    if (turn->touched_count > 1) qsort(turn->touched, turn->touched_count, sizeof *turn->touched, cursor_order);
+    for (size_t i = 0; (turn->touched_count > 0 || turn->touched_all) && i < catalogue->count; i++) {
+        struct misp_head *event = catalogue->heads[i];
+        const bool unknown = event->rows_changed; /* its range is made when it is written */
+        const size_t from = unknown ? 0 : touched_below(turn, event->cursor_low);
+        const size_t end = unknown ? turn->touched_count : touched_below(turn, event->cursor_high + 1);
+        if (turn->touched_all)
+            event_touch(catalogue, event, 1, UINT64_MAX);
+        else if (from < end)
+            event_touch(catalogue, event, turn->touched[from], turn->touched[end - 1]);
+    }
+    turn->touched_count = 0;
+    turn->touched_all = false;
+}
+
+static bool time_come(const struct misp_head *event, uint64_t now) { return event->due_s != 0 && event->due_s <= now; }
+
+static bool event_waits(const struct misp_head *event, uint64_t now) {
+    return event->stale || event->touched_to != 0 || time_come(event, now) || (event->prune_s != 0 && event->prune_s <= now);
+}
+
+static void rows_mark(struct misp_head *event, uint64_t now) {
+    const bool all = time_come(event, now);
+    for (size_t i = 0; i < event->rows->count; i++) {
+        struct misp_row *row = &event->rows->list[i];
+        const uint64_t cursors[] = {row->cursor, row->first, row->report};
+        bool touched = all;
+        for (size_t k = 0; k < 3; k++)
+            touched |= cursors[k] != 0 && cursors[k] >= event->touched_from && cursors[k] <= event->touched_to;
+        if (!touched || row->deleted) continue;
+        row->stale = event->rows_changed = true;
+    }
+    if (all) event->due_s = 0;
+    event->touched_from = event->touched_to = 0;
+}
+
+static void event_compare(struct turn *turn, struct misp_head *event) {
+    struct misp_rows *rows = catalogue_rows(turn->comparing.engine, turn->comparing.catalogue, event);
+    uint64_t compared = 0;
+    if (!rows) return;
+    rows_mark(event, now_s(turn->comparing.engine));
+    for (size_t i = 0; i < rows->count && turn->comparing.catalogue->err == OK; i++) {
+        if (!rows->list[i].stale) continue;
+        if (rows->list[i].cursor != compared) {
+            if (turn->comparing.work >= TURN_WORK) return;
+            compared = rows->list[i].cursor;
+            cursor_compare(turn, compared);
+        }
+        if (rows->list[i].stale) compare_delete(&turn->comparing, event, &rows->list[i]);
+    }
+}
+
+static void events_compare(struct turn *turn) {
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    const uint64_t now = now_s(turn->comparing.engine);
+    for (size_t i = 0; i < catalogue->count && !turn_over(turn); i++)
+        if (event_waits(catalogue->heads[i], now)) event_compare(turn, catalogue->heads[i]);
+}
+
+/* --- withdrawals --- */
+
+static bool tombstone_take(void *context, const struct tombstone_row *row) {
+    struct turn *turn = context;
+    struct engine *engine = turn->comparing.engine;
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    uint64_t cursors[HITS_MAX];
+    if (turn->touched_count >= TURN_TOMBSTONES || turn_over(turn)) return false;
+    touch(turn, row->cursor);
+    /* An earlier version may count again. */
+    const size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
+    for (size_t i = 0; i < count && cursors[i] <= catalogue->state.cursor; i++) cursor_compare(turn, cursors[i]);
+    catalogue->state.tombstone = row->number;
+    return true;
+}
+
+static void tombstones_take(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    turn_fail(turn, tombstones_each(engine, catalogue->state.tombstone, tombstone_take, turn));
+    if (turn->touched_count < TURN_TOMBSTONES && !turn_over(turn)) catalogue->state.tombstone = tombstones_of(engine)->last;
+}
+
+/* --- objects --- */
+
+static void member_touch(void *context, struct bytes id, enum reference_kind kind) {
+    struct turn *turn = context;
+    uint64_t cursors[HITS_MAX];
+    const size_t count = kind == REFERENCE_PROPERTY ? store_find_id(turn->comparing.engine->store, id, cursors, HITS_MAX) : 0;
+    for (size_t i = 0; i < count; i++) touch(turn, cursors[i]);
+    turn->comparing.work++;
+}
+
+/* Where the policy asks for several sources, a further report may let the earlier ones block. */
+static void reports_touch(struct turn *turn, const struct object_view *object) {
+    uint64_t cursors[HITS_MAX];
+    for (size_t i = 0; i < object->item.observable_count; i++) {
+        const size_t count = store_find_value(turn->comparing.engine->store, object->item.observables[i], cursors, HITS_MAX);
+        for (size_t k = 0; k < count && cursors[k] < object->cursor; k++) touch(turn, cursors[k]);
+    }
+}
+
+/* Touches the rows that the new object in offer->object may have changed. */
+static void others_touch(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    const struct object_view *object = &turn->comparing.offer->object.view;
+    uint64_t *cursors = NULL;
+    size_t count = 0;
+    if (!versions_single(engine, &object->item))
+        turn_fail(turn, store_find_id_all(engine->store, object->item.id, &cursors, &count));
+    for (size_t i = 0; i < count && cursors[i] < object->cursor; i++) touch(turn, cursors[i]);
+    free(cursors);
+    if (quarantine_min_sources(engine) > 1 && claim_possible(&object->item)) reports_touch(turn, object);
+    if (bytes_equal_text(object->item.type, "report") && references_each(object->item.text, member_touch, turn) == ERR_MEMORY)
+        turn_fail(turn, ERR_MEMORY);
+}
+
+/* Compares the objects after `*at`, up to `end`. */
+static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
+    struct page_head head = {0};
+    while (*at < end && !turn_over(turn)) {
+        if (*at + 1 >= head.cursor + head.item_count) {
+            const enum err err = store_page_head(turn->comparing.engine->store, *at + 1, &head);
+            if (err != ERR_NOT_FOUND) turn_fail(turn, err);
+            if (err != OK || head.cursor > *at + 1) *at = err == OK && head.cursor <= end ? head.cursor - 1 : end;
+            continue;
+        }
+        turn->comparing.work++;
+        if (offer_load(turn->comparing.offer, *at + 1)) {
+            if (arrived) others_touch(turn);
+            compare_object(&turn->comparing);
+        }
+        ++*at;
+    }
+}
+
+/* --- a turn --- */
+
+static uint64_t terms_of(struct engine *engine, const struct misp_view *view) {
+    const struct tombstones *gone = tombstones_of(engine);
+    uint8_t hash[HASH_BYTES], numbers[3 * 8];
+    put_be64(numbers, gone->fences[POLICY_LIST]);
+    put_be64(numbers + 8, gone->fences[POLICY_BLOCKING]);
+    put_be64(numbers + 16, view->filters);
+    hash_of(hash, "comity-misp-terms", bytes_of(numbers, sizeof numbers),
+            bytes_of(view->scope.groups, view->scope.count * HASH_BYTES));
+    return get_be64(hash);
+}
+
+static bool tombstones_missed(const struct engine *engine, const struct misp_catalogue_state *state) {
+    const struct tombstones *gone = tombstones_of(engine);
+    return !tombstones_same_life(gone, state->tombstone) || state->tombstone + 1 < gone->first || state->tombstone > gone->last;
+}
+
+static bool all_due(struct engine *engine, const struct misp_catalogue *catalogue) {
+    const struct misp_catalogue_state *state = &catalogue->state;
+    return state->terms != terms_of(engine, &catalogue->view) || tombstones_missed(engine, state) ||
+           state->compared_s + CATALOGUE_DAY_S <= now_s(engine);
+}
+
+static void all_begin(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    struct misp_catalogue_state *state = &turn->comparing.catalogue->state;
+    state->terms = terms_of(engine, &turn->comparing.catalogue->view);
+    state->compared_s = now_s(engine);
+    state->again = 0;
+    state->again_end = state->cursor;
+    turn->touched_all = true;
+}
+
+static uint64_t cursor_last(const struct engine *engine, uint64_t until) {
+    const uint64_t end = store_cursor_end(engine->store) < until ? store_cursor_end(engine->store) : until;
+    return end > 0 ? end - 1 : 0;
+}
+
+static bool is_current(struct engine *engine, const struct misp_catalogue *catalogue, uint64_t until) {
+    const struct misp_catalogue_state *state = &catalogue->state;
+    const uint64_t now = now_s(engine);
+    if (state->cursor < cursor_last(engine, until) || state->again < state->again_end) return false;
+    if (state->tombstone != tombstones_of(engine)->last || all_due(engine, catalogue)) return false;
+    for (size_t i = 0; i < catalogue->count; i++)
+        if (event_waits(catalogue->heads[i], now)) return false;
+    return true;
+}
+
+/* What is taken back comes first; new objects get a part of every turn. */
+static void turn_take(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    offer_begin(turn->comparing.offer, engine, &catalogue->view);
+    if (tombstones_missed(engine, &catalogue->state)) {
+        catalogue->state.terms = 0;
+        catalogue->state.tombstone = tombstones_of(engine)->last;
+    }
+    /* A pass that began anew with every change might never reach the last events. */
+    if (catalogue->state.again >= catalogue->state.again_end && all_due(engine, catalogue)) all_begin(turn);
+    tombstones_take(turn);
+    turn->comparing.work /= 2;
+    objects_compare(turn, &catalogue->state.cursor, cursor_last(engine, UINT64_MAX), true);
+    touched_note(turn);
+    turn->comparing.work /= 2;
+    events_compare(turn);
+    objects_compare(turn, &catalogue->state.again, catalogue->state.again_end, false);
+}
+
+enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until, enum catch_up *state) {
+    struct turn turn = {.comparing = {.engine = engine, .catalogue = catalogue, .stamp = catalogue_stamp(engine, catalogue)}};
+    const uint64_t ahead_s = turn.comparing.stamp - now_s(engine);
+    *state = CATCH_UP_MORE;
+    if (!overrules_reach(engine, cursor_last(engine, until))) return OK;
+    *state = CATCH_UP_WAIT;
+    if (neverblock_of(engine)->anew || overrules_of(engine)->fence) return OK; /* the fence that tells of it comes next */
+    *state = CATCH_UP_CURRENT;
+    if (is_current(engine, catalogue, until))
+        return catalogue->state.used_s + CATALOGUE_DAY_S < catalogue->used_s ? catalogue_save(engine, catalogue) : OK;
+    *state = CATCH_UP_WAIT;
+    if (ahead_s > AHEAD_S && ahead_s <= CLOCK_BACK_S) return OK;
+    *state = CATCH_UP_MORE;
+    versions_begin(engine);
+    turn.comparing.offer = offer_new();
+    if (turn.comparing.offer)
+        turn_take(&turn);
+    else
+        turn_fail(&turn, ERR_MEMORY);
+    offer_free(turn.comparing.offer);
+    buf_free(&turn.comparing.text);
+    free(turn.touched);
+    const enum err err = catalogue_save(engine, catalogue);
+    if (err == OK && is_current(engine, catalogue, until)) *state = CATCH_UP_CURRENT;
+    return err;
+}
+
+void catch_up_work(struct engine *engine) {
+    struct misp_catalogues *all = misp_catalogues_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (engine->replaying || engine->room.full) return;
+    catalogues_sweep(engine);
+    if (!all->first || now_ms < all->work_due_ms) return;
+    for (struct misp_catalogue *catalogue = all->first; catalogue; catalogue = catalogue->next) {
+        enum catch_up state;
+        if (catalogue->view.of_export || catalogue->used_s + WORK_IDLE_S < now_s(engine)) continue;
+        const enum err err = catch_up(engine, catalogue, UINT64_MAX, &state);
+        if (err != OK) engine_notice(engine, "the MISP feed cannot be brought up to date: %s", err_text(err));
+        if (err != OK) break;
+        if (state != CATCH_UP_MORE) continue;
+        engine_wake_at(engine, now_ms);
+        return;
+    }
+    all->work_due_ms = now_ms + WORK_MS;
+}

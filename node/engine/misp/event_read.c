@@ -1,0 +1,214 @@
+#include "node/engine/misp/event_read.h"
+
+#include "node/base/moment.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/export/misp_tags.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/jsonpick.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define TURN_ROWS   512
+#define TURN_BYTES  (128 * 1024)
+#define TITLE_BYTES 1024
+#define DATE_CHARS  10
+
+static const uint8_t none[UUID_BYTES];
+
+/* --- the event as a whole --- */
+
+bool event_offered(const struct engine *engine, const struct misp_head *event, const struct misp_audience *audience) {
+    if (audience->others || event->kind != MISP_EVENT_ORIGINAL) return true;
+    return memcmp(event->author, engine->agency_id, AGENCY_ID_BYTES) != 0 ||
+           (event->labels != 0 && !event->renamed && event->part == 0);
+}
+
+static bool is_public(const struct misp_head *event) { return event->labels_ever == 1u << TLP_CLEAR && !event->grouped_ever; }
+
+bool event_published(const struct misp_head *event, const struct misp_audience *audience) {
+    return audience->published || is_public(event);
+}
+
+/* A MISP that changes to a token with --misp-published has to read its unpublished events again: hence one second more. */
+uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience) {
+    if (!audience->others && event->source_s > 0) return event->source_s;
+    return event->changed_s + (audience->published && !is_public(event));
+}
+
+static void facts_write(struct json_out *json, const struct misp_head *event, const struct misp_back *said) {
+    char date[MOMENT_TEXT_BYTES], extends[UUID_CHARS + 1];
+    struct buf info = {0};
+    moment_text(date, event->arrived_s * 1000);
+    uuid_text(extends, event->extends);
+    buf_put(&info, said->event_info);
+    if (event->part > 0) buf_put_format(&info, " (part %u)", event->part + 1);
+    const struct bytes extended = event->part > 0 ? bytes_of_text(extends) : said->extends;
+    json_out_keys(json, KEY("info", bytes_of_buf(&info)),
+                  KEY("date", said->event_date.size > 0 ? said->event_date : bytes_of(date, DATE_CHARS)),
+                  KEY("threat_level_id", said->threat_level.size > 0 ? said->threat_level : bytes_of_text("4")),
+                  KEY("analysis", said->analysis.size > 0 ? said->analysis : bytes_of_text("2")));
+    if (extended.size > 0) json_out_keys(json, KEY("extends_uuid", extended));
+    json->out->failed |= info.failed;
+    buf_free(&info);
+}
+
+/* The title of an event that no object gives one. */
+static void title_make(struct buf *out, const struct engine *engine, const struct misp_head *event) {
+    char moment[MOMENT_TEXT_BYTES];
+    moment_text(moment, event->arrived_s * 1000);
+    buf_put_format(out, "%s of %s", event->labels ? "Indicators" : "Withdrawn indicators",
+                   engine_agency_name(engine, event->author));
+    if (event->kind != MISP_EVENT_RELEASED) buf_put_format(out, ", %.10s", moment);
+    if (event->kind == MISP_EVENT_PUBLICATION) buf_put_format(out, " %.5s UTC", moment + DATE_CHARS + 1);
+    buf_put_format(out, ", %s (Comity)", tlp_name(event->tlp));
+}
+
+static void facts_read(struct offer *offer, struct misp_head *event) {
+    struct json_out facts = json_out_of(&event->facts), tags = json_out_of(&event->tags);
+    struct misp_back said = {0};
+    struct buf title = {0};
+    uint8_t name[TITLE_BYTES];
+    buf_clear(&event->facts);
+    buf_clear(&event->tags);
+    if (event->kind == MISP_EVENT_ORIGINAL && offer_shown_at(offer, event->sample) && offer->back) said = *offer->back;
+    if (event->kind == MISP_EVENT_REPORT && event->sample && offer_report(offer, event->sample))
+        said.event_info = jsonpick_string(offer->other.view.item.text, "name", name, sizeof name);
+    if (said.event_info.size == 0) {
+        title_make(&title, offer->engine, event);
+        said.event_info = bytes_of_buf(&title);
+    }
+    facts_write(&facts, event, &said);
+    tags.comma = true;
+    misp_write_event_tags(&tags, &said);
+    buf_free(&title);
+}
+
+/* A MISP that reads an event for the first time takes a deleted tag as a tag, so former labels are named only for a while. */
+static unsigned labels_before(const struct offer *offer, unsigned labels, uint64_t changed_s) {
+    return changed_s + CATALOGUE_DELETED_S > engine_wall_ms(offer->engine) / 1000 ? labels : 0;
+}
+
+void event_facts(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience) {
+    if (event->facts.size == 0 || event->facts.failed || event->stale || event->touched_to != 0) facts_read(offer, event);
+    json_out_raw(json, bytes_of_buf(&event->facts));
+    json_out_key(json, "timestamp");
+    json_out_digits(json, event_time_s(event, audience));
+    misp_write_creator(json, bytes_of_text(engine_agency_name(offer->engine, event->author)));
+    json_out_key(json, "Tag");
+    json_out_array(json);
+    misp_tags_label(json, event->tlp, labels_before(offer, event->labels_before, event->changed_s));
+    buf_put(json->out, bytes_of_buf(&event->tags));
+    json_out_array_end(json);
+    json->out->failed |= event->facts.failed || event->tags.failed;
+}
+
+/* --- its attributes --- */
+
+/* MISP keeps only the first of two attributes with one value in an event: that should be the one with to_ids. */
+static int row_order(const void *one, const void *other) {
+    const struct misp_row *a = one, *b = other;
+    const int order = memcmp(a->object, b->object, UUID_BYTES);
+    if (order != 0) return order;
+    if (a->deleted != b->deleted) return a->deleted ? 1 : -1;
+    if (a->to_ids != b->to_ids) return a->to_ids ? -1 : 1;
+    if (a->cursor != b->cursor) return a->cursor < b->cursor ? -1 : 1;
+    return a->index != b->index ? a->index - b->index : memcmp(a->uuid, b->uuid, UUID_BYTES);
+}
+
+enum err event_read_begin(struct event_reading *reading, struct engine *engine, const struct misp_catalogue *catalogue,
+                          const struct misp_head *event) {
+    event_read_end(reading);
+    const enum err err = catalogue_rows_read(engine, catalogue, event, &reading->rows);
+    if (err == OK && reading->rows.count > 1) qsort(reading->rows.list, reading->rows.count, sizeof *reading->rows.list, row_order);
+    return err;
+}
+
+void event_read_end(struct event_reading *reading) {
+    free(reading->rows.list);
+    *reading = (struct event_reading){0};
+}
+
+bool event_read_attribute(struct offer *offer, const struct misp_row *row, char uuid[static UUID_CHARS + 1],
+                          struct misp_written *out) {
+    if (!offer_shown_at(offer, row->cursor) || row->index >= offer_count(offer)) return false;
+    uuid_text(uuid, row->uuid);
+    *out = offer_attribute(offer, row->index);
+    out->uuid = uuid;
+    out->to_ids = row->to_ids;
+    out->time_s = row->changed_s;
+    out->labels_before = labels_before(offer, row->labels_before, row->changed_s);
+    return true;
+}
+
+/* MISP looks into an object only if the object's timestamp rose. `back`: null if all its attributes are deleted. */
+static void object_open(struct event_writing *writing, const struct misp_back *back, struct buf *out) {
+    const struct misp_rows *rows = &writing->reading.rows;
+    const struct misp_row *row = &rows->list[writing->reading.at];
+    char uuid[UUID_CHARS + 1];
+    uint64_t time_s = 0;
+    for (const struct misp_row *each = row; each < rows->list + rows->count && memcmp(each->object, row->object, UUID_BYTES) == 0;
+         each++)
+        if (each->changed_s > time_s) time_s = each->changed_s;
+    buf_put_text(out, writing->in_objects ? "]}," : "],\"Object\":[");
+    struct json_out json = json_out_of(out);
+    uuid_text(uuid, row->object);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("uuid", uuid), KEY("distribution", "5"), KEY("deleted", (bool)(back == NULL)));
+    if (back)
+        misp_write_object(&json, back);
+    else
+        json_out_keys(&json, KEY("name", "deleted"), KEY("comment", ""));
+    json_out_key(&json, "timestamp");
+    json_out_digits(&json, time_s);
+    json_out_key(&json, "Attribute");
+    json_out_array(&json);
+    memcpy(writing->object, row->object, UUID_BYTES);
+    writing->in_objects = true;
+    writing->comma = false;
+}
+
+static void row_write(struct event_writing *writing, struct offer *offer, struct buf *out) {
+    const struct misp_row *row = &writing->reading.rows.list[writing->reading.at];
+    struct misp_written attribute = {0};
+    char uuid[UUID_CHARS + 1];
+    if (!row->deleted && !event_read_attribute(offer, row, uuid, &attribute)) return;
+    if (memcmp(row->object, writing->object, UUID_BYTES) != 0) object_open(writing, attribute.back, out);
+    struct json_out json = json_out_of(out);
+    json.comma = writing->comma;
+    json_out_object(&json);
+    if (row->deleted) {
+        uuid_text(uuid, row->uuid);
+        misp_write_deleted(&json, uuid, memcmp(row->object, none, UUID_BYTES) != 0, row->changed_s);
+    } else {
+        attribute.distribution = writing->distribution;
+        misp_write_attribute(&json, &attribute);
+        writing->shown++;
+    }
+    json_out_object_end(&json);
+    writing->comma = true;
+}
+
+bool event_write_some(struct event_writing *writing, struct offer *offer, struct buf *out) {
+    struct event_reading *reading = &writing->reading;
+    if (!writing->begun) buf_put_text(out, "\"Attribute\":[");
+    writing->begun = true;
+    for (size_t i = 0; i < TURN_ROWS && out->size < TURN_BYTES && reading->at < reading->rows.count; i++, reading->at++)
+        row_write(writing, offer, out);
+    if (reading->at < reading->rows.count) return false;
+    buf_put_text(out, writing->in_objects ? "]}]" : "]");
+    return true;
+}
+
+bool event_hashes_some(struct event_writing *writing, struct offer *offer, const char *event_uuid, struct buf *out) {
+    struct event_reading *reading = &writing->reading;
+    for (size_t i = 0; i < TURN_ROWS && reading->at < reading->rows.count; i++, reading->at++) {
+        const struct misp_row *row = &reading->rows.list[reading->at];
+        struct misp_written attribute;
+        char uuid[UUID_CHARS + 1];
+        if (row->deleted || !event_read_attribute(offer, row, uuid, &attribute)) continue;
+        misp_write_hashes(out, &attribute, event_uuid);
+        writing->shown++;
+    }
+    return reading->at == reading->rows.count;
+}

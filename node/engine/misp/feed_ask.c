@@ -1,0 +1,234 @@
+#include "node/engine/misp/feed_ask.h"
+
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/misp/catch_up.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/query/turns.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+
+#include <string.h>
+
+#define PIECE_EVENTS 256 /* of one piece of a manifest */
+#define FRAME_BYTES  (256 * 1024)
+#define FULL_OBJECTS 100000 /* the most new objects that a catalogue takes on a disk that is nearly full */
+#define WAIT_MS      50
+
+/* --- who asks --- */
+
+/* Sets the view's key and `filters`. A hook keeps its catalogue when its settings change, so that what it no longer takes is
+   deleted. A token's key has what its rights were made from, not the groups that they come to now. Both hashes are keyed: a key is
+   on disk in clear, and a filter may name a value. */
+static enum err view_name(struct misp_view *view, const struct engine *engine, const struct principal *principal,
+                          const struct misp_choice *choice, const struct subscription *subscription) {
+    struct buf name = {0};
+    buf_put_u32(&name, principal->role);
+    buf_put_u8(&name, (uint8_t)view->reads);
+    buf_put_u8(&name, (uint8_t)(view->scope.any << 1 | view->scope.only));
+    buf_put_u64(&name, !view->scope.any && principal->group_labels ? principal->group_names : 0);
+    enum err err = misp_choice_write(&name, choice);
+    view->key = store_id_mark(engine->store, principal->role == BY_HOOK ? bytes_of_text(principal->name) : bytes_of_buf(&name));
+    buf_put_u8(&name, (uint8_t)view->selection.labels);
+    if (subscription) buf_put_text(&name, subscription->filter);
+    view->filters = store_id_mark(engine->store, bytes_of_buf(&name));
+    if (err == OK) err = buf_result(&name);
+    buf_free(&name);
+    return err;
+}
+
+enum err misp_view_read(struct misp_view *out, struct engine *engine, struct client *client, const struct misp_choice *choice) {
+    struct subscription *subscription = NULL;
+    const bool login = client->principal.role == BY_LOGIN, token = client->principal.role == BY_TOKEN;
+    unsigned labels = selection_labels(token ? TLP_AMBER_STRICT : TLP_RED);
+    *out = (struct misp_view){.of_export = login, .scope.any = true, .kinds = choice->kinds, .from_set = choice->author.size > 0};
+    if (token && !schema_empty(misp_choice_schema(), choice))
+        return server_refuse(client, ERR_DENIED, "a token's feed has all that the token may see");
+    if (!principal_narrow(&client->principal, &(struct principal_view){POLICY_LIST, &labels, &out->scope}))
+        return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    if (choice->subscription.size > 0 && !principal_takes(engine, client, choice->subscription, POLICY_LIST))
+        return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
+    if (out->from_set && !engine_agency_of_name(engine, choice->author, out->from))
+        return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
+    if (choice->type.size > 0) memcpy(out->type, choice->type.data, choice->type.size);
+    enum err err = choice->subscription.size > 0 ? selection_subscription(engine, client, choice->subscription, &subscription) : OK;
+    if (err == OK) err = selection_read(&out->selection, client, subscription, choice->filter);
+    if (err != OK) return err;
+    out->reads = labels;
+    out->selection.labels &= labels & selection_labels(choice->tlp_max);
+    err = view_name(out, engine, &client->principal, choice, subscription);
+    if (err != OK) selection_free(&out->selection);
+    return err;
+}
+
+static const char *who(const struct client *client) { return client->principal.name[0] ? client->principal.name : "misp-feed"; }
+
+static struct misp_audience audience_of(const struct misp_asking *asking) {
+    return (struct misp_audience){asking->ask.others, asking->ask.published, asking->ask.distribution};
+}
+
+/* --- the reply --- */
+
+void misp_feed_left(struct engine *engine, struct client *client) {
+    struct misp_asking *asking = misp_asking_of(client);
+    (void)engine;
+    event_read_end(&asking->writing.reading);
+    offer_free(asking->offer);
+    buf_free(&asking->out);
+    *asking = (struct misp_asking){0};
+}
+
+/* Writes the next entries of the manifest. */
+static void manifest_piece(struct engine *engine, struct misp_asking *asking, struct misp_catalogue *catalogue) {
+    const struct misp_audience audience = audience_of(asking);
+    struct json_out json = json_out_of(&asking->out);
+    size_t at = catalogue_after(catalogue, asking->ask.after);
+    if (asking->ask.after == 0) json_out_object(&json);
+    json.comma = asking->ask.after != 0;
+    for (size_t written = 0; at < catalogue->count && written < PIECE_EVENTS; at++) {
+        struct misp_head *event = catalogue->heads[at];
+        if (!event_offered(engine, event, &audience)) continue;
+        uuid_text(asking->event, event->uuid);
+        json_out_key(&json, asking->event);
+        json_out_object(&json);
+        event_facts(&json, asking->offer, event, &audience);
+        json_out_object_end(&json);
+        asking->told.after = event->number;
+        written++;
+    }
+    asking->told.more = at < catalogue->count;
+    if (!asking->told.more) buf_put_text(&asking->out, "}\n");
+}
+
+static void event_head_write(struct misp_asking *asking, struct misp_head *event) {
+    const struct misp_audience audience = audience_of(asking);
+    struct json_out json = json_out_of(&asking->out);
+    json_out_object(&json);
+    json_out_key(&json, "Event");
+    json_out_object(&json);
+    json_out_keys(&json, KEY("uuid", asking->event), KEY("published", event_published(event, &audience)));
+    json_out_key(&json, "distribution");
+    json_out_digits(&json, misp_distribution(event->tlp, audience.distribution));
+    event_facts(&json, asking->offer, event, &audience);
+    buf_put_u8(&asking->out, ',');
+}
+
+/* The event that is asked for; for hashes.csv, the next one. Null: there is none. */
+static struct misp_head *event_asked(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
+    const struct misp_audience audience = audience_of(asking);
+    if (asking->ask.file == MISP_FEED_EVENT) {
+        struct misp_head *event = catalogue_event(catalogue, asking->ask.uuid);
+        return event && event_offered(engine, event, &audience) ? event : NULL;
+    }
+    for (size_t at = catalogue_after(catalogue, asking->ask.after); at < catalogue->count; at++) {
+        struct misp_head *event = catalogue->heads[at];
+        if (event->labels == 0 || !event_offered(engine, event, &audience)) continue;
+        asking->told.after = event->number;
+        asking->told.more = true;
+        return event;
+    }
+    return NULL;
+}
+
+/* Sets *done if the whole reply is in asking->out. */
+static enum err reply_begin(struct engine *engine, struct client *client, struct misp_catalogue *catalogue, bool *done) {
+    struct misp_asking *asking = misp_asking_of(client);
+    *done = asking->ask.file == MISP_FEED_NOTHING;
+    if (*done) return OK;
+    asking->offer = offer_new();
+    if (!asking->offer) return ERR_MEMORY;
+    offer_begin(asking->offer, engine, &catalogue->view);
+    event_read_shown(catalogue);
+    *done = asking->ask.file == MISP_FEED_MANIFEST;
+    if (*done) {
+        manifest_piece(engine, asking, catalogue);
+        return OK;
+    }
+    struct misp_head *event = event_asked(engine, asking, catalogue);
+    *done = event == NULL;
+    if (!event) return asking->ask.file == MISP_FEED_EVENT ? server_refuse(client, ERR_NOT_FOUND, "there is no such event") : OK;
+    uuid_text(asking->event, event->uuid);
+    asking->writing.distribution = asking->ask.distribution;
+    if (asking->ask.file == MISP_FEED_EVENT) event_head_write(asking, event);
+    return event_read_begin(&asking->writing.reading, engine, catalogue, event);
+}
+
+static bool reply_go_on(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
+    offer_begin(asking->offer, engine, &catalogue->view);
+    if (asking->ask.file == MISP_FEED_HASHES)
+        return event_hashes_some(&asking->writing, asking->offer, asking->event, &asking->out);
+    if (!event_write_some(&asking->writing, asking->offer, &asking->out)) return false;
+    buf_put_text(&asking->out, "}}\n");
+    return true;
+}
+
+static void out_send(struct client *client, struct buf *out) {
+    for (size_t at = 0; at < out->size; at += FRAME_BYTES) {
+        const struct told_bytes told = {bytes_of(out->data + at, out->size - at < FRAME_BYTES ? out->size - at : FRAME_BYTES)};
+        server_record(client, FRAME_ANSWER_KEPT, client->tag, told_bytes_schema(), &told);
+    }
+    buf_clear(out);
+}
+
+/* Sets *ready if the catalogue is current, or the client waits no longer. */
+static enum err catalogue_await(struct engine *engine, struct misp_asking *asking, struct misp_catalogue *catalogue, bool *ready) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    enum catch_up state = CATCH_UP_MORE;
+    const enum err err = asking->ask.wait_ms > 0 ? catch_up(engine, catalogue, asking->until, &state) : OK;
+    asking->told.current = state == CATCH_UP_CURRENT;
+    *ready = asking->told.current || now_ms >= asking->until_ms;
+    if (asking->ask.wait_ms > 0 && !asking->told.current) misp_catalogues_of(engine)->work_due_ms = 0;
+    if (!*ready && state == CATCH_UP_WAIT) engine_wake_at(engine, now_ms + WAIT_MS);
+    if (*ready || state != CATCH_UP_WAIT) engine_wake_at(engine, now_ms);
+    return err;
+}
+
+static enum err turn(struct engine *engine, struct client *client) {
+    struct misp_asking *asking = misp_asking_of(client);
+    struct misp_catalogue *catalogue = catalogue_find(engine, asking->key);
+    bool ready = asking->offer != NULL, done = false;
+    if (!catalogue) return server_refuse(client, ERR_BUSY, "the feed's catalogue was closed meanwhile: ask again");
+    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return OK;
+    enum err err = ready ? OK : catalogue_await(engine, asking, catalogue, &ready);
+    if (err == OK && ready && !asking->offer) err = reply_begin(engine, client, catalogue, &done);
+    if (err != OK || !ready) return err;
+    done = done || reply_go_on(engine, asking, catalogue);
+    if (asking->out.failed) return ERR_MEMORY;
+    ledger_session_shown(engine, client, POLICY_LIST, who(client), asking->writing.shown);
+    asking->writing.shown = 0;
+    out_send(client, &asking->out);
+    engine_wake_at(engine, engine_monotonic_ms(engine));
+    if (!done) return OK;
+    server_record(client, FRAME_ANSWER_DONE, client->tag, told_misp_feed_schema(), &asking->told);
+    misp_feed_left(engine, client);
+    return OK;
+}
+
+static enum err go_on(struct engine *engine, struct client *client) {
+    const enum err err = turn(engine, client);
+    if (err != OK) misp_feed_left(engine, client);
+    return err;
+}
+
+enum err misp_feed_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_misp_feed *ask = frame->record;
+    struct misp_asking *asking = misp_asking_of(client);
+    struct misp_catalogue *catalogue;
+    struct misp_view view;
+    enum err err = misp_view_read(&view, engine, client, &ask->choice);
+    if (err != OK) return err;
+    err = catalogue_open(engine, &view, &catalogue);
+    if (err != OK) return server_refuse(client, err, "the feed's catalogue cannot be read (%s)", err_text(err));
+    if (engine->room.full && catalogue->state.cursor + FULL_OBJECTS < store_cursor_end(engine->store))
+        return server_refuse(client, ERR_FULL, "the disk is too full for the feed's catalogue: `comity status` says what to do");
+    *asking = (struct misp_asking){.ask = *ask,
+                                   .key = view.key,
+                                   .until = store_cursor_end(engine->store),
+                                   .until_ms = engine_monotonic_ms(engine) + ask->wait_ms};
+    asking->ask.choice = (struct misp_choice){0};
+    neverblock_fresh(engine);
+    ledger_session_look(engine, client, POLICY_LIST, who(client));
+    server_later(client, frame->tag, go_on);
+    return go_on(engine, client);
+}

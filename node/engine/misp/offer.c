@@ -1,0 +1,257 @@
+#include "node/engine/misp/offer.h"
+
+#include "node/engine/blocking/egress.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/export/export.h"
+#include "node/export/misp_tags.h"
+#include "node/formats/misp/misp_uuid.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define RUN_OBJECTS  1000 /* of one event of a publication, or of a day */
+#define VERSIONS_MAX 256  /* examined in the search for an object's first version */
+#define NAMING_MAX   64   /* objects that name an object, examined in the search for its report */
+
+struct offer *offer_new(void) {
+    struct offer *offer = calloc(1, sizeof *offer);
+    if (!offer) return NULL;
+    offer->back_reader = misp_back_new();
+    offer->facts_reader = web_facts_new();
+    if (offer->back_reader && offer->facts_reader) return offer;
+    offer_free(offer);
+    return NULL;
+}
+
+void offer_free(struct offer *offer) {
+    if (!offer) return;
+    misp_back_free(offer->back_reader);
+    web_facts_free(offer->facts_reader);
+    buf_free(&offer->object.copy);
+    buf_free(&offer->other.copy);
+    buf_free(&offer->value);
+    free(offer);
+}
+
+void offer_begin(struct offer *offer, struct engine *engine, const struct misp_view *view) {
+    offer->engine = engine;
+    offer->view = view;
+    offer->report.cursor = offer->shown = 0;
+    verdict_reader_at(&offer->reader, engine, POLICY_LIST, view->reads, &view->scope);
+}
+
+/* --- what is shown --- */
+
+static bool object_load(struct engine *engine, struct offer_object *out, uint64_t cursor) {
+    const enum err err = object_copy_at(engine, &out->view, &out->copy, cursor);
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory for an object of the MISP feed");
+    return err == OK;
+}
+
+bool offer_load(struct offer *offer, uint64_t cursor) {
+    offer->shown = 0;
+    return object_load(offer->engine, &offer->object, cursor);
+}
+
+static bool may_leave(struct offer *offer, const struct object_view *object) {
+    const struct egress leaving = egress_of(object, &offer->view->scope);
+    return selection_label(&offer->view->selection, object->item.tlp) &&
+           egress_allowed(offer->engine, &offer->reader.seen, &leaving);
+}
+
+bool offer_shown(struct offer *offer) {
+    const struct misp_view *view = offer->view;
+    const struct object_view *object = &offer->object.view;
+    struct web_facts facts;
+    if (object->item.revoked || !export_carries_values(object->item.type)) return false;
+    if (view->from_set && memcmp(view->from, object->author, AGENCY_ID_BYTES) != 0) return false;
+    if (view->type[0] && !bytes_equal_text(object->item.type, view->type)) return false;
+    if (!may_leave(offer, object) || !selection_matches(offer->engine, &view->selection, object, &offer->reader.seen, &view->scope))
+        return false;
+    if (web_facts_read(offer->facts_reader, &object->item, &facts) != OK) return false;
+    offer->back = misp_back_read(offer->back_reader, &object->item);
+    if (offer->back && !uuid_valid(stixid_uuid(object->item.id))) offer->back = NULL;
+    return true;
+}
+
+bool offer_shown_at(struct offer *offer, uint64_t cursor) {
+    if (offer->shown != cursor && offer_load(offer, cursor) && offer_shown(offer)) offer->shown = cursor;
+    return offer->shown == cursor && cursor != 0;
+}
+
+bool offer_report(struct offer *offer, uint64_t cursor) {
+    const struct object_view *report = &offer->other.view;
+    if (offer->report.cursor == cursor) return offer->report.usable;
+    offer->report.cursor = cursor;
+    offer->report.usable = object_load(offer->engine, &offer->other, cursor) && bytes_equal_text(report->item.type, "report") &&
+                           !report->item.revoked && may_leave(offer, report) && !versions_superseded(offer->engine, report);
+    return offer->report.usable;
+}
+
+size_t offer_count(const struct offer *offer) { return offer->back ? 1 : offer->object.view.item.observable_count; }
+
+bool offer_wanted(const struct offer *offer, size_t index) {
+    const struct item *item = &offer->object.view.item;
+    const unsigned kinds = offer->view->kinds;
+    if (!offer->back) return (!kinds || (kinds >> item->observables[index].kind & 1)) && !observable_doubles(item, index);
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (kinds >> item->observables[i].kind & 1) return true;
+    return !kinds;
+}
+
+struct misp_written offer_attribute(struct offer *offer, size_t index) {
+    const struct item *item = &offer->object.view.item;
+    struct misp_written attribute = {.item = item, .tlp = item->tlp, .back = offer->back};
+    misp_written_value(&attribute, index, &offer->value);
+    if (offer->value.failed) engine_fail(offer->engine, "out of memory for a value of the MISP feed");
+    return attribute;
+}
+
+uint64_t offer_judge(struct offer *offer) {
+    const struct object_view *object = &offer->object.view;
+    const uint64_t now_ms = offer->reader.seen.context.now_ms;
+    struct claim claim;
+    claim_read(&claim, &object->item);
+    if (!verdict_weigh(&offer->reader, object, &claim, offer->reasons))
+        memset(offer->reasons, VERDICT_UNREPORTED, object->item.observable_count);
+    const uint64_t next_ms = claim.from_ms > now_ms ? claim.from_ms : claim.until_ms > now_ms ? claim.until_ms : 0;
+    return (next_ms + 999) / 1000;
+}
+
+bool offer_blocks(const struct offer *offer, size_t index) {
+    if (!offer->back) return verdict_word_of(offer->reasons[index]) == VERDICT_BLOCK;
+    for (size_t i = 0; i < offer->object.view.item.observable_count; i++)
+        if (verdict_word_of(offer->reasons[i]) == VERDICT_BLOCK) return true;
+    return false;
+}
+
+/* --- where it belongs --- */
+
+static struct bytes group_of(const struct item *item) {
+    struct marks marks;
+    return item->marks.size > 0 && marks_decode(&marks, item->marks) == OK ? marks.group : bytes_of(NULL, 0);
+}
+
+static struct bytes author_name(const struct offer *offer) {
+    return bytes_of_text(engine_agency_name(offer->engine, offer->object.view.author));
+}
+
+/* Where a stored object stands in its publisher's log. */
+struct origin {
+    uint64_t cursor;
+    struct page_head head;
+};
+
+static struct origin first_version(struct offer *offer) {
+    const struct object_view *object = &offer->object.view;
+    struct object_view other;
+    uint64_t cursors[VERSIONS_MAX];
+    const size_t count = versions_single(offer->engine, &object->item)
+                             ? 0
+                             : store_find_id(offer->engine->store, object->item.id, cursors, VERSIONS_MAX);
+    for (size_t i = 0; i < count && cursors[i] < object->cursor; i++)
+        if (object_view_at(offer->engine, &other, cursors[i]) == OK && bytes_equal(other.item.id, object->item.id) &&
+            memcmp(other.author, object->author, AGENCY_ID_BYTES) == 0 && other.item.tlp == object->item.tlp &&
+            bytes_equal(group_of(&other.item), group_of(&object->item)))
+            return (struct origin){cursors[i], other.head};
+    return (struct origin){object->cursor, object->head};
+}
+
+/* The report's title goes wherever the object's attributes go, so its markings must ask for no more than theirs. */
+static uint64_t report_find(struct offer *offer) {
+    const struct object_view *object = &offer->object.view, *report = &offer->other.view;
+    uint64_t cursors[NAMING_MAX];
+    const size_t count =
+        store_find_value(offer->engine->store, (struct observable){OBSERVABLE_TEXT, object->item.id}, cursors, NAMING_MAX);
+    for (size_t i = 0; i < count; i++)
+        if (offer_report(offer, cursors[i]) && memcmp(report->author, object->author, AGENCY_ID_BYTES) == 0 &&
+            report->item.tlp <= object->item.tlp &&
+            (report->item.marks.size == 0 || bytes_equal(report->item.marks, object->item.marks)))
+            return cursors[i];
+    return 0;
+}
+
+/* Appends what tells the events of one author, label and group apart. */
+static enum misp_event_kind run_name(struct offer *offer, const struct origin *first, struct buf *name) {
+    const struct page_head *head = &first->head;
+    uint64_t block_cursor;
+    uint32_t items;
+    const bool alone = store_block(offer->engine->store, head->node_id, head->seq, &block_cursor, &items) && items == 1;
+    buf_put_raw(name, head->node_id, NODE_ID_BYTES);
+    buf_put_u64(name, alone ? head->seq / RUN_OBJECTS : head->seq);
+    buf_put_u64(name, alone ? head->arrived_ms / 1000 / CATALOGUE_DAY_S
+                            : (head->item_first + first->cursor - head->cursor) / RUN_OBJECTS);
+    return alone ? MISP_EVENT_DAY : MISP_EVENT_PUBLICATION;
+}
+
+static void made_place(struct offer *offer, const struct origin *first, struct offer_place *out) {
+    const struct object_view *object = &offer->object.view;
+    struct buf name = {0};
+    out->report = report_find(offer);
+    if (out->report) buf_put(&name, offer->other.view.item.id);
+    out->event.kind = out->report ? MISP_EVENT_REPORT : run_name(offer, first, &name);
+    buf_put(&name, group_of(&object->item));
+    buf_put_u8(&name, (uint8_t)object->item.tlp);
+    buf_put_u8(&name, (uint8_t)out->event.kind);
+    if (name.failed) engine_fail(offer->engine, "out of memory for an event of the MISP feed");
+    misp_made_bytes(out->event.uuid, "event of the feed", bytes_of(object->author, AGENCY_ID_BYTES), bytes_of_buf(&name));
+    buf_free(&name);
+}
+
+/* The first author to use a UUID keeps it, so nobody can write into another author's event by naming it. */
+static void original_place(const struct offer *offer, const struct misp_catalogue *catalogue, struct misp_head *out) {
+    uint8_t renamed[UUID_BYTES];
+    out->kind = MISP_EVENT_ORIGINAL;
+    (void)uuid_parse(out->uuid, offer->back->event_uuid); /* misp_back_read has checked it */
+    misp_made_bytes(renamed, "event of another author", author_name(offer), offer->back->event_uuid);
+    const struct misp_head *keeper = catalogue_event(catalogue, out->uuid), *earlier = catalogue_event(catalogue, renamed);
+    out->renamed =
+        (earlier && earlier->renamed) || (keeper && (keeper->kind != MISP_EVENT_ORIGINAL || keeper->renamed || keeper->part > 0 ||
+                                                     memcmp(keeper->author, out->author, AGENCY_ID_BYTES) != 0));
+    if (out->renamed) memcpy(out->uuid, renamed, UUID_BYTES);
+}
+
+void offer_place_released(const struct offer *offer, struct misp_head *out) {
+    const struct object_view *object = &offer->object.view;
+    *out = (struct misp_head){.kind = MISP_EVENT_RELEASED, .arrived_s = object->head.arrived_ms / 1000, .tlp = object->item.tlp};
+    memcpy(out->author, object->author, AGENCY_ID_BYTES);
+    misp_made_bytes(out->uuid, "event", author_name(offer), bytes_of_text(misp_label_tag(object->item.tlp)));
+}
+
+void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, struct offer_place *out) {
+    const struct object_view *object = &offer->object.view;
+    const struct origin first = first_version(offer);
+    *out =
+        (struct offer_place){.first = first.cursor, .event = {.arrived_s = first.head.arrived_ms / 1000, .tlp = object->item.tlp}};
+    memcpy(out->event.author, object->author, AGENCY_ID_BYTES);
+    if (offer->back)
+        original_place(offer, catalogue, &out->event);
+    else if (first.cursor < misp_catalogues_of(offer->engine)->released_end)
+        offer_place_released(offer, &out->event);
+    else
+        made_place(offer, &first, out);
+    out->event.grouped_ever = group_of(&object->item).size > 0;
+}
+
+static void original_name(const struct offer *offer, const struct misp_head *part, struct bytes given, uint8_t *out) {
+    if (part->renamed || part->part > 0)
+        misp_made_bytes(out, part->renamed ? MISP_UUID_AGAIN : MISP_UUID_LATER, author_name(offer), given);
+    else
+        (void)uuid_parse(out, given); /* offer_shown has checked it */
+    if (part->part > 0) misp_uuid_within(out, part->uuid);
+}
+
+void offer_name(const struct offer *offer, const struct misp_written *attribute, const struct misp_head *part,
+                struct misp_row *row) {
+    const struct item *item = &offer->object.view.item;
+    if (offer->back) {
+        original_name(offer, part, stixid_uuid(item->id), row->uuid);
+        if (offer->back->object_uuid.size > 0) original_name(offer, part, offer->back->object_uuid, row->object);
+        return;
+    }
+    misp_made_bytes(row->uuid, misp_made_type(item->observables[row->index].kind), item->id, attribute->value);
+    if (part->kind != MISP_EVENT_RELEASED || part->part > 0) misp_uuid_within(row->uuid, part->uuid);
+}

@@ -1,0 +1,115 @@
+#include "node/export/misp_write.h"
+
+#include "node/export/misp_tags.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/misp/misp_uuid.h"
+#include "node/formats/values/observable.h"
+
+#include <gnutls/crypto.h>
+#include <string.h>
+
+#define MD5_BYTES 16
+
+unsigned misp_distribution(enum tlp tlp, unsigned wanted) {
+    const unsigned widest = tlp == TLP_CLEAR ? 3 : tlp == TLP_GREEN ? 2 : tlp == TLP_AMBER ? 1 : 0;
+    return wanted < widest ? wanted : widest;
+}
+
+uint64_t misp_seconds(struct bytes text) {
+    uint64_t value = 0;
+    for (size_t i = 0; i < text.size && i < 11 && text.data[i] >= '0' && text.data[i] <= '9'; i++)
+        value = value * 10 + (uint64_t)(text.data[i] - '0');
+    return value;
+}
+
+static const char *category_of(enum observable_kind kind) {
+    if (kind <= OBSERVABLE_URL) return "Network activity";
+    return kind < OBSERVABLE_TEXT ? "Payload delivery" : "Other";
+}
+
+void misp_written_value(struct misp_written *attribute, size_t index, struct buf *room) {
+    if (attribute->back) {
+        attribute->type = attribute->back->type;
+        attribute->category = attribute->back->category;
+        attribute->value = attribute->back->value;
+        return;
+    }
+    const struct observable value = attribute->item->observables[index];
+    buf_clear(room);
+    observable_text(room, value);
+    attribute->type = bytes_of_text(misp_made_type(value.kind));
+    attribute->category = bytes_of_text(category_of(value.kind));
+    attribute->value = bytes_of_buf(room);
+}
+
+static void text_write(struct json_out *json, const char *key, struct bytes text) {
+    if (text.size > 0) json_out_keys(json, KEY(key, text));
+}
+
+void misp_write_attribute(struct json_out *json, const struct misp_written *attribute) {
+    const struct misp_back *back = attribute->back;
+    const unsigned own = misp_distribution(attribute->tlp, attribute->distribution);
+    const struct bytes comment = !back ? attribute->item->id : back->description.size > 0 ? back->description : back->comment;
+    json_out_keys(json, KEY("uuid", attribute->uuid), KEY("type", attribute->type), KEY("category", attribute->category),
+                  KEY("to_ids", attribute->to_ids), KEY("value", attribute->value), KEY("comment", comment),
+                  KEY("deleted", (bool)false));
+    json_out_key(json, "distribution");
+    json_out_digits(json, own == attribute->distribution ? 5 : own); /* 5: as the event */
+    json_out_key(json, "timestamp");
+    json_out_digits(json, attribute->time_s);
+    if (!back) {
+        misp_tags(json, attribute->item, attribute->tlp, NULL);
+        return;
+    }
+    text_write(json, "first_seen", back->first_seen);
+    text_write(json, "last_seen", back->last_seen);
+    if (back->object_uuid.size > 0) text_write(json, "object_relation", back->relation);
+    const struct misp_own_tags tags = {back->labels, back->label_count - back->event_labels, attribute->labels_before};
+    misp_tags(json, attribute->item, attribute->tlp, &tags);
+}
+
+void misp_write_deleted(struct json_out *json, const char *uuid, bool in_object, uint64_t time_s) {
+    json_out_keys(json, KEY("uuid", uuid), KEY("type", "comment"), KEY("category", "Other"), KEY("to_ids", (bool)false),
+                  KEY("value", "deleted"), KEY("comment", ""), KEY("deleted", (bool)true), KEY("distribution", "5"));
+    if (in_object) json_out_keys(json, KEY("object_relation", "deleted"));
+    json_out_key(json, "timestamp");
+    json_out_digits(json, time_s);
+}
+
+static void hash_write(struct buf *out, struct bytes value, const char *event_uuid) {
+    uint8_t digest[MD5_BYTES];
+    char hex[2 * MD5_BYTES + 1];
+    if (gnutls_hash_fast(GNUTLS_DIG_MD5, value.data, value.size, digest) != 0) return;
+    hex_encode(hex, bytes_of(digest, sizeof digest));
+    buf_put_format(out, "%s,%s\n", hex, event_uuid);
+}
+
+void misp_write_hashes(struct buf *out, const struct misp_written *attribute, const char *event_uuid) {
+    const struct bytes type = attribute->type, value = attribute->value;
+    const bool composite = (type.size > 0 && memchr(type.data, '|', type.size)) || bytes_equal_text(type, "malware-sample");
+    for (size_t i = 0, start = 0; i <= value.size; i++) {
+        if (i < value.size && (!composite || value.data[i] != '|')) continue;
+        hash_write(out, bytes_of(value.data + start, i - start), event_uuid);
+        start = i + 1;
+    }
+}
+
+void misp_write_object(struct json_out *json, const struct misp_back *back) {
+    json_out_keys(json, KEY("name", back->object_name));
+    text_write(json, "meta-category", back->meta_category);
+    text_write(json, "template_uuid", back->template_uuid);
+    text_write(json, "template_version", back->template_version);
+    text_write(json, "comment", back->object_comment);
+}
+
+void misp_write_creator(struct json_out *json, struct bytes author) {
+    char uuid[UUID_CHARS + 1];
+    misp_made_uuid(uuid, "organisation", author, bytes_of(NULL, 0));
+    json_out_key(json, "Orgc");
+    json_out_map(json, KEY("name", author), KEY("uuid", uuid));
+}
+
+void misp_write_event_tags(struct json_out *json, const struct misp_back *back) {
+    for (size_t i = back->label_count - back->event_labels; i < back->label_count; i++)
+        if (back->labels[i].size > 0 && !misp_tag_labels(back->labels[i], "tlp:")) misp_tag(json, back->labels[i]);
+}
