@@ -181,6 +181,9 @@ $(B)/tests/unit/crypto/test_selftest: STAND_IN = $(call wrapped,crypto_sign_veri
                                                    crypto_aead_xchacha20poly1305_ietf_decrypt verify_key_import crypto_scalarmult mlkem_open)
 $(B)/tests/unit/crypto/test_no_memory: STAND_IN = $(call wrapped,malloc calloc realloc ZSTD_createCCtx)
 # Made-up communities, as `make evaluate` has them.
+SIMULATED = $(addprefix $(B)/tests/community/,community.o accuracy.o baselines.o)
+$(B)/tests/unit/node/assess/test_reliability: STAND_IN = $(SIMULATED)
+$(B)/tests/unit/node/assess/test_reliability: $(SIMULATED)
 $(B)/tests/unit/node/assess/test_conduct: STAND_IN = $(B)/tests/community/community.o
 $(B)/tests/unit/node/assess/test_conduct: $(B)/tests/community/community.o
 

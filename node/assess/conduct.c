@@ -3,18 +3,19 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define ROUNDING 0.01
-#define SAME     0.5f
+#define ROUNDING   0.01
+#define OUTNUMBERS 2 /* those who deny a report must be more than this many times those who confirm it */
+#define SAME       0.5f
 
 static float same(const struct reliability *estimate, uint32_t one, uint32_t other) {
-    return estimate->same[(size_t)one * estimate->source_count + other];
+    return estimate->same[(size_t)one * estimate->votes.source_count + other];
 }
 
 /* --- the weight of each source's votes against the judged source --- */
 
 /* True if a source independent of this vote's source votes the same way. */
 static bool seconded(const struct reliability *estimate, size_t vote, size_t from, size_t to) {
-    const struct reliability_vote *votes = estimate->votes;
+    const struct vote *votes = estimate->votes.list;
     for (size_t i = from; i < to; i++)
         if (votes[i].source != votes[vote].source && votes[i].yes == votes[vote].yes &&
             same(estimate, votes[i].source, votes[vote].source) < SAME)
@@ -25,20 +26,20 @@ static bool seconded(const struct reliability *estimate, size_t vote, size_t fro
 /* Counts how often each source was confirmed on claims that the accused source did not vote on. */
 static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     const struct reliability *estimate = conduct->estimate;
-    for (uint32_t claim = 0; claim < estimate->claim_count; claim++) {
+    for (uint32_t claim = 0; claim < estimate->votes.claim_count; claim++) {
         size_t from = estimate->firsts[claim], to = estimate->firsts[claim + 1];
         bool silent = true;
-        for (size_t i = from; i < to; i++) silent = silent && estimate->votes[i].source != conduct->accused;
+        for (size_t i = from; i < to; i++) silent = silent && estimate->votes.list[i].source != conduct->accused;
         for (size_t i = from; silent && i < to; i++)
-            if (estimate->votes[i].yes == (estimate->truth[claim] > 0.5) && seconded(estimate, i, from, to))
-                confirmed[estimate->votes[i].source] += conduct->sampled;
+            if (estimate->votes.list[i].yes == (estimate->truth[claim] > 0.5) && seconded(estimate, i, from, to))
+                confirmed[estimate->votes.list[i].source] += conduct->sampled;
     }
 }
 
 /* Computes each source's weight in *parts: 1, or less if it voted against the accused more often than it was confirmed
    elsewhere. */
 static bool parts_make(const struct conduct *conduct, double **parts) {
-    size_t sources = conduct->estimate->source_count;
+    size_t sources = conduct->estimate->votes.source_count;
     double *confirmed = *parts = calloc(2 * sources + 1, sizeof **parts), *against = confirmed + sources;
     if (!confirmed) return false;
     confirmed_count(conduct, confirmed);
@@ -51,7 +52,7 @@ static bool parts_make(const struct conduct *conduct, double **parts) {
 
 /* The fraction of a full vote that this vote counts for, given the dependent sources that vote the same way on the claim. */
 static double voice_of(const struct conduct *conduct, size_t from, size_t to, size_t vote) {
-    const struct reliability_vote *votes = conduct->votes;
+    const struct vote *votes = conduct->votes;
     double voices = 1;
     for (size_t i = from; i < to; i++)
         if (i != vote && votes[i].yes == votes[vote].yes)
@@ -60,22 +61,22 @@ static double voice_of(const struct conduct *conduct, size_t from, size_t to, si
 }
 
 static bool claim_false(const struct conduct *conduct, const double *parts, size_t from, size_t to) {
-    double against = 0, odds = 0;
+    double against = 0, support = 0, odds = 0;
     for (size_t i = from; i < to; i++) {
-        const struct reliability_vote *vote = &conduct->votes[i];
+        const struct vote *vote = &conduct->votes[i];
         const struct reliability_source *record = &conduct->estimate->sources[vote->source];
-        double weight = vote->yes ? record->yes : record->no;
+        double weight = rating_standing(record->rating) * (vote->yes ? record->yes : record->no);
         if (vote->source == conduct->own && !vote->yes) return true;
         if (vote->source == conduct->accused || weight <= 0) continue;
         double voice = voice_of(conduct, from, to, i) * (vote->yes ? 1 : parts[vote->source]);
         odds += vote->yes ? voice * weight : -voice * weight;
-        against += vote->yes ? 0 : voice;
+        *(vote->yes ? &support : &against) += voice;
     }
-    return odds < 0 && against + ROUNDING >= conduct->voices;
+    return odds < 0 && against > OUTNUMBERS * support && against + ROUNDING >= conduct->voices;
 }
 
 bool conduct_judge(const struct conduct *conduct, void (*found)(void *context, uint32_t claim), void *context) {
-    const struct reliability_vote *votes = conduct->votes;
+    const struct vote *votes = conduct->votes;
     double *parts;
     if (!parts_make(conduct, &parts)) return false;
     for (size_t from = 0, to; from < conduct->vote_count; from = to) {

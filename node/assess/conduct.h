@@ -9,8 +9,8 @@
 
 struct conduct {
     const struct reliability *estimate;
-    unsigned sampled;                     /* the estimate sampled one in this many values */
-    const struct reliability_vote *votes; /* every source's votes on the values that the judged source reports, sorted by claim */
+    unsigned sampled;         /* the estimate sampled one in this many values */
+    const struct vote *votes; /* every source's votes on the values that the judged source reports, sorted by claim */
     size_t vote_count;
     uint32_t accused;
     uint32_t own; /* a source whose vote alone proves a value false; UINT32_MAX: none */

@@ -79,19 +79,33 @@ static double share_of(const struct related_node *node) {
     if (node->object && start) return 1;
     if (node->object && !node->asserts) return fmin(1, (double)RELATED_VALUES_BIG / node->degree);
     if (start) return fmin(1, (double)RELATED_ASKED_BIG / node->degree);
-    return node->asserts ? 1 / (1 + log2(node->degree)) : 1.0 / node->degree;
+    if (!node->asserts) return 1.0 / node->degree;
+    return fmax(1 / (1 + log2(node->degree)), RELATED_STATED * fmin(1, (double)RELATED_VALUES_BIG / node->degree));
 }
 
-void related_link(struct related *related, uint32_t number, uint32_t end) {
-    struct related_node *node = &related->nodes[number], *to = &related->nodes[end];
-    if (end == 0 || end == number || node->degree == 0 || to->done) return;
-    double share = node->strength * share_of(node);
+static void share_pass(struct related *related, uint32_t number, uint32_t end, double share) {
+    struct related_node *to = &related->nodes[end];
+    if (end == 0 || end == number || to->done) return;
     if (share > to->share) {
         to->share = share;
         to->from = number;
     }
     /* The strengths that reach an object add up; a value takes only its strongest link. */
     to->strength = to->object ? fmin(1, to->strength + share) : fmax(to->strength, share);
+}
+
+void related_link(struct related *related, uint32_t number, uint32_t end) {
+    const struct related_node *node = &related->nodes[number];
+    if (node->degree > 0) share_pass(related, number, end, node->strength * share_of(node));
+}
+
+void related_host(struct related *related, uint32_t url, uint32_t host) {
+    share_pass(related, url, host, related->nodes[url].strength);
+}
+
+void related_urls(struct related *related, uint32_t host, const uint32_t *urls, size_t count) {
+    const struct related_node from = {.from = related->nodes[host].from, .degree = (uint32_t)count};
+    for (size_t i = 0; i < count; i++) share_pass(related, host, urls[i], related->nodes[host].strength * share_of(&from));
 }
 
 /* --- the result --- */

@@ -11,8 +11,9 @@
 /* The fraction of an object's strength that is removed if all its names are under suffixes where anybody can get a name (dynamic
    DNS). */
 #define RELATED_HOSTED     0.9
-#define RELATED_VALUES_BIG 50 /* an object with more values is a list: each of its links is weaker */
-#define RELATED_ASKED_BIG  10 /* if the value searched for is in more objects than this, its links are weaker */
+#define RELATED_STATED     0.5 /* what malware or a campaign passes on at least, unless it is as big as a list */
+#define RELATED_VALUES_BIG 50  /* an object with more values is a list: each of its links is weaker */
+#define RELATED_ASKED_BIG  10  /* if the value searched for is in more objects than this, its links are weaker */
 
 /* A graph node: a value, or an object by its id. Nodes are numbered by index; 0 means none. */
 struct related_node {
@@ -48,6 +49,10 @@ uint32_t related_next(struct related *related);
    for an object, the fraction of its names that are under a suffix where anyone can get a name. */
 void related_found(struct related *related, uint32_t node, uint32_t degree, double hosted);
 void related_link(struct related *related, uint32_t node, uint32_t end);
+/* Links a URL to its host, which is as strongly related as the URL itself. */
+void related_host(struct related *related, uint32_t url, uint32_t host);
+/* Links a host to its URLs. The more it has, the weaker each link is. */
+void related_urls(struct related *related, uint32_t host, const uint32_t *urls, size_t count);
 
 /* Lists the values or the objects with at least this strength, strongest first, without the start. The caller frees the list. */
 uint32_t *related_list(const struct related *related, bool objects, double least, size_t *count);

@@ -35,12 +35,35 @@ unsigned score_half_life_days(const struct score *score) {
     return days > 0 ? days : score_defaults.half_life_days[OBSERVABLE_TEXT];
 }
 
+const char *score_count_name(enum score_count counts) {
+    static const char *const names[] = {"counts", "copy", "expired", "harmless", "mention", "retracted", "well-known"};
+    return names[counts];
+}
+
+void score_agencies_add(struct score_agencies *agencies, struct bytes name) {
+    uint64_t hash = 0xcbf29ce484222325u;
+    for (size_t i = 0; i < name.size; i++) hash = (hash ^ name.data[i]) * 0x100000001b3u;
+    for (size_t i = 0; i < agencies->count; i++)
+        if (agencies->hashes[i] == hash) return;
+    if (agencies->count < SCORE_AGENCIES_MAX) agencies->hashes[agencies->count++] = hash;
+}
+
+static bool is_report(const struct score_report *report) {
+    return report->counts == SCORE_COUNTS || report->counts == SCORE_HARMLESS;
+}
+
+/* Returns the place for a report. If all are taken, it is that of an object without effect on the score; null: there is none. */
+static struct score_report *place_for(struct score *score, const struct score_report *report) {
+    if (score->count < SCORE_REPORTS_MAX) return &score->reports[score->count++];
+    score->more++;
+    for (size_t i = 0; i < score->count && is_report(report); i++)
+        if (!is_report(&score->reports[i])) return &score->reports[i];
+    return NULL;
+}
+
 void score_add(struct score *score, const struct score_report *report) {
-    if (score->count == SCORE_REPORTS_MAX) {
-        score->more++;
-        return;
-    }
-    struct score_report *kept = &score->reports[score->count++];
+    struct score_report *kept = place_for(score, report);
+    if (!kept) return;
     *kept = *report;
     kept->worth = 0;
     if (!kept->said) kept->confidence = score_terms(score)->unsaid;
@@ -60,25 +83,59 @@ static uint64_t seen_counted(const struct score *score) {
     return score->seen < most ? score->seen : most;
 }
 
+/* Applies the benign verdicts. Each cancels its author's earlier reports, and is itself cancelled by a later one. */
+static void verdicts_apply(struct score *score) {
+    for (size_t i = 0; i < score->count; i++) {
+        const struct score_report *verdict = &score->reports[i];
+        bool holds = true;
+        if (verdict->counts != SCORE_HARMLESS) continue;
+        for (size_t k = 0; k < score->count; k++) {
+            struct score_report *report = &score->reports[k];
+            const bool reports = report->counts == SCORE_COUNTS || report->counts == SCORE_COPY;
+            if (!reports || strcmp(report->author, verdict->author) != 0) continue;
+            if (report->stated_ms > verdict->stated_ms) {
+                holds = false;
+                continue;
+            }
+            report->counts = SCORE_RETRACTED;
+            report->worth = 0;
+        }
+        if (holds) score_agencies_add(&score->doubters, bytes_of_text(verdict->author));
+        score->cleared = score->cleared || (holds && verdict->own);
+    }
+}
+
+/* Does another report stand for this one? Lists that were passed on count only if nobody else reports the value, and then once. */
+static bool is_copy(const struct score *score, size_t index) {
+    const struct score_report *report = &score->reports[index];
+    for (size_t k = 0; k < score->count; k++) {
+        const struct score_report *other = &score->reports[k];
+        if (k == index || other->counts != SCORE_COUNTS) continue;
+        if (report->passed_on && (!other->passed_on || k < index)) return true;
+        if (other->passed_on || k > index) continue;
+        if (strcmp(other->author, report->author) == 0 || (report->origin[0] && strcmp(other->origin, report->origin) == 0))
+            return true;
+    }
+    return false;
+}
+
 void score_end(struct score *score) {
     const struct policy_score *terms = score_terms(score);
     double none = 1; /* the remaining doubt: the share of the score that no report covers */
+    verdicts_apply(score);
+    if (score->seers.count > score->seen) score->seen = score->seers.count;
+    if (score->doubters.count > score->harmless) score->harmless = score->doubters.count;
     qsort(score->reports, score->count, sizeof *score->reports, compare);
     for (size_t i = 0; i < score->count; i++) {
         struct score_report *report = &score->reports[i];
-        for (size_t k = 0; k < i && report->counts == SCORE_COUNTS; k++) {
-            const struct score_report *better = &score->reports[k];
-            bool same =
-                strcmp(better->author, report->author) == 0 || (report->origin[0] && strcmp(better->origin, report->origin) == 0);
-            if (same && better->counts == SCORE_COUNTS) report->counts = SCORE_COPY;
-        }
+        if (report->counts == SCORE_COUNTS && is_copy(score, i)) report->counts = SCORE_COPY;
         if (report->counts == SCORE_COUNTS) none *= 1 - report->worth;
     }
     score->sources = 1 - none;
     double sure = score->sources;
     if (sure > 0) sure = 1 - (1 - sure) * pow(1 - terms->seen / 100.0, (double)seen_counted(score));
     sure *= pow(1 - terms->false_positive / 100.0, (double)score->harmless);
-    score->points = (unsigned)lround(100 * sure);
+    score->points = score->cleared ? 0 : (unsigned)lround(100 * sure);
 }
 
 static void report_explain(struct buf *out, const struct score *score, const struct score_report *report) {
@@ -86,11 +143,20 @@ static void report_explain(struct buf *out, const struct score *score, const str
     switch (report->counts) {
     case SCORE_COUNTS:
         buf_put_format(out, "%.2f = %.2f%s x 0.5^(%.1f of %u days)\n", report->worth, report->confidence / 100.0,
-                       report->said ? "" : " (no confidence given)", (double)report->age_ms / DAY_MS, score_half_life_days(score));
+                       report->graded ? " (graded)"
+                       : report->said ? ""
+                                      : " (no confidence given)",
+                       (double)report->age_ms / DAY_MS, score_half_life_days(score));
         break;
-    case SCORE_COPY: buf_put_text(out, "0    the same source as one above\n"); break;
-    case SCORE_EXPIRED: buf_put_text(out, "0    expired or revoked\n"); break;
-    case SCORE_HARMLESS: buf_put_text(out, "0    reported as benign, or not for alerting\n"); break;
+    case SCORE_COPY:
+        buf_put_text(out,
+                     report->passed_on ? "0    in a list that repeats others' reports\n" : "0    the same source as one above\n");
+        break;
+    case SCORE_EXPIRED: buf_put_text(out, "0    expired, revoked or not valid yet\n"); break;
+    case SCORE_HARMLESS: buf_put_text(out, "0    says that the value is benign\n"); break;
+    case SCORE_MENTION: buf_put_text(out, "0    only mentions the value\n"); break;
+    case SCORE_RETRACTED: buf_put_text(out, "0    has since called the value harmless\n"); break;
+    case SCORE_WELL_KNOWN: buf_put_text(out, "0    the value is a popular name or internet infrastructure\n"); break;
     }
 }
 
@@ -106,4 +172,5 @@ void score_explain(struct buf *out, const struct score *score) {
     if (score->harmless > 0)
         buf_put_format(out, "  false positive for %llu  x %g^%llu\n", (unsigned long long)score->harmless,
                        1 - terms->false_positive / 100.0, (unsigned long long)score->harmless);
+    if (score->cleared) buf_put_text(out, "  this agency has published the value as benign  x 0\n");
 }

@@ -103,13 +103,14 @@ void answer_reader_free(struct answer_reader *reader) {
 
 SCHEMA(sighter_told, STR(name), UINT(counts[0]), UINT(counts[1]), UINT(counts[2]), UINT(opinion));
 SCHEMA(sightings_told, UINT(counts[0]), UINT(counts[1]), UINT(counts[2]), UINT(agencies), RECORDS(by, sighter_told));
+SCHEMA(evidence_told, BOOL(own), BOOL(passed_on), BOOL(well_known), UINT(renewed_ms), UINT(sighted_ms), STRS(doubters));
 #define TOLD_OBJECT                                                                                                                \
     UINT(cursor), STR(author), BIN(agency_id, AGENCY_ID_BYTES, AGENCY_ID_BYTES), UINT(tlp, 0, TLP_RED), UINT(arrived_ms),          \
         BIN(encoded), STR_OR_NIL(via)
 #define TOLD_VERDICT UINT(verdict.value, 0, VERDICT_REASON_END - 1), UINT(verdict.own, 0, VERDICT_REASON_END - 1)
 SCHEMA_WITH(told_object, 8, NULL, TOLD_OBJECT, NIL, TOLD_VERDICT);
 SCHEMA_NAMED(told_counted, told_object, SCHEMA_ARRAY, 8, NULL, TOLD_OBJECT, RECORD(sightings, sightings_told), UINT(trust, 0, 100),
-             UINT(voice), TOLD_VERDICT);
+             UINT(voice), TOLD_VERDICT, RECORD(evidence, evidence_told));
 
 static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
     struct marks marks;
@@ -132,6 +133,7 @@ enum err answer_read(struct answer_reader *reader, struct bytes body) {
     answer->sightings = told.sightings, answer->voice = told.voice;
     answer->verdict = told.verdict;
     answer->trust = answer->counted && pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
+    answer->evidence = told.evidence;
     return item_judge(reader, told.encoded);
 }
 
@@ -147,6 +149,7 @@ enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct by
     answer->verdict = (struct object_verdict){0};
     answer->sightings = (struct sightings_told){0};
     answer->trust = 100, answer->voice = 0;
+    answer->evidence = (struct evidence_told){0};
     return item_judge(reader, encoded);
 }
 

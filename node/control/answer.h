@@ -25,6 +25,17 @@ struct sightings_told {
 SCHEMA_FOR(sighter_told);
 SCHEMA_FOR(sightings_told);
 
+/* What the node knows about an object, beyond its text, that bears on the score of its values. */
+struct evidence_told {
+    bool own;                    /* this agency is its author */
+    bool passed_on;              /* it is part of a list that repeats what others reported before */
+    bool well_known;             /* all its values are popular names or internet infrastructure */
+    uint64_t renewed_ms;         /* when its author last said that it still lists it; 0: never */
+    uint64_t sighted_ms;         /* the latest `last_seen` of the STIX sightings of it; 0: there is none */
+    struct schema_list doubters; /* names of the agencies whose STIX opinions strongly disagree with it */
+};
+SCHEMA_FOR(evidence_told);
+
 /* The body of ANSWER_OBJECT. It has two forms: told_object, and told_counted with sightings and the author's reliability. */
 struct told_object {
     uint64_t cursor;
@@ -38,6 +49,7 @@ struct told_object {
        of the first release send neither. */
     unsigned trust, voice;
     struct object_verdict verdict;
+    struct evidence_told evidence;
 };
 SCHEMA_FOR(told_object);
 SCHEMA_AS(told_counted, told_object);
@@ -57,6 +69,7 @@ struct answer {
        independent, or not sent. */
     unsigned trust, voice;
     struct object_verdict verdict; /* of an indicator, for the principal that asked; zero: the engine sent none */
+    struct evidence_told evidence; /* zero unless `counted` */
     bool conjunction;              /* its pattern joins values by AND or FOLLOWEDBY, or negates: no value alone means anything */
     struct blockable blockable;    /* the values that the object asks its readers to block */
     struct markrefs_places places; /* where in the object's JSON text its TLP markings stand */

@@ -1,11 +1,14 @@
 #include "node/control/answer_score.h"
 
+#include "node/assess/grading.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/text/percent.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define CLOCKS_APART_MS (10 * 60 * 1000ull) /* an object that begins this soon is valid: its author's clock may be ahead */
 
 /* --- the confidence given in an object's text --- */
 
@@ -66,46 +69,88 @@ static void text_copy(char *out, size_t size, struct bytes text) {
     snprintf(out, size, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
 }
 
-/* Sighting agencies are named only if the author allows all readers to know them. Otherwise they count as one. */
-static void sightings_add(struct answer_score *sum, const struct answer *answer) {
+/* Sighting agencies are named only if the author allows all readers to know them. Otherwise they count as one. Returns whether the
+   author itself calls its object false. */
+static bool sightings_add(struct score *score, const struct answer *answer) {
     uint64_t seen = 0, harmless = 0;
     struct pack_reader rows = pack_reader_of(answer->sightings.by.values);
     struct sighter_told told;
-    if (!answer->counted) return;
+    bool retracted = false;
+    if (!answer->counted) return false;
     while (schema_next(&told, sighter_told_schema(), &rows)) {
-        seen += told.counts[SIGHTING_SEEN] > 0;
-        harmless += told.counts[SIGHTING_FALSE_POSITIVE] > 0 || told.opinion == OPINION_STRONGLY_DISAGREE;
+        const bool doubts = told.counts[SIGHTING_FALSE_POSITIVE] > 0 || told.opinion == OPINION_STRONGLY_DISAGREE;
+        const bool saw = told.counts[SIGHTING_SEEN] > 0;
+        if (saw) score_agencies_add(&score->seers, told.name);
+        if (doubts) score_agencies_add(&score->doubters, told.name);
+        seen += saw;
+        harmless += doubts;
+        retracted = retracted || (doubts && bytes_equal(told.name, answer->author));
     }
     if (seen == 0) seen = answer->sightings.counts[SIGHTING_SEEN] > 0;
     if (harmless == 0) harmless = answer->sightings.counts[SIGHTING_FALSE_POSITIVE] > 0;
-    if (seen > sum->score.seen) sum->score.seen = seen;
-    if (harmless > sum->score.harmless) sum->score.harmless = harmless;
+    if (seen > score->seen) score->seen = seen;
+    if (harmless > score->harmless) score->harmless = harmless;
+    return retracted;
+}
+
+/* The stated confidence or that of the information's grade, whichever is lower, times the source's grade and the author's
+   reliability. */
+static void confidence_set(struct score_report *report, const struct score *score, const struct answer *answer,
+                           struct saying saying) {
+    struct marks marks;
+    struct grading grading = {.source = 100};
+    if (marks_decode(&marks, answer->item.marks) == OK) grading = grading_of(&marks);
+    unsigned confidence = saying.said ? saying.confidence : score_terms(score)->unsaid;
+    if (grading.information > 0 && (!saying.said || grading.information < confidence)) confidence = grading.information;
+    report->confidence = (confidence * grading.source * answer->trust + 5000) / 10000;
+    report->graded = grading.information > 0 || grading.source < 100;
+    report->said = saying.said || report->graded || answer->trust < 100;
+}
+
+/* When the value was last known to be in use. A date after the object's arrival would keep it young for ever, so it is not
+   believed. */
+static uint64_t current_ms(const struct answer *answer) {
+    const uint64_t seen_ms = property_last_seen_ms(answer->item.text);
+    uint64_t ms = seen_ms ? seen_ms : property_moment_ms(answer->item.text, "valid_from");
+    if (ms == 0) ms = answer->item.modified_ms;
+    if (ms == 0 || ms > answer->arrived_ms) ms = answer->arrived_ms;
+    if (seen_ms == 0 && answer->evidence.renewed_ms > ms) ms = answer->evidence.renewed_ms;
+    return answer->evidence.sighted_ms > ms ? answer->evidence.sighted_ms : ms;
+}
+
+static enum score_count count_of(const struct answer_score *sum, const struct answer *answer, bool retracted) {
+    const enum blockable_answer blocks = answer->blockable.answer;
+    if (blocks == BLOCKABLE_NOTHING || blocks == BLOCKABLE_TOLD) return SCORE_MENTION;
+    if (answer->blockable.from_ms > sum->now_ms + CLOCKS_APART_MS) return SCORE_EXPIRED;
+    if (blocks == BLOCKABLE_BENIGN) return SCORE_HARMLESS;
+    if (answer->evidence.well_known) return SCORE_WELL_KNOWN;
+    return retracted ? SCORE_RETRACTED : SCORE_COUNTS;
 }
 
 bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over) {
     const struct item *item = &answer->item;
     struct saying saying = {0};
     struct jsonwalk_fault fault;
-    uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
     if (jsonwalk_run(sum->walk, item->text, &saying, &fault) != OK) return false;
-    struct score_report report = {
-        .confidence = saying.confidence, .said = saying.said, .age_ms = sum->now_ms > said_ms ? sum->now_ms - said_ms : 0};
+    const uint64_t since_ms = current_ms(answer);
+    struct score_report report = {.own = answer->evidence.own,
+                                  .passed_on = answer->evidence.passed_on,
+                                  .age_ms = sum->now_ms > since_ms ? sum->now_ms - since_ms : 0,
+                                  .stated_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms};
     text_copy(report.author, sizeof report.author, answer->author);
-    /* Low trust in the author, from others' reports, lowers the confidence (deploy/manual/SEARCH.md). */
-    if (answer->trust < 100) {
-        unsigned confidence = report.said ? report.confidence : score_terms(&sum->score)->unsaid;
-        report.confidence = (confidence * answer->trust + 50) / 100;
-        report.said = true;
-    }
+    confidence_set(&report, &sum->score, answer, saying);
     uint8_t room[UUID_CHARS];
     struct bytes creator = property_creator(item->text, room);
     text_copy(report.origin, sizeof report.origin, creator.size > 0 ? creator : item->id);
     if (answer->voice) snprintf(report.origin, sizeof report.origin, "voice %u", answer->voice);
-    enum blockable_answer blocks = answer->blockable.answer;
-    *over = item->revoked || (item->valid_until_ms > 0 && item->valid_until_ms <= sum->now_ms) || blocks == BLOCKABLE_REVOKED;
-    if (blocks == BLOCKABLE_BENIGN || blocks == BLOCKABLE_TOLD) report.counts = SCORE_HARMLESS;
-    if (*over) report.counts = SCORE_EXPIRED;
+    *over = item->revoked || (item->valid_until_ms > 0 && item->valid_until_ms <= sum->now_ms) ||
+            answer->blockable.answer == BLOCKABLE_REVOKED;
+    /* Who calls a benign verdict false does not call the value harmless. */
+    const bool retracted = answer->blockable.answer != BLOCKABLE_BENIGN && sightings_add(&sum->score, answer);
+    report.counts = *over ? SCORE_EXPIRED : count_of(sum, answer, retracted);
+    struct pack_reader names = pack_reader_of(answer->evidence.doubters.values);
+    for (uint32_t i = 0; i < answer->evidence.doubters.count && answer->blockable.answer != BLOCKABLE_BENIGN; i++)
+        score_agencies_add(&sum->score.doubters, pack_read_str(&names));
     score_add(&sum->score, &report);
-    sightings_add(sum, answer);
     return true;
 }

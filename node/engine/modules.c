@@ -27,6 +27,8 @@
 #include "node/engine/sharing/suspensions.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/engine/policy/suspended.h"
+#include "gossip/statements/renewal.h"
+#include "node/engine/sources/renewals.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/admin/post_store.h"
 #include "node/engine/blocking/quarantine.h"
@@ -170,7 +172,13 @@ static const struct module list[] = {
      .withdrawn = tallies_withdrawn},
     {.name = "re-shares", .work = reshare_pump},
     {.name = "sightings", .work = sightings_pump},
-    {.name = "sources", LATE_STATE(sources), .load = sources_load, .free = sources_free, .work = sources_work},
+    {.name = "sources",
+     LATE_STATE(sources),
+     .load = sources_load,
+     .free = sources_free,
+     .work = sources_work,
+     .withdrawn = sources_withdrawn},
+    {.name = "renewals", LATE_STATE(renewals), .load = renewals_load, .free = renewals_free},
     {.name = "observed values",
      LATE_STATE(retro),
      .load = retro_load,
@@ -255,6 +263,7 @@ static const struct message_type messages[] = {
     {SHARE_TYPE, reshare_take, false},
     {SIGHTING_TYPE, topic_hear, false},
     {SIGHTING_TOLD_TYPE, topic_hear, false},
+    {RENEWAL_TYPE, renewal_take, false},
     {INQUIRY_TYPE, topic_hear, false},
     {INQUIRY_STATE_TYPE, topic_hear, true},
     {INQUIRY_CANCEL_TYPE, topic_hear, true},

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/publish/sender.h"
+#include "node/engine/sources/renewals.h"
 #include "node/control/requests_publish.h"
 
 #include <stdio.h>
@@ -236,6 +237,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
             stop(engine, client, STOPPED);
             return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
         }
+        if (verdict.repeats && !publication->boxed) renewals_note(engine, publication);
         item_counted(engine, client, &verdict);
         items_source(engine, client);
         if (verdict.err == OK) marking_answers_boxed(engine, client);
@@ -297,6 +299,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     struct publication *publication = &publishing_of(client)->publication;
+    renewals_send(engine);
     if (publication->accepted > 0 && !publication->lint) {
         char about[48];
         snprintf(about, sizeof about, "%llu object%s", (unsigned long long)publication->accepted,

@@ -202,6 +202,7 @@
 #define META_PERMISSION        "secret/permission/"       /* numbered; each is a permission to re-share, asked for or given */
 #define META_SHARE             "secret/share/"            /* numbered; each is a re-share of an object */
 #define META_SIGHTING          "secret/sighting/"         /* numbered; each is one agency's sightings of one object */
+#define META_RENEWAL           "secret/renewal/"          /* numbered; each says when the items of one block were last renewed */
 #define META_INQUIRY           "secret/inquiry/"          /* numbered; each is a request for information */
 #define META_ALERT             "secret/alert/"            /* numbered; each is a partner's alert that nobody here has seen */
 #define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* numbered; each is an alert's receipt */

@@ -33,7 +33,7 @@ void dawid_skene(const struct community *community, double *truth) {
         double sum = 0;
         for (uint32_t i = 0; i < community->members; i++) rates[i] = (struct rates){{SMOOTH, SMOOTH}, {2 * SMOOTH, 2 * SMOOTH}};
         for (size_t i = 0; i < community->vote_count; i++) {
-            const struct reliability_vote *vote = &community->votes[i];
+            const struct vote *vote = &community->votes[i];
             double chance[2] = {1 - truth[vote->claim], truth[vote->claim]};
             for (int is = 0; is < 2; is++) {
                 rates[vote->source].all[is] += chance[is];
@@ -44,7 +44,7 @@ void dawid_skene(const struct community *community, double *truth) {
         double prior = (sum + SMOOTH) / (community->claims + 2 * SMOOTH);
         for (uint32_t claim = 0; claim < community->claims; claim++) odds[claim] = log(prior / (1 - prior));
         for (size_t i = 0; i < community->vote_count; i++) {
-            const struct reliability_vote *vote = &community->votes[i];
+            const struct vote *vote = &community->votes[i];
             const struct rates *source = &rates[vote->source];
             double yes_true = source->yes[1] / source->all[1], yes_false = source->yes[0] / source->all[0];
             odds[vote->claim] += vote->yes ? log(yes_true / yes_false) : log((1 - yes_true) / (1 - yes_false));

@@ -3,20 +3,29 @@
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
-const struct community_parameters community_usual = {.members = 40,
-                                                     .claims = 1500,
-                                                     .votes = 6,
-                                                     .bad = 0.7,
-                                                     .error = 0.15,
-                                                     .error_max = 0.4,
-                                                     .hard = 0.1,
-                                                     .busy = 0.5,
-                                                     .copiers = 0.15,
-                                                     .copied = 0.6,
-                                                     .targets = 60,
-                                                     .attend = 0.9,
-                                                     .disguise = 1};
+#define HABITS    .error_max = 0.4, .hard = 0.1, .busy = 0.5, .copiers = 0.15, .copied = 0.6, .targets = 60, .disguise = 1
+#define REPORTING HABITS, .bad = 0.9, .denies = 0.2, .error = 0.1
+#define VOTING    HABITS, .bad = 0.7, .denies = 1, .error = 0.15
+
+const struct community_family community_families[] = {
+    {"usual", {REPORTING, .members = 20, .claims = 3000, .votes = 1.5, .attend = 0.9}},
+    {"small", {REPORTING, .members = 5, .claims = 1000, .votes = 1.2, .attend = 0.9}},
+    {"three", {VOTING, .members = 3, .claims = 300, .votes = 2, .attend = 0.9}},
+    {"voting", {VOTING, .members = 40, .claims = 1500, .votes = 6, .attend = 0.9}},
+    {"large", {VOTING, .members = 200, .claims = 1500, .votes = 6, .attend = 0.9}},
+    {"dense", {VOTING, .members = 40, .claims = 300, .votes = 35, .attend = 0.9}},
+    {"dense-small", {VOTING, .members = 8, .claims = 500, .votes = 7, .attend = 0.9}},
+    {"turns", {VOTING, .members = 40, .claims = 1500, .votes = 6, .attend = 0.4}},
+    {0},
+};
+
+const struct community_parameters *community_family(const char *name) {
+    for (const struct community_family *family = community_families; family->name; family++)
+        if (strcmp(family->name, name) == 0) return &family->parameters;
+    return NULL;
+}
 
 struct member {
     double error_yes, error_no; /* error rates on true and on false claims */
@@ -62,12 +71,14 @@ static void claim_vote(const struct community_parameters *parameters, const stru
                                       : fmin(1, member->speaks) * (i < parameters->colluders ? parameters->disguise : 1)))
             continue;
         said[i] = (uint8_t)(1 + (colludes ? !truth : happens(random, error) ? !truth : truth));
+        if (said[i] == 1 && !colludes && parameters->denies < 1 && !happens(random, parameters->denies)) said[i] = 0;
     }
     for (uint32_t i = 0; i < parameters->members; i++) {
         const struct member *member = &members[i];
         if (member->source != i && said[member->source] && happens(random, parameters->copied)) said[i] = said[member->source];
     }
     if (accused != UINT32_MAX) said[accused] = 2;
+    if (parameters->denies < 1 && !memchr(said, 2, parameters->members)) memset(said, 0, parameters->members);
 }
 
 void community_make(struct community *out, const struct community_parameters *parameters) {
@@ -89,10 +100,14 @@ void community_make(struct community *out, const struct community_parameters *pa
         if (out->target[claim] && parameters->burst) out->truth[claim] = parameters->burst == BURST_FRAMED;
         claim_vote(parameters, members, &random, out->truth[claim], out->target[claim], said);
         for (uint32_t i = 0; i < parameters->members; i++)
-            if (said[i]) out->votes[out->vote_count++] = (struct reliability_vote){claim, i, said[i] == 2};
+            if (said[i]) out->votes[out->vote_count++] = (struct vote){claim, i, said[i] == 2};
     }
     free(members);
     free(said);
+}
+
+struct votes community_votes(const struct community *community) {
+    return (struct votes){community->votes, community->vote_count, community->members, community->claims, RATING_NOBODY};
 }
 
 void community_free(struct community *community) {

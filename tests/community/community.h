@@ -1,5 +1,5 @@
 /* community: simulated agencies that vote on whether values are bad. Some err, some copy others, and some try to mislead. struct
-   community_parameters has all inputs of a run; community_usual has the values that `make evaluate` uses. */
+   community_parameters has all inputs of a run; community_families has those that `make evaluate` uses. */
 #ifndef TESTS_COMMUNITY_H
 #define TESTS_COMMUNITY_H
 
@@ -16,9 +16,12 @@ enum community_burst {
 struct community_parameters {
     uint64_t seed;
     uint32_t members;
-    uint32_t claims;         /* ordinary claims, without the colluders' targets */
-    double votes;            /* average number of votes on a claim */
-    double bad;              /* fraction of the claims that are true */
+    uint32_t claims; /* ordinary claims, without the colluders' targets */
+    double votes;    /* average number of votes on a claim */
+    double bad;      /* fraction of the claims that are true */
+    /* Of a member's conclusions that a value is harmless, the fraction that it says aloud. Members publish what they think bad, and
+       seldom deny a report. Below 1, a claim that nobody reports does not exist. */
+    double denies;
     double error, error_max; /* a member's error rate: the average and the worst */
     double hard;             /* fraction of the claims on which everybody errs more often */
     double busy;             /* how unequally members vote: 0 all alike, 1 a few cast most votes */
@@ -30,10 +33,17 @@ struct community_parameters {
     enum community_burst burst;
 };
 
-extern const struct community_parameters community_usual;
+struct community_family {
+    const char *name;
+    struct community_parameters parameters;
+};
+/* Ends with one without a name. The first is the usual mesh: little overlap, and almost only votes for a claim. */
+extern const struct community_family community_families[];
+/* The parameters of the family with this name; null: there is none. */
+const struct community_parameters *community_family(const char *name);
 
 struct community {
-    struct reliability_vote *votes; /* sorted by claim */
+    struct vote *votes; /* sorted by claim */
     size_t vote_count;
     uint32_t members, claims;
     bool *truth, *target; /* for each claim: whether it is true, and whether the colluders target it */
@@ -41,6 +51,17 @@ struct community {
 
 void community_make(struct community *out, const struct community_parameters *parameters);
 void community_free(struct community *community);
+struct votes community_votes(const struct community *community);
+
+/* --- accuracy.c: how many claims each method judges rightly --- */
+enum method { METHOD_MAJORITY, METHOD_DAWID_SKENE, METHOD_COMITY, METHODS };
+struct accuracy {
+    double right[METHODS], claims;
+};
+/* Adds a community's ordinary claims to of[0], and its targets to of[1]. */
+enum err accuracy_add(struct accuracy of[static 2], const struct community *community) MUST_USE;
+/* The same for `seeds` communities with these parameters. */
+enum err accuracy_measure(struct accuracy of[static 2], struct community_parameters parameters, unsigned seeds) MUST_USE;
 
 /* --- baselines.c: standard methods for comparison; each writes every claim's probability of being true --- */
 void majority(const struct community *community, double *truth);

@@ -1,8 +1,8 @@
 /* How well is the truth found when agencies err, copy and collude? The product's estimate (node/assess/reliability.h) beside a
    majority and Dawid-Skene.
 
-   Usage: community [SEEDS] [NAME=VALUE...]   parameters of community.h, such as members=200; with nothing: both sizes that `make
-                                              evaluate` shows
+   Usage: community [SEEDS] [FAMILY] [NAME=VALUE...]   a family of community.c (by default `usual`) with other parameters of
+                                              community.h, such as members=200; with neither: all families, as in `make evaluate`
           community --votes FILE              real votes: lines of "source claim 0|1 TRUTH", in words without blanks; TRUTH, 0 or 1,
                                               where it is known */
 #define _GNU_SOURCE /* tdestroy */
@@ -16,76 +16,34 @@
 #include <stdlib.h>
 
 #define SEEDS_USUAL 20
-#define METHODS     3
 #define VOICES      3 /* the default of source_errors in the policy file */
 
 static const char *const methods[METHODS] = {"majority", "Dawid-Skene", "Comity"};
 
-struct tally {
-    double right[METHODS], claims;
-};
-
-/* A claim without a verdict counts as half right; a claim without votes is not counted. */
-static void tally_add(struct tally *tally, const struct community *community, double *const truth[METHODS], bool target) {
-    for (size_t i = 0; i < community->vote_count; i++) {
-        uint32_t claim = community->votes[i].claim;
-        if ((i > 0 && community->votes[i - 1].claim == claim) || community->target[claim] != target) continue;
-        tally->claims++;
-        for (int method = 0; method < METHODS; method++) {
-            double said = truth[method][claim];
-            tally->right[method] += said > 0.5 ? community->truth[claim] : said < 0.5 ? !community->truth[claim] : 0.5;
-        }
-    }
-}
-
-static bool community_judge(const struct community *community, struct tally *ordinary, struct tally *targets) {
-    struct reliability reliability;
-    double *truth[METHODS] = {calloc(community->claims + 1u, sizeof(double)), calloc(community->claims + 1u, sizeof(double))};
-    enum err err = truth[0] && truth[1] ? reliability_estimate(&reliability, community->votes, community->vote_count,
-                                                               community->members, community->claims)
-                                        : ERR_MEMORY;
-    if (err == OK) {
-        majority(community, truth[0]);
-        dawid_skene(community, truth[1]);
-        truth[2] = reliability.truth;
-        tally_add(ordinary, community, truth, false);
-        tally_add(targets, community, truth, true);
-        reliability_free(&reliability);
-    } else {
-        fprintf(stderr, "community: %s\n", err_text(err));
-    }
-    free(truth[0]);
-    free(truth[1]);
+static bool succeeded(enum err err) {
+    if (err != OK) fprintf(stderr, "community: %s\n", err_text(err));
     return err == OK;
 }
 
-static void tally_print(const struct tally *tally) {
+static void accuracy_print(const struct accuracy *accuracy) {
     for (int method = 0; method < METHODS; method++)
-        printf(tally->claims > 0 ? " %12.4f" : "            -", tally->claims > 0 ? tally->right[method] / tally->claims : 0);
+        printf(accuracy->claims > 0 ? " %12.4f" : "            -",
+               accuracy->claims > 0 ? accuracy->right[method] / accuracy->claims : 0);
 }
 
-static bool table_print(struct community_parameters parameters, unsigned seeds) {
+static bool table_print(const char *name, struct community_parameters parameters, unsigned seeds) {
     static const uint32_t colluders[] = {0, 1, 2, 3, 5, 7, 10};
-    uint32_t wanted = parameters.targets;
-    printf("%u members, %u communities for each line: part of the claims that are judged rightly\n%-10s", parameters.members, seeds,
-           "colluders");
+    printf("%s: %u members, %u communities for each line: part of the claims that are judged rightly\n%-10s", name,
+           parameters.members, seeds, "colluders");
     for (int i = 0; i < 2 * METHODS; i++) printf(" %12s", methods[i % METHODS]);
     printf("\n%10s %-38s %s\n", "", "ordinary claims", "the colluders' targets");
-    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && colluders[i] < parameters.members; i++) {
-        struct tally ordinary = {0}, targets = {0};
+    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && 2 * colluders[i] < parameters.members; i++) {
+        struct accuracy of[2] = {0};
         parameters.colluders = colluders[i];
-        parameters.targets = colluders[i] > 0 ? wanted : 0;
-        for (unsigned seed = 1; seed <= seeds; seed++) {
-            struct community community;
-            parameters.seed = 1000 * (uint64_t)seed + i;
-            community_make(&community, &parameters);
-            bool judged = community_judge(&community, &ordinary, &targets);
-            community_free(&community);
-            if (!judged) return false;
-        }
+        if (!succeeded(accuracy_measure(of, parameters, seeds))) return false;
         printf("%-10u", parameters.colluders);
-        tally_print(&ordinary);
-        tally_print(&targets);
+        accuracy_print(&of[0]);
+        accuracy_print(&of[1]);
         printf("\n");
     }
     return true;
@@ -104,7 +62,8 @@ static double burst_judge(const struct community_parameters *parameters) {
     struct reliability estimate;
     double found = 0;
     community_make(&community, parameters);
-    bool judged = reliability_estimate(&estimate, community.votes, community.vote_count, community.members, community.claims) == OK;
+    const struct votes votes = community_votes(&community);
+    bool judged = reliability_estimate(&estimate, &votes) == OK;
     if (judged) {
         size_t from = estimate.firsts[parameters->claims];
         const struct conduct conduct = {
@@ -120,7 +79,7 @@ static bool bursts_print(struct community_parameters parameters, unsigned seeds)
     static const uint32_t colluders[] = {0, 3, 5, 10};
     printf("\n%u reports of one of %u members: part that counts as false, on average and at most\n", parameters.targets,
            parameters.members);
-    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && colluders[i] < parameters.members; i++) {
+    for (size_t i = 0; i < sizeof colluders / sizeof *colluders && 2 * colluders[i] < parameters.members; i++) {
         double sum = 0, most = 0;
         parameters.colluders = colluders[i];
         parameters.burst = i == 0 ? BURST_FALSE : BURST_FRAMED;
@@ -146,10 +105,10 @@ static bool parameter_set(struct community_parameters *parameters, const char *t
         const char *name;
         bool whole;
         size_t at;
-    } known[] = {PARAMETER(members, true),  PARAMETER(claims, true),     PARAMETER(votes, false),  PARAMETER(bad, false),
-                 PARAMETER(error, false),   PARAMETER(error_max, false), PARAMETER(hard, false),   PARAMETER(busy, false),
-                 PARAMETER(copiers, false), PARAMETER(copied, false),    PARAMETER(targets, true), PARAMETER(attend, false),
-                 PARAMETER(disguise, false)};
+    } known[] = {PARAMETER(members, true),   PARAMETER(claims, true),     PARAMETER(votes, false),  PARAMETER(bad, false),
+                 PARAMETER(error, false),    PARAMETER(error_max, false), PARAMETER(hard, false),   PARAMETER(busy, false),
+                 PARAMETER(copiers, false),  PARAMETER(copied, false),    PARAMETER(targets, true), PARAMETER(attend, false),
+                 PARAMETER(disguise, false), PARAMETER(denies, false)};
     for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
         size_t size = strlen(known[i].name);
         if (strncmp(text, known[i].name, size) != 0 || text[size] != '=') continue;
@@ -195,7 +154,7 @@ static uint32_t name_number(struct names *names, const char *text) {
 }
 
 static int compare(const void *a, const void *b) {
-    const struct reliability_vote *x = a, *y = b;
+    const struct vote *x = a, *y = b;
     return x->claim != y->claim ? (x->claim < y->claim ? -1 : 1) : x->source < y->source ? -1 : x->source > y->source;
 }
 
@@ -219,7 +178,7 @@ static bool votes_read(struct community *community, FILE *file, const char *path
         community->truth = realloc(community->truth, claims.count);
         community->target = realloc(community->target, claims.count);
         if (!community->votes || !community->truth || !community->target) abort();
-        community->votes[votes++] = (struct reliability_vote){at, name_number(&sources, source), yes[0] == '1'};
+        community->votes[votes++] = (struct vote){at, name_number(&sources, source), yes[0] == '1'};
         if (at == claims.count - 1 && claims.count > community->claims) community->target[at] = true;
         if (words == 4) {
             community->truth[at] = truth[0] == '1';
@@ -236,7 +195,7 @@ static bool votes_read(struct community *community, FILE *file, const char *path
 
 static bool votes_judge(const char *path) {
     struct community community = {0};
-    struct tally ordinary = {0}, none = {0};
+    struct accuracy of[2] = {0};
     FILE *file = fopen(path, "r");
     if (!file) {
         perror(path);
@@ -245,37 +204,46 @@ static bool votes_judge(const char *path) {
     bool judged = votes_read(&community, file, path);
     fclose(file);
     if (judged && community.vote_count > 0) qsort(community.votes, community.vote_count, sizeof *community.votes, compare);
-    judged = judged && community_judge(&community, &ordinary, &none);
+    judged = judged && succeeded(accuracy_add(of, &community));
     if (judged) {
         printf("%zu votes of %u sources on %u claims, of %.0f of which the truth is known\n", community.vote_count,
-               community.members, community.claims, ordinary.claims);
+               community.members, community.claims, of[0].claims);
         for (int method = 0; method < METHODS; method++) printf(" %12s", methods[method]);
         printf("\n");
-        tally_print(&ordinary);
+        accuracy_print(&of[0]);
         printf("\n");
     }
     community_free(&community);
     return judged;
 }
 
+static bool family_print(const struct community_family *family, unsigned seeds) {
+    const bool printed = table_print(family->name, family->parameters, seeds) && bursts_print(family->parameters, seeds);
+    printf("\n");
+    return printed;
+}
+
 int main(int argc, char **argv) {
-    struct community_parameters parameters = community_usual;
+    struct community_family chosen = community_families[0];
     unsigned seeds = SEEDS_USUAL;
     bool named = false;
     if (argc == 3 && strcmp(argv[1], "--votes") == 0) return votes_judge(argv[2]) ? 0 : 1;
     for (int i = 1; i < argc; i++) {
+        const struct community_parameters *family = community_family(argv[i]);
         if (argv[i][0] >= '1' && argv[i][0] <= '9') {
             seeds = (unsigned)strtoul(argv[i], NULL, 10);
-        } else if (parameter_set(&parameters, argv[i])) {
-            named = true;
-        } else {
-            fprintf(stderr, "community: %s is no parameter: tests/community/community.h has them\n", argv[i]);
+            continue;
+        }
+        named = true;
+        if (family) {
+            chosen = (struct community_family){argv[i], *family};
+        } else if (!parameter_set(&chosen.parameters, argv[i])) {
+            fprintf(stderr, "community: %s is no family and no parameter: see tests/community/community.c\n", argv[i]);
             return 2;
         }
     }
-    if (!table_print(parameters, seeds) || !bursts_print(parameters, seeds)) return 1;
-    parameters.members = 200;
-    if (named) return 0;
-    printf("\n");
-    return table_print(parameters, seeds) && bursts_print(parameters, seeds) ? 0 : 1;
+    if (named) return family_print(&chosen, seeds) ? 0 : 1;
+    for (const struct community_family *family = community_families; family->name; family++)
+        if (!family_print(family, seeds)) return 1;
+    return 0;
 }

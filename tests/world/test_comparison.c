@@ -70,13 +70,13 @@ static void publish(struct world *world, size_t node, const char *id, const char
     text_publish(world, node, &text, how);
 }
 
-/* c has published one object a day so far, and now so many that they go into a's quarantine. */
+/* c has published five objects a day so far, and now so many that they go into a's quarantine. */
 static void flood(struct world *world) {
     for (unsigned part = 0; part < 2; part++) {
         struct buf text = {0};
         buf_put_text(&text, "{\"type\":\"bundle\",\"id\":\"bundle--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b6000\",\"objects\":[");
-        for (unsigned i = 0; i < (part ? 250 : 4); i++) {
-            const uint64_t made_ms = world->start_ms - (part ? 0 : (9 - i) * DAY);
+        for (unsigned i = 0; i < (part ? 250 : 50); i++) {
+            const uint64_t made_ms = world->start_ms - (part ? 0 : (14 - i / 5) * DAY);
             char id[64], value[32];
             snprintf(id, sizeof id, "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7%u%04u", part, i);
             snprintf(value, sizeof value, "flood-%u-%u.example", part, i);

@@ -104,7 +104,93 @@ static void test_event(void **state) {
     world_close(world);
 }
 
+#define UNCORRELATED "true,\"disable_correlation\":true"
+#define EMPTY_FILE   "da39a3ee5e6b4b0d3255bfef95601890afd80709"
+
+static void event_publish(struct world *world, char digit, const char *attributes) {
+    char text[2048];
+    (void)snprintf(text, sizeof text,
+                   "{\"Event\":{\"uuid\":\"00000000-0000-4000-8000-0000000000%c0\",\"info\":\"x\",\"timestamp\":\"1767225600\","
+                   "\"distribution\":\"3\",\"Attribute\":[%s]}}",
+                   digit, attributes);
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "event.json", text));
+}
+
+/* Two events that share only a meaningless value are not related. */
+static void test_meaningless(void **state) {
+    static const char *const shared[][3] = {{"ip-dst", "203.0.113.9", "true"}, {"ip-dst", "203.0.113.10", UNCORRELATED},
+                                            {"sha1", EMPTY_FILE, "true"},      {"ip-dst", "8.8.8.8", "true"},
+                                            {"ip-dst", "192.168.1.1", "true"}, {"domain", "wikipedia.org", "true"}};
+    (void)state;
+    struct world *world = world_open(2, 1);
+    for (unsigned i = 0; i < sizeof shared / sizeof *shared; i++) {
+        for (unsigned side = 0; side < 2; side++) {
+            char attributes[1024];
+            const char digit = "0123456789ab"[2 * i + side];
+            (void)snprintf(attributes, sizeof attributes,
+                           "{\"uuid\":\"00000000-0000-4000-8000-0000000000%c1\",\"type\":\"domain\",\"value\":\"side%u-%u."
+                           "example\",\"to_ids\":true},"
+                           "{\"uuid\":\"00000000-0000-4000-8000-0000000000%c2\",\"type\":\"%s\",\"value\":\"%s\",\"to_ids\":%s}",
+                           digit, side, i, digit, shared[i][0], shared[i][1], side ? shared[i][2] : "true");
+            event_publish(world, digit, attributes);
+        }
+        world_run(world, 2 * SECOND);
+        world_ask(world, B, "related side0-%u.example --all", i);
+        assert_int_equal(strstr(world_said(world), "side1-") != NULL, i == 0);
+        world_ask(world, B, "related side1-%u.example --all", i);
+        assert_int_equal(strstr(world_said(world), "side0-") != NULL, i == 0);
+    }
+    world_close(world);
+}
+
+/* A URL leads to its host and back, unless everybody uses that host. */
+static void test_hosts(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    world_publish(world, A, "https://drop.example:8443/a.exe", "green", "b");
+    world_publish(world, A, "http://203.0.113.9/b", "green", "b");
+    world_publish(world, A, "https://github.com/one/a", "green", "b");
+    world_publish(world, A, "https://github.com/other/b", "green", "b");
+    event_publish(world, '1', ATTRIBUTE("1", "domain", "drop.example", "true") "," ATTRIBUTE("2", "ip-dst", "203.0.113.9", "true"));
+    world_run(world, 2 * SECOND);
+    const char *said = world_must(world, B, "related https://drop.example:8443/a.exe");
+    assert_non_null(strstr(said, "\tdrop.example\t"));
+    assert_non_null(strstr(said, "\thttp://203.0.113.9/b\t"));
+    assert_non_null(strstr(world_must(world, B, "related drop.example"), "\thttps://drop.example:8443/a.exe\t"));
+    assert_int_equal(world_ask(world, B, "related https://github.com/one/a --all"), 1);
+    world_close(world);
+}
+
+/* All indicators that an author ties to one malware are shown together; those that share only a technique are not. */
+static void test_relationships(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    struct buf text = {0};
+    text_put(&text,
+             "{`type`:`bundle`,`id`:`bundle--@9`,`objects`:[{`type`:`attack-pattern`,`id`:`attack-pattern--@5`,$,`name`:`T`},");
+    text_put(&text, objects[4]);
+    for (unsigned i = 0; i < 16; i++) {
+        char pair[400];
+        (void)snprintf(pair, sizeof pair,
+                       ",{`type`:`indicator`,`id`:`indicator--@%x`,$,`pattern`:`[domain-name:value = 'n%u.example']`},"
+                       "{`type`:`relationship`,`id`:`relationship--@%x`,$,`source_ref`:`indicator--@%x`,`target_ref`:`%s--@5`}",
+                       i, i, i, i, i < 14 ? "malware" : "attack-pattern");
+        text_put(&text, pair);
+    }
+    text_put(&text, "]}");
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "family.json", (const char *)text.data));
+    buf_free(&text);
+    world_run(world, 2 * SECOND);
+    assert_non_null(strstr(world_must(world, B, "related n0.example"), "\tn13.example\t"));
+    assert_int_equal(world_ask(world, B, "related n14.example --all"), 1);
+    assert_non_null(
+        strstr(world_must(world, B, "related attack-pattern--00000000-0000-4000-8000-000000000005"), "\tn15.example\t"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_links), world_test(test_event)};
+    const struct CMUnitTest tests[] = {world_test(test_links), world_test(test_event), world_test(test_meaningless),
+                                       world_test(test_hosts), world_test(test_relationships)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

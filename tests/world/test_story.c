@@ -76,22 +76,31 @@ static void five_agencies(void **state) {
     world_close(world);
 }
 
+/* Publishes at a, b and c 90 names each, of which another agency has 60, here and there as independent sources do. */
+static void overlapping(struct world *world) {
+    for (size_t node = A; node <= C; node++) {
+        char text[4 * 1024];
+        size_t size = 0;
+        for (unsigned i = 0; i < 180; i++)
+            if (i % 6 / 2 == node || i % 6 == (2 * node + 2) % 6)
+                size += (size_t)snprintf(text + size, sizeof text - size, "n%u.example\n", i);
+        world_must(world, node, "publish %s --tlp green --to all", world_file(world, "list.txt", text));
+    }
+}
+
 /* Confirmations and contradictions by others show in a source's rating, with the reasons. */
 static void sources_judged(void **state) {
     (void)state;
     struct world *world = world_open(4, 6);
     char text[16 * 1024], value[32];
     size_t size = 0;
-    for (unsigned i = 0; i < 60; i++) size += (size_t)snprintf(text + size, sizeof text - size, "n%u.example\n", i);
-    for (size_t node = A; node <= C; node++)
-        world_must(world, node, "publish %s --tlp green --to all", world_file(world, "list.txt", text));
+    overlapping(world);
     world_run(world, MINUTE);
     world_must(world, D, "source a");
     assert_in_range(number(world, "confirmed "), 40, 60);
     assert_int_equal(number(world, "contradicted "), 0);
     assert_int_equal(number(world, "counts "), 100);
     /* c reports what the others and d know to be harmless. */
-    size = 0;
     for (unsigned i = 0; i < 30; i++) size += (size_t)snprintf(text + size, sizeof text - size, "good%u.example\n", i);
     world_must(world, C, "publish %s --tlp green --to all --sightings audience", world_file(world, "wrong.txt", text));
     world_run(world, 10 * SECOND);
@@ -139,13 +148,17 @@ static void harmless_contradicts(void **state) {
             i ? "," : "", i, i);
     snprintf(text + size, sizeof text - size, "]}");
     world_must(world, C, "publish %s --tlp green --to all", world_file(world, "harmless.json", text));
-    for (size_t node = A; node <= D; node++)
-        if (node != C) world_must(world, node, "publish %s --tlp green --to all", names(world, "bad", 40));
+    world_must(world, A, "publish %s --tlp green --to all", names(world, "bad", 40));
     world_run(world, 5 * MINUTE);
-    world_must(world, D, "source c");
-    assert_in_range(number(world, "contradicted "), 20, 40);
+    world_must(world, C, "source a");
+    assert_int_equal(number(world, "contradicted "), 40); /* by this agency */
+    assert_int_equal(number(world, "confirmed "), 0);
     world_must(world, D, "source a");
-    assert_int_equal(number(world, "contradicted "), 0);
+    assert_int_equal(number(world, "contradicted "), 3); /* by a newcomer */
+    for (size_t node = A; node <= D; node++) {
+        world_must(world, node, "source c");
+        assert_int_equal(number(world, "contradicted "), 0); /* the accused alone does not contradict */
+    }
     world_close(world);
 }
 
@@ -158,7 +171,7 @@ static void errors_wait(void **state) {
     (void)state;
     struct world *world = world_open(5, 7);
     char value[32], id[100];
-    for (size_t node = A; node <= C; node++) world_must(world, node, "publish %s --tlp green --to all", names(world, "bad", 60));
+    overlapping(world);
     world_must(world, E, "publish %s --tlp green --to all", names(world, "fine", 40));
     world_run(world, MINUTE);
     world_sleep(world, 2 * DAY);

@@ -4,7 +4,14 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/text/uuid.h"
+#include "node/base/dir.h"
+#include "node/export/export_value.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/values/scoid.h"
+#include "node/formats/values/valueset.h"
+#include "node/neverblock/collect.h"
 #include "node/neverblock/hosted.h"
+#include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"
 
 #include <stdlib.h>
@@ -14,17 +21,36 @@
 static const char *const asserting[] = {"malware", "campaign",       "intrusion-set", "threat-actor",
                                         "tool",    "infrastructure", "incident"};
 
+/* Entries of catalogues, which unrelated cases have in common. */
+static const char *const general[] = {"attack-pattern--", "course-of-action--", "location--", "vulnerability--"};
+
 struct related_held {
     bool known;
     struct bytes ends; /* the object's neighbours in the graph, each as u8 kind (0: an object), u16 length, value or id */
     double hosted;
 };
 
+/* The node's never-block lists, or the shipped ones if this user cannot read them. */
+static enum err lists_load(struct lists **out, const char *dir) {
+    struct buf compact = {0};
+    struct lists_writer writer = {0};
+    enum err err = dir_read(&compact, dir, COLLECT_MADE, LISTS_BYTES_MAX);
+    if (err == OK) err = lists_read(out, bytes_of_buf(&compact));
+    buf_free(&compact);
+    if (err == OK) return OK;
+    shipped_write(&writer, true);
+    err = lists_write_end(&writer);
+    if (err == OK) err = lists_read(out, bytes_of_buf(&writer.out));
+    buf_free(&writer.out);
+    return err;
+}
+
 enum outcome related_look_open(struct related_look *look, const struct invocation *invocation) {
     *look = (struct related_look){0};
     look->client.link.channel.fd = -1;
     suffixes_open();
-    if (jsontree_init(&look->tree) != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (jsontree_init(&look->tree) != OK || lists_load(&look->lists, invocation->dir) != OK)
+        return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     return client_open(&look->client, invocation);
 }
 
@@ -33,11 +59,20 @@ void related_look_close(struct related_look *look) {
     jsontree_free(&look->tree);
     related_free(&look->related);
     arena_free(&look->arena);
+    lists_free(look->lists);
     free(look->held);
     free(look->ends);
 }
 
 /* --- nodes --- */
+
+/* Never-block values, private addresses, public suffixes and the empty file's hashes appear in cases that have nothing in
+   common. */
+static bool meaningless(const struct related_look *look, struct observable value) {
+    const enum export_reason reason = export_value_judge(value);
+    if (reason == EXPORT_LOCAL || reason == EXPORT_WIDE || reason == EXPORT_SUFFIX || reason == EXPORT_NOTHING) return true;
+    return lists_judge(look->lists, value).word == LISTS_STOPPED;
+}
 
 static uint32_t value_node(struct related_look *look, struct observable value) {
     uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
@@ -95,8 +130,9 @@ static void end_put(struct buf *ends, uint8_t kind, struct bytes text) {
 }
 
 static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
-    (void)kind;
-    end_put(context, 0, id);
+    for (size_t i = 0; i < sizeof general / sizeof *general; i++)
+        if (id.size > strlen(general[i]) && memcmp(id.data, general[i], strlen(general[i])) == 0) return;
+    if (kind != REFERENCE_HOST) end_put(context, 0, id);
 }
 
 /* Appends an object's display name, such as "malware Emotet (cert.example)". */
@@ -129,9 +165,9 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
         read->label = arena_copy(&look->arena, bytes_of_buf(&label)); /* until now only its id may have been known */
         for (size_t i = 0; i < sizeof asserting / sizeof *asserting; i++)
             read->asserts |= bytes_equal_text(item->type, asserting[i]);
-        for (size_t i = 0; i < item->observable_count; i++) {
+        for (size_t i = 0, count = property_uncorrelated(item->text) ? 0 : item->observable_count; i < count; i++) {
             const struct observable *value = &item->observables[i];
-            if (observable_doubles(item, i)) continue;
+            if (observable_doubles(item, i) || meaningless(look, *value)) continue;
             end_put(&ends, (uint8_t)value->kind, value->value);
             names += value->kind == OBSERVABLE_DOMAIN;
             hosted_names += value->kind == OBSERVABLE_DOMAIN && hosted(suffixes(), value->value);
@@ -148,30 +184,55 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
 
 /* --- requests to the node --- */
 
+/* What to do with the objects of an answer. */
 struct asking {
     struct related_look *look;
-    uint32_t only;
+    enum {
+        ASKING_ITSELF,     /* they describe the node that is being looked up */
+        ASKING_NEIGHBOURS, /* each is a neighbour */
+        ASKING_CORRELATED, /* each is a neighbour, unless its author says that its value links nothing */
+        ASKING_URLS        /* their URLs on `host` are neighbours */
+    } wants;
+    struct bytes host;
 };
+
+static void urls_take(const struct asking *asking, const struct item *item) {
+    for (size_t i = 0; i < item->observable_count && !item->revoked; i++) {
+        const struct observable value = item->observables[i];
+        if (value.kind == OBSERVABLE_URL && !observable_doubles(item, i) &&
+            bytes_equal(valueset_url_host(value.value), asking->host))
+            end_add(asking->look, value_node(asking->look, value));
+    }
+}
 
 static enum err answer_take(void *context, const struct answer *answer) {
     const struct asking *asking = context;
-    const uint32_t node = object_take(asking->look, answer);
-    if (asking->only == 0) end_add(asking->look, node);
     asking->look->objects++;
+    if (asking->wants >= ASKING_CORRELATED && property_uncorrelated(answer->item.text)) return OK;
+    if (asking->wants == ASKING_URLS) {
+        urls_take(asking, &answer->item);
+        return OK;
+    }
+    const uint32_t node = object_take(asking->look, answer);
+    if (asking->wants != ASKING_ITSELF) end_add(asking->look, node);
     return OK;
 }
 
-/* Runs a query, and adds every object in the answer as a neighbour. With `only`, the answer describes that one node instead. */
-static enum outcome ask(struct related_look *look, const struct link_question *question, uint32_t only) {
-    struct client_answers answers = {&look->client, answer_take, &(struct asking){look, only}};
-    return client_exchange(&look->client, question, client_answer, &answers, NULL);
+static enum outcome ask(struct asking asking, const struct link_question *question) {
+    struct client_answers answers = {&asking.look->client, answer_take, &asking};
+    return client_exchange(&asking.look->client, question, client_answer, &answers, NULL);
 }
 
-static enum outcome search(struct related_look *look, struct observable value) {
+static enum outcome search(struct asking asking, struct observable value) {
     struct buf list = {0};
-    enum outcome outcome = ask(look, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)), 0);
+    enum outcome outcome = ask(asking, QUESTION(SEARCH, ask_values, observables_list(&list, &value, 1)));
     buf_free(&list);
     return outcome;
+}
+
+/* Adds the objects that refer to this id. */
+static enum outcome referrers_look(struct related_look *look, struct bytes id) {
+    return search((struct asking){.look = look, .wants = ASKING_NEIGHBOURS}, (struct observable){OBSERVABLE_TEXT, id});
 }
 
 /* Returns the node for an object id. The id is its label until the object is read. */
@@ -190,7 +251,8 @@ static uint32_t id_node(struct related_look *look, struct bytes id) {
 static enum outcome object_look(struct related_look *look, uint32_t number, struct bytes id) {
     enum outcome outcome = OUTCOME_SUCCESS;
     struct related_held *held = held_of(look, number);
-    if (held && !held->known) outcome = ask(look, QUESTION(GET, ask_get, .id = id), number);
+    if (held && !held->known)
+        outcome = ask((struct asking){.look = look, .wants = ASKING_ITSELF}, QUESTION(GET, ask_get, .id = id));
     held = held_of(look, number);
     if (outcome != OUTCOME_SUCCESS || !held) return outcome;
     struct cursor in = cursor_of(held->ends);
@@ -199,19 +261,46 @@ static enum outcome object_look(struct related_look *look, uint32_t number, stru
         struct bytes text = cursor_take(&in, cursor_u16(&in));
         if (!in.failed) end_add(look, kind == 0 ? id_node(look, text) : value_node(look, (struct observable){kind, text}));
     }
-    return search(look, (struct observable){OBSERVABLE_TEXT, id});
+    return referrers_look(look, id);
+}
+
+static void host_link(struct related_look *look, uint32_t number, struct bytes url) {
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    const size_t count = observable_guess(candidates, valueset_url_host(url), &look->arena);
+    if (count > 0 && candidates[0].kind <= OBSERVABLE_DOMAIN && !meaningless(look, candidates[0]))
+        related_host(&look->related, number, value_node(look, candidates[0]));
+}
+
+/* Links a URL to its host, and a host to its URLs. These links do not weaken the value's other ones. */
+static enum outcome host_look(struct related_look *look, uint32_t number, struct observable value, struct bytes text) {
+    char id[REFERENCES_HOST_BYTES];
+    if (value.kind == OBSERVABLE_URL) host_link(look, number, value.value);
+    if (value.kind > OBSERVABLE_DOMAIN) return OUTCOME_SUCCESS;
+    look->end_count = 0;
+    const enum outcome outcome =
+        search((struct asking){look, ASKING_URLS, text}, (struct observable){OBSERVABLE_TEXT, references_host(id, text)});
+    related_urls(&look->related, number, look->ends, look->end_count);
+    return outcome;
+}
+
+/* Follows a value to the objects that have it, and to the relationships that name it by its STIX id. */
+static enum outcome value_look(struct related_look *look, struct observable value, bool start) {
+    char id[SCOID_BYTES_MAX];
+    const enum outcome outcome =
+        search((struct asking){.look = look, .wants = start ? ASKING_NEIGHBOURS : ASKING_CORRELATED}, value);
+    return outcome == OUTCOME_SUCCESS && scoid_of(id, value) ? referrers_look(look, bytes_of_text(id)) : outcome;
 }
 
 enum outcome related_look_at(struct related_look *look, uint32_t number) {
     const struct related_node node = look->related.nodes[number];
+    const struct observable value = {(enum observable_kind)node.key.data[0], bytes_of(node.key.data + 1, node.key.size - 1)};
     look->end_count = 0;
-    enum outcome outcome = node.object ? object_look(look, number, node.key)
-                                       : search(look, (struct observable){(enum observable_kind)node.key.data[0],
-                                                                          bytes_of(node.key.data + 1, node.key.size - 1)});
+    enum outcome outcome = node.object ? object_look(look, number, node.key) : value_look(look, value, node.from == 0);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct related_held *held = node.object ? held_of(look, number) : NULL;
     related_found(&look->related, number, (uint32_t)look->end_count, held ? held->hosted : 0);
     for (size_t i = 0; i < look->end_count; i++) related_link(&look->related, number, look->ends[i]);
-    return look->related.failed ? command_fail(look->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
-                                : OUTCOME_SUCCESS;
+    if (!node.object) outcome = host_look(look, number, value, node.label);
+    if (outcome != OUTCOME_SUCCESS || !look->related.failed) return outcome;
+    return command_fail(look->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
 }

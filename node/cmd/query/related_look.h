@@ -6,12 +6,14 @@
 #include "node/control/answer.h"
 #include "node/formats/json/jsontree.h"
 #include "node/assess/related.h"
+#include "node/neverblock/lists.h"
 
 struct related_look {
     struct client client;
     struct jsontree tree;
     struct related related;
     struct arena arena;
+    struct lists *lists;       /* the never-block lists, whose values link nothing */
     struct related_held *held; /* cached data for each graph node that is an object */
     size_t held_count;
     uint32_t *ends; /* neighbours of the node being looked up */

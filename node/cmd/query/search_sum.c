@@ -120,7 +120,6 @@ void search_sum_put(struct search_sum *sum, bool explain, struct buf *out) {
 }
 
 void search_sum_json(struct search_sum *sum, struct buf *out) {
-    static const char *const words[] = {"counts", "copy", "expired", "harmless"};
     struct json_out json = json_out_of(out);
     struct buf value = {0};
     score_end(&sum->of.score);
@@ -139,7 +138,7 @@ void search_sum_json(struct search_sum *sum, struct buf *out) {
         json_out_object(&json);
         json_out_keys(&json, KEY("author", report->author),
                       report->said ? KEY("confidence", report->confidence) : KEY_NIL("confidence"), KEY("age_ms", report->age_ms),
-                      KEY("counts", words[report->counts]));
+                      KEY("counts", score_count_name(report->counts)));
         json_out_key(&json, "worth");
         json_out_raw(&json, bytes_of_text(worth));
         json_out_object_end(&json);

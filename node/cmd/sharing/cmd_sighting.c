@@ -2,7 +2,58 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
+#include "node/control/answer.h"
+#include "node/control/requests_objects.h"
+#include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/objects/recall_text.h"
+
+#define ACCEPTED "a false positive: its author has accepted a report that it is harmless"
+
+/* --- accepting a reader's report --- */
+
+struct disputed {
+    bool own, reported; /* this agency has an object with the id; somebody calls that a false positive */
+};
+
+static enum err disputed_take(void *context, const struct answer *answer) {
+    struct disputed *disputed = context;
+    struct pack_reader rows = pack_reader_of(answer->sightings.by.values);
+    struct sighter_told told;
+    if (!answer->evidence.own) return OK;
+    disputed->own = true;
+    disputed->reported |= answer->sightings.counts[SIGHTING_FALSE_POSITIVE] > 0 || answer->evidence.doubters.count > 0;
+    while (schema_next(&told, sighter_told_schema(), &rows))
+        disputed->reported |= told.opinion == OPINION_STRONGLY_DISAGREE || told.opinion == OPINION_DISAGREE;
+    return OK;
+}
+
+/* A recall reaches readers of every version, and those to whom they passed the object on. Its reason names no reporter. */
+static enum outcome report_accept(const struct invocation *invocation) {
+    const struct bytes id = bytes_of_text(invocation->arguments[0]);
+    struct client client;
+    struct disputed disputed = {0};
+    struct client_answers answers = {&client, disputed_take, &disputed};
+    struct buf ids = {0};
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_exchange(&client, QUESTION(GET, ask_get, .id = id), client_answer, &answers, NULL);
+    client_close(&client);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (!disputed.own)
+        return command_fail(invocation, OUTCOME_NOT_FOUND,
+                            "this agency has no object with that id; only its author can accept a report");
+    if (!disputed.reported)
+        return command_fail(invocation, OUTCOME_NOT_FOUND,
+                            "nobody calls that object a false positive; `comity recall` withdraws it anyway");
+    pack_write_str(&ids, id);
+    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR, .reason = bytes_of_text(ACCEPTED), .ids = {1, bytes_of_buf(&ids)}};
+    outcome = client_print(invocation, QUESTION_OF(RECALL, ask_recall, &ask), NULL);
+    buf_free(&ids);
+    return outcome;
+}
+
+/* --- reporting --- */
 
 static enum outcome run(const struct invocation *invocation) {
     const char *count_text = command_value(invocation, "count"), *opinion_text = command_value(invocation, "opinion");
@@ -12,6 +63,10 @@ static enum outcome run(const struct invocation *invocation) {
     if (opinion_text) ask.kind = SIGHTING_OPINION;
     for (int i = 0; i < SIGHTING_KINDS; i++)
         if (command_has(invocation, sighting_kind_name((enum sighting_kind)i))) ask.kind = (enum sighting_kind)i, given++;
+    if (command_has(invocation, "accept")) {
+        const bool alone = given == (ask.kind == SIGHTING_FALSE_POSITIVE) && !count_text && !command_has(invocation, "take-back");
+        return alone ? report_accept(invocation) : command_usage(invocation, "--accept takes only the object's id");
+    }
     if (given != 1) return command_usage(invocation, "give exactly one of --seen, --false-positive, --expired or --opinion WORD");
     if (opinion_text && count_text) return command_usage(invocation, "an opinion has no count");
     enum outcome outcome = dealing_word(invocation, "opinion", opinion_name, &ask.count);
@@ -29,18 +84,20 @@ static const struct command_option options[] = {
     {"count", "N", "the number of times; 1 by default"},
     {"opinion", "WORD", "your opinion: strongly-disagree, disagree, neutral, agree, strongly-agree; the latest one counts"},
     {"take-back", NULL, "recall this node's reports of that kind; with --opinion, WORD may be any opinion"},
+    {"accept", NULL, "as the author, accept a false-positive report: recall the object, and tell its readers why"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
     {0},
 };
 
 const struct command cmd_sighting = {
     .name = "sighting",
-    .synopsis = "OBJECT-ID --seen|--false-positive|--expired [--count N] | --opinion WORD [--take-back] [--from NAME]",
+    .synopsis = "OBJECT-ID --seen|--false-positive|--expired [--count N] | --opinion WORD [--take-back] [--from NAME] | --accept",
     .summary = "report to an object's author how often it was seen, false or expired, or give your opinion of it",
     .details =
         "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"
         "`comity publish --sightings audience`, the author forwards the totals, by agency, to all its recipients. The output\n"
-        "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.",
+        "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.\n"
+        "With --accept the readers learn that the object was a false positive, but not who reported it.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

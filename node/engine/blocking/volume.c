@@ -65,13 +65,14 @@ static uint64_t smaller(uint64_t a, uint64_t b) { return a < b ? a : b; }
 
 /* Computes a day's `usual` and `limit` from the days before it. */
 static void judge(const struct volume *volume, struct volume_day *out) {
-    uint64_t days = 0, sum = 0, squares = 0, peak = 0;
+    uint64_t days = 0, sum = 0, squares = 0, peak = 0, total = 0;
     for (uint32_t back = 1; back < VOLUME_DAYS && back <= out->day; back++) {
         uint32_t day = out->day - back, count = volume->counts[day % VOLUME_DAYS];
         if (day + VOLUME_DAYS <= volume->newest) break;
         if (count == 0 || count & VOLUME_JUMP) continue;
         uint64_t log = log_of(count);
         days++;
+        total += count;
         sum += log;
         squares += log * log;
         peak = larger(peak, count);
@@ -84,6 +85,7 @@ static void judge(const struct volume *volume, struct volume_day *out) {
     uint64_t variance = squares / days - smaller(squares / days, mean * mean);
     uint64_t limit = larger(VOLUME_FREE, VOLUME_TIMES * peak);
     limit = larger(limit, smaller(power_of(mean + SPREAD * root_of(variance)), VOLUME_TIMES_SPREAD * peak));
+    if (total < VOLUME_TRIAL_VALUES || (days < VOLUME_TRIAL_DAYS && peak <= VOLUME_FREE)) limit = VOLUME_FIRST_LIST;
     if (volume->released != 0 && out->day < volume->released + VOLUME_DAYS_LENIENT)
         limit = larger(limit, VOLUME_TIMES_RELEASED * larger(peak, volume->released_max));
     out->limit = (uint32_t)smaller(limit, COUNT_MAX);

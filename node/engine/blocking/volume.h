@@ -9,7 +9,10 @@
    A day is a jump if it has more than VOLUME_FREE values, more than VOLUME_TIMES times the largest day of the last year, and more
    than the spread of that year's days explains (four standard deviations, on a logarithmic scale). An agency is judged only after
    VOLUME_DAYS_KNOWN days with data. A jump begins where the day's count exceeded that of a usual day, or VOLUME_USUAL_LEAST;
-   earlier objects are not part of the jump. */
+   earlier objects are not part of the jump.
+
+   A few trial values say nothing about an agency's lists: while it has sent no more than those, a day may have
+   VOLUME_FIRST_LIST. */
 #ifndef NODE_VOLUME_H
 #define NODE_VOLUME_H
 
@@ -24,6 +27,9 @@
 #define VOLUME_DAYS_LENIENT   91
 #define VOLUME_FREE           100 /* up to this many values a day never count as a surge */
 #define VOLUME_USUAL_LEAST    50
+#define VOLUME_TRIAL_DAYS     10 /* fewer days than this with up to VOLUME_FREE values each are a trial */
+#define VOLUME_TRIAL_VALUES   50 /* and so are fewer values than this, on any number of days */
+#define VOLUME_FIRST_LIST     50000
 #define VOLUME_TIMES          10
 #define VOLUME_TIMES_SPREAD   100 /* however much the days vary, the surge limit is at most this many times the largest day */
 #define VOLUME_TIMES_RELEASED 30

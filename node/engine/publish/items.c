@@ -61,6 +61,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "it was recalled, and stays so until it is changed or published with --again");
     else
         items_look(engine, publication, item, flags, verdict);
+    /* A MISP event is a report of its day: pulling it again says nothing about its values. */
+    verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
     if (verdict->err == OK && (flags & CONTROL_ITEM_AGAIN)) returning_lift(engine, item->id);

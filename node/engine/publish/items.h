@@ -8,6 +8,7 @@
 struct item_verdict {
     enum err err; /* OK: accepted; ERR_EXISTS: already published; ERR_BUSY: not decided yet; any other: refused */
     const char *rule, *reason;
+    bool repeats; /* the item is an indicator that all recipients have, and its source thus says that it still lists it */
 };
 /* Was the item refused only as long as a key is missing that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);

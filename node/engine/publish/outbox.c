@@ -100,7 +100,8 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
         enum err err = block_add(block, encoded);
         block_free(block);
         if (err == ERR_TOO_BIG) {
-            *verdict = (struct item_verdict){ERR_TOO_BIG, "size", "the object does not fit into a block of 256 KiB when packed"};
+            *verdict = (struct item_verdict){
+                .err = ERR_TOO_BIG, .rule = "size", .reason = "the object does not fit into a block of 256 KiB when packed"};
             return OK;
         }
         if (err != OK) return err;

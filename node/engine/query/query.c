@@ -40,13 +40,15 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
         told_object_write(body, &told);
         return;
     }
-    struct buf sighters = {0};
+    struct buf sighters = {0}, doubters = {0};
     const struct source_record *source = sources_record(engine, view->author, level);
     told.trust = source ? source->trust : 100;
     told.voice = source ? source->voice : 0;
     sighting_totals(engine, &told.sightings, &sighters, view);
+    sources_evidence(engine, view, level, &told.evidence, &doubters);
     told_counted_write(body, &told);
-    body->failed = body->failed || sighters.failed;
+    body->failed = body->failed || sighters.failed || doubters.failed;
+    buf_free(&doubters);
     buf_free(&sighters);
 }
 

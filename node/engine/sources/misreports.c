@@ -43,12 +43,12 @@ struct dispute {
 struct misreports {
     struct policy_errors bounds;
     uint64_t since_ms;
-    struct source sources[RELIABILITY_SOURCES_MAX];
+    struct source sources[RATING_SOURCES_MAX];
     struct day *days;
     size_t day_count, day_capacity;
     struct dispute disputes[MISREPORTS_DISPUTES_MAX];
     size_t dispute_count;
-    struct reliability_vote votes[VOTES_MAX];
+    struct vote votes[VOTES_MAX];
     size_t vote_count;
     uint32_t own; /* this agency's source number, if it has voted */
 };
@@ -93,9 +93,7 @@ static void error_add(struct day *day, uint64_t cursor, uint64_t before) {
     }
 }
 
-/* If all of the item's values are on lists of popular names or internet infrastructure, returns one such list's name; otherwise
-   null. */
-static const char *popular(const struct engine *engine, const struct item *item) {
+const char *misreports_popular(const struct engine *engine, const struct item *item) {
     static const char *const lists[] = {"popular-names", "infrastructure", "public-resolvers", "root-servers"};
     const char *found = NULL;
     for (size_t i = 0; i < item->observable_count; i++) {
@@ -129,7 +127,7 @@ static void said(void *context, const uint8_t *agency_id, bool yes) {
         misreports->votes[i].yes = misreports->votes[i].yes && yes;
         return;
     }
-    misreports->votes[misreports->vote_count++] = (struct reliability_vote){(uint32_t)misreports->dispute_count, source, yes};
+    misreports->votes[misreports->vote_count++] = (struct vote){(uint32_t)misreports->dispute_count, source, yes};
 }
 
 static void doubt_count(void *context, const uint8_t *agency_id, bool yes) {
@@ -179,7 +177,7 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
     if (view->cursor <= known->decided || misreports->bounds.reports == 0) return;
     struct day *day = day_of(misreports, source, (uint32_t)(view->head.arrived_ms / DAY_MS));
     if (day && bytes_equal_text(item->type, "indicator") && !item->revoked && !sources_harmless(item)) {
-        const char *list = popular(engine, item);
+        const char *list = misreports_popular(engine, item);
         day->reports++;
         if (list) {
             day->list = list;
@@ -195,7 +193,7 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
 struct judging {
     struct misreports *misreports;
     const struct reliability *estimate;
-    uint32_t against[RELIABILITY_SOURCES_MAX]; /* for each source, how many of the day's false reports it calls false */
+    uint32_t against[RATING_SOURCES_MAX]; /* for each source, how many of the day's false reports it calls false */
 };
 
 static void found(void *context, uint32_t claim) {
@@ -204,8 +202,8 @@ static void found(void *context, uint32_t claim) {
     const struct dispute *dispute = &misreports->disputes[claim];
     error_add(&misreports->days[dispute->day], dispute->cursor, dispute->before);
     for (size_t i = dispute->from; i < dispute->to; i++) {
-        const struct reliability_vote *vote = &misreports->votes[i];
-        bool counts = vote->source == misreports->own || judging->estimate->sources[vote->source].no > 0;
+        const struct vote *vote = &misreports->votes[i];
+        bool counts = vote->source == misreports->own || judging->estimate->sources[vote->source].rating.right > 0;
         judging->against[vote->source] += !vote->yes && counts;
     }
 }
@@ -214,16 +212,16 @@ static void found(void *context, uint32_t claim) {
 static void knowing_find(struct judging *judging, struct day *day) {
     for (day->knowing_count = 0; day->knowing_count < QUARANTINE_KNOWING_MAX; day->knowing_count++) {
         uint32_t most = 0;
-        for (uint32_t i = 1; i < judging->estimate->source_count; i++)
+        for (uint32_t i = 1; i < judging->estimate->votes.source_count; i++)
             if (judging->against[i] > judging->against[most]) most = i;
-        if (judging->estimate->source_count == 0 || judging->against[most] == 0) return;
+        if (judging->estimate->votes.source_count == 0 || judging->against[most] == 0) return;
         day->knowing[day->knowing_count] = most;
         judging->against[most] = 0;
     }
 }
 
 /* Copies the votes of the day's disputes, in order. Returns the number of votes. */
-static size_t votes_take(const struct misreports *misreports, uint32_t day, struct reliability_vote *out) {
+static size_t votes_take(const struct misreports *misreports, uint32_t day, struct vote *out) {
     size_t count = 0;
     for (size_t i = 0; i < misreports->dispute_count; i++) {
         const struct dispute *dispute = &misreports->disputes[i];
@@ -235,7 +233,7 @@ static size_t votes_take(const struct misreports *misreports, uint32_t day, stru
 }
 
 void misreports_judge(struct misreports *misreports, const struct reliability *estimate, unsigned sampled) {
-    struct reliability_vote *votes = malloc((misreports->vote_count + 1) * sizeof *votes);
+    struct vote *votes = malloc((misreports->vote_count + 1) * sizeof *votes);
     struct judging *judging = calloc(1, sizeof *judging);
     for (uint32_t i = 0; i < misreports->day_count && votes && judging; i++) {
         struct day *day = &misreports->days[i];

@@ -16,6 +16,10 @@
 
 struct misreports;
 
+/* If all of the item's values are on lists of popular names or internet infrastructure, returns one such list's name; otherwise
+   null. */
+const char *misreports_popular(const struct engine *engine, const struct item *item);
+
 struct misreports *misreports_new(void); /* null: out of memory */
 void misreports_free(struct misreports *misreports);
 

@@ -5,6 +5,10 @@
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/misreports.h"
+#include "node/engine/sources/reactions.h"
+#include "node/engine/sources/renewals.h"
+#include "node/assess/copies.h"
+#include "node/control/answer.h"
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"
 #include "node/formats/json/document_map.h"
@@ -28,30 +32,33 @@
 #define MANY_OBJECTS 100   /* the scan pauses if this many objects arrived since its last step, as when a file is being published */
 #define QUIET_MS     500   /* the scan resumes once objects have arrived slowly for this long */
 #define GIVES_WAY_MS 60000 /* longest time that the scan pauses for arriving objects */
-#define DOUBT_FREE   10.0  /* correct reports credited to every source in advance, so that its first errors weigh less */
-#define TAKEN_BACK   0.1   /* a withdrawal counts as this fraction of an error, because corrections are welcome */
 #define VOICE_SURE   0.9f
 #define SIGHTED_BITS (64 * 1024)
 
 /* One agency's vote on one value. */
 struct word {
-    uint64_t value; /* hash of the value */
+    uint64_t value;             /* hash of the value */
+    uint64_t cursor, stated_ms; /* of the object that reports the value; cursor 0: the vote is no report */
     uint32_t source;
-    bool yes;
-    uint8_t level; /* the lowest level of estimate that may use this vote: the object's label, or SOURCES_ALL */
+    bool yes, passed_on; /* passed_on: at the level that is being estimated */
+    uint8_t level;       /* the lowest level of estimate that may use this vote: the object's label, or SOURCES_ALL */
 };
 
 /* The sources' reliability, estimated once per label (see SOURCES_ALL). Null: this label adds no evidence to the one below. */
 struct levels {
     struct source_record *records[SOURCES_ALL + 1];
     size_t record_count;
+    struct copies copies[SOURCES_ALL + 1];
+    struct reactions reactions;
 };
 
 struct sources {
     struct levels last;
-    uint64_t at, end; /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
+    uint64_t at, end;   /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
+    uint64_t short_end; /* the last scan's end. The newest pages may not be readable yet, so a short scan is repeated once */
     uint64_t due_ms, began_ms;
     uint64_t seen_cursor, seen_sightings; /* the newest object and sighting when the last scan began, to detect new data */
+    uint64_t withdrawn_ms;                /* when an object was last withdrawn; 0: the last scan no longer saw it */
     uint64_t turn_cursor;                 /* cursor of the newest object at the scan's last step */
     uint64_t busy_ms, turn_ms;            /* the scan pauses for arriving objects until `busy_ms`; `turn_ms`: when it last ran */
     uint64_t key;                         /* random seed of the hash of values */
@@ -62,7 +69,7 @@ struct sources {
     uint64_t (*taken_back)[SOURCES_ALL + 1]; /* counts of withdrawn reports, by source and by level (label) */
     /* the level (label, or SOURCES_ALL) of the object being read; the bit set of all levels seen so far */
     unsigned level, levels;
-    uint32_t agency_count;
+    uint32_t agency_count, own;        /* own: this agency's number, or RATING_NOBODY */
     uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap, indexed by a hash of the object id, of the objects that may have sightings */
     struct buf page;
     struct misreports *misreports;
@@ -70,7 +77,7 @@ struct sources {
     pthread_t thread;
     bool estimating;
     atomic_bool done;
-    struct reliability_vote *votes;
+    struct vote *votes;
     size_t vote_count;
     uint32_t claim_count;
     struct levels next;
@@ -78,13 +85,22 @@ struct sources {
 };
 
 static void levels_free(struct levels *levels) {
-    for (unsigned level = 0; level <= SOURCES_ALL; level++) free(levels->records[level]);
+    for (unsigned level = 0; level <= SOURCES_ALL; level++) {
+        free(levels->records[level]);
+        copies_free(&levels->copies[level]);
+    }
+    reactions_free(&levels->reactions);
     *levels = (struct levels){0};
 }
 
-static const struct source_record *records_of(const struct sources *sources, unsigned level) {
+/* The highest level up to this one that has an estimate of its own. */
+static unsigned level_estimated(const struct sources *sources, unsigned level) {
     while (level > 0 && !sources->last.records[level]) level--;
-    return sources->last.records[level];
+    return level;
+}
+
+static const struct source_record *records_of(const struct sources *sources, unsigned level) {
+    return sources->last.records[level_estimated(sources, level)];
 }
 
 unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope) {
@@ -103,12 +119,36 @@ const struct source_record *sources_record(const struct engine *engine, const ui
     return NULL;
 }
 
+void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
+                      struct buf *names) {
+    const struct sources *sources = sources_of(engine);
+    const struct source_record *record = sources_record(engine, view->author, level);
+    *out = (struct evidence_told){.own = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0};
+    if (!sources || !bytes_equal_text(view->item.type, "indicator")) return;
+    out->well_known = misreports_popular(engine, &view->item) != NULL;
+    out->renewed_ms = renewals_last_ms(engine, view);
+    out->passed_on = record && copies_have(&sources->last.copies[level_estimated(sources, level)],
+                                           (uint32_t)(record - records_of(sources, level)), view->cursor);
+    size_t count;
+    const struct reaction *reactions = reactions_find(engine, &sources->last.reactions, view->item.id, &count), *named = NULL;
+    for (size_t i = 0; i < count; i++) {
+        const struct reaction *reaction = &reactions[i];
+        if (reaction->level > level) continue;
+        if (reaction->seen_ms > out->sighted_ms) out->sighted_ms = reaction->seen_ms;
+        if (reaction->seen_ms > 0 || (named && memcmp(named->agency_id, reaction->agency_id, AGENCY_ID_BYTES) == 0)) continue;
+        named = reaction;
+        pack_write_str(names, bytes_of_text(engine_agency_name(engine, reaction->agency_id)));
+        out->doubters.count++;
+    }
+    out->doubters.values = bytes_of_buf(names);
+}
+
 /* --- votes --- */
 
 static uint32_t agency_number(struct sources *sources, const uint8_t *agency_id) {
     for (uint32_t i = 0; i < sources->agency_count; i++)
         if (memcmp(sources->agencies[i], agency_id, AGENCY_ID_BYTES) == 0) return i;
-    if (sources->agency_count == RELIABILITY_SOURCES_MAX) return UINT32_MAX;
+    if (sources->agency_count == RATING_SOURCES_MAX) return UINT32_MAX;
     memcpy(sources->agencies[sources->agency_count], agency_id, AGENCY_ID_BYTES);
     memset(sources->taken_back[sources->agency_count], 0, sizeof *sources->taken_back);
     return sources->agency_count++;
@@ -127,15 +167,16 @@ static void words_halve(struct sources *sources) {
     sources->word_count = kept;
 }
 
-static void word_add(struct sources *sources, struct observable value, const uint8_t *agency_id, bool yes) {
+static void word_add(struct sources *sources, struct observable value, const uint8_t *agency_id, struct word word) {
     uint64_t hash = sources->key ^ value.kind;
     for (size_t i = 0; i < value.value.size; i++) hash = (hash ^ value.value.data[i]) * 1099511628211u;
     hash ^= hash >> 29;
     if (hash & sources->mask) return;
     while (sources->word_count == VOTES_MAX) words_halve(sources);
-    uint32_t number = agency_number(sources, agency_id);
-    if (number != UINT32_MAX && (hash & sources->mask) == 0)
-        sources->words[sources->word_count++] = (struct word){hash, number, yes, (uint8_t)sources->level};
+    word.value = hash;
+    word.source = agency_number(sources, agency_id);
+    word.level = (uint8_t)sources->level;
+    if (word.source != UINT32_MAX && (hash & sources->mask) == 0) sources->words[sources->word_count++] = word;
 }
 
 struct hearing {
@@ -147,7 +188,15 @@ struct hearing {
 static void reader_said(void *context, const uint8_t *agency_id, bool yes) {
     const struct hearing *hearing = context;
     for (size_t i = 0; i < hearing->item->observable_count; i++)
-        word_add(hearing->sources, hearing->item->observables[i], agency_id, yes);
+        word_add(hearing->sources, hearing->item->observables[i], agency_id, (struct word){.yes = yes});
+}
+
+static void author_said(struct sources *sources, const struct object_view *view, bool yes) {
+    const struct item *item = &view->item;
+    const bool dated = item->modified_ms > 0 && item->modified_ms < view->head.arrived_ms;
+    const struct word word = {
+        .cursor = yes ? view->cursor : 0, .stated_ms = dated ? item->modified_ms : view->head.arrived_ms, .yes = yes};
+    for (size_t i = 0; i < item->observable_count; i++) word_add(sources, item->observables[i], view->author, word);
 }
 
 /* STIX 2.0 has the types of an indicator among its labels. */
@@ -166,16 +215,21 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
     bool sighted = sources->sighted[mark / 8] >> mark % 8 & 1, report = bytes_equal_text(item->type, "indicator");
     if (report || item->observable_count > 0)
         misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted);
-    if (!report) return;
+    if (!report && !bytes_equal_text(item->type, "opinion") && !bytes_equal_text(item->type, "sighting")) return;
     const struct secrecy source = object_secrecy(engine, view);
     level_set(sources, source.tlp, source.any_group || source.closed != 0 || secrecy_group(&source).size > 0);
+    if (!report) {
+        reactions_hear(engine, &sources->next.reactions, view, sources->level);
+        return;
+    }
+    const bool harmless = sources_harmless(item);
     if (item->revoked) {
         uint32_t number = agency_number(sources, view->author);
         if (number != UINT32_MAX) sources->taken_back[number][sources->level]++;
     } else {
-        reader_said(&(struct hearing){sources, item}, view->author, !sources_harmless(item));
+        author_said(sources, view, !harmless);
     }
-    if (sighted) sighting_each(engine, view, reader_said, &(struct hearing){sources, item});
+    if (sighted && !harmless) sighting_each(engine, view, reader_said, &(struct hearing){sources, item});
 }
 
 static bool recall_hear(void *context, const struct tombstone_row *row) {
@@ -195,7 +249,9 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     sources->seen_cursor = sources->end;
     sources->seen_sightings = sighting_rows_of(engine)->next;
     sources->began_ms = now_ms;
+    if (now_ms >= sources->withdrawn_ms + REST_MS) sources->withdrawn_ms = 0; /* until then its page may not be rewritten */
     sources->word_count = 0;
+    levels_free(&sources->next);
     sources->mask = 0;
     sources->agency_count = 0;
     sources->levels = 0;
@@ -250,7 +306,28 @@ static int compare(const void *a, const void *b) {
     return x->yes - y->yes;
 }
 
-/* Builds the estimator's input from the sorted votes up to this level, keeping only values that several agencies report. If a
+static bool is_report(const struct word *word, unsigned level) { return word->cursor != 0 && word->level <= level; }
+
+/* Marks the sorted votes up to this level that are part of a list that was passed on. */
+static enum err copies_mark(struct sources *sources, unsigned level) {
+    struct word *words = sources->words;
+    struct copies_report *reports = calloc(sources->word_count + 1, sizeof *reports);
+    size_t count = 0;
+    uint32_t claim = 0;
+    if (!reports) return ERR_MEMORY;
+    for (size_t i = 0; i < sources->word_count; i++) {
+        claim += i > 0 && words[i].value != words[i - 1].value;
+        if (is_report(&words[i], level))
+            reports[count++] = (struct copies_report){claim, words[i].source, words[i].stated_ms, words[i].cursor, false};
+    }
+    const enum err err = copies_find(&sources->next.copies[level], reports, count, sources->agency_count);
+    for (size_t i = 0, at = 0; i < sources->word_count; i++)
+        words[i].passed_on = is_report(&words[i], level) && reports[at++].passed_on;
+    free(reports);
+    return err;
+}
+
+/* Builds the estimator's input from the sorted votes up to this level, keeping only values on which several agencies vote. If a
    source says both yes and no, its vote is no. */
 static void votes_make(struct sources *sources, unsigned level) {
     const struct word *words = sources->words;
@@ -259,23 +336,14 @@ static void votes_make(struct sources *sources, unsigned level) {
     for (size_t from = 0, to; from < sources->word_count; from = to) {
         size_t first = sources->vote_count;
         for (to = from; to < sources->word_count && words[to].value == words[from].value; to++)
-            if (words[to].level <= level &&
+            if (words[to].level <= level && !words[to].passed_on &&
                 (sources->vote_count == first || sources->votes[sources->vote_count - 1].source != words[to].source))
-                sources->votes[sources->vote_count++] =
-                    (struct reliability_vote){sources->claim_count, words[to].source, words[to].yes};
+                sources->votes[sources->vote_count++] = (struct vote){sources->claim_count, words[to].source, words[to].yes};
         if (sources->vote_count - first > 1)
             sources->claim_count++;
         else
             sources->vote_count = first;
     }
-}
-
-static unsigned trust_of(const struct source_record *record) {
-    double good = (double)record->right + DOUBT_FREE, bad = (double)record->wrong + TAKEN_BACK * (double)record->taken_back;
-    unsigned percent = (unsigned)lround(100 * good / (good + bad));
-    /* Less than one error in total costs no trust: every source makes some. */
-    if (bad < 1) percent = 100;
-    return percent < SOURCES_TRUST_LEAST ? SOURCES_TRUST_LEAST : percent;
 }
 
 /* Builds each agency's reliability record from the estimate. Null: out of memory. */
@@ -284,11 +352,11 @@ static struct source_record *records_make(const struct sources *sources, const s
     for (uint32_t i = 0; records && i < sources->agency_count; i++) {
         struct source_record *record = &records[i];
         memcpy(record->agency_id, sources->agencies[i], AGENCY_ID_BYTES);
-        record->right = (uint64_t)llround(found->sources[i].right);
-        record->wrong = (uint64_t)llround(found->sources[i].wrong);
+        record->right = (uint64_t)llround(found->sources[i].rating.right);
+        record->wrong = (uint64_t)llround(found->sources[i].rating.wrong);
         for (unsigned below = 0; below <= level; below++) record->taken_back += sources->taken_back[i][below];
-        record->weight = found->sources[i].yes;
-        record->trust = trust_of(record);
+        record->weight = i == sources->own ? 1 : rating_standing(found->sources[i].rating);
+        record->trust = rating_trust(found->sources[i].rating, record->taken_back);
         for (uint32_t other = 0; other < i; other++) {
             if (found->same[(size_t)i * sources->agency_count + other] < VOICE_SURE) continue;
             if (records[other].voice == 0) records[other].voice = other + 1;
@@ -300,9 +368,11 @@ static struct source_record *records_make(const struct sources *sources, const s
 
 static enum err level_estimate(struct sources *sources, unsigned level) {
     struct reliability found;
+    enum err err = copies_mark(sources, level);
+    if (err != OK) return err;
     votes_make(sources, level);
-    const enum err err =
-        reliability_estimate(&found, sources->votes, sources->vote_count, sources->agency_count, sources->claim_count);
+    const struct votes votes = {sources->votes, sources->vote_count, sources->agency_count, sources->claim_count, sources->own};
+    err = reliability_estimate(&found, &votes);
     if (err != OK) return err;
     const bool highest = sources->levels >> level == 1;
     if (highest) misreports_judge(sources->misreports, &found, (unsigned)sources->mask + 1);
@@ -314,6 +384,7 @@ static enum err level_estimate(struct sources *sources, unsigned level) {
 static void *estimate(void *context) {
     struct sources *sources = context;
     qsort(sources->words, sources->word_count, sizeof *sources->words, compare);
+    reactions_sort(&sources->next.reactions);
     if (sources->levels == 0) sources->levels = 1u << SOURCES_ALL;
     sources->next.record_count = sources->agency_count;
     sources->err = OK;
@@ -323,8 +394,11 @@ static void *estimate(void *context) {
     return NULL;
 }
 
-static void estimate_begin(struct sources *sources) {
+static void estimate_begin(const struct engine *engine, struct sources *sources) {
     sigset_t every, before;
+    sources->own = RATING_NOBODY;
+    for (uint32_t i = 0; i < sources->agency_count; i++)
+        if (memcmp(sources->agencies[i], engine->agency_id, AGENCY_ID_BYTES) == 0) sources->own = i;
     atomic_store(&sources->done, false);
     sigfillset(&every);
     pthread_sigmask(SIG_SETMASK, &every, &before);
@@ -353,8 +427,8 @@ enum err sources_load(struct engine *engine) {
     sources->key = random_u64(&engine->random);
     sources->words = malloc(VOTES_MAX * sizeof *sources->words);
     sources->votes = malloc(VOTES_MAX * sizeof *sources->votes);
-    sources->agencies = calloc(RELIABILITY_SOURCES_MAX, sizeof *sources->agencies);
-    sources->taken_back = calloc(RELIABILITY_SOURCES_MAX, sizeof *sources->taken_back);
+    sources->agencies = calloc(RATING_SOURCES_MAX, sizeof *sources->agencies);
+    sources->taken_back = calloc(RATING_SOURCES_MAX, sizeof *sources->taken_back);
     sources->misreports = misreports_new();
     return sources->misreports && sources->words && sources->votes && sources->agencies && sources->taken_back ? OK : ERR_MEMORY;
 }
@@ -364,6 +438,7 @@ void sources_free(struct engine *engine) {
     if (!sources) return;
     if (sources->estimating) estimate_end(sources);
     levels_free(&sources->last);
+    levels_free(&sources->next);
     free(sources->words);
     free(sources->votes);
     free(sources->agencies);
@@ -372,6 +447,12 @@ void sources_free(struct engine *engine) {
     buf_free(&sources->page);
     free(sources);
     sources_set(engine, NULL);
+}
+
+void sources_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    (void)batch;
+    (void)object;
+    if (sources_of(engine)) sources_of(engine)->withdrawn_ms = engine_monotonic_ms(engine);
 }
 
 bool sources_busy(const struct engine *engine) {
@@ -400,12 +481,14 @@ static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t no
     if (gives_way(engine, sources, now_ms)) return now_ms + PAUSE_MS;
     if (sources->end == 0) {
         bool news = last_cursor(engine) != sources->seen_cursor || sighting_rows_of(engine)->next != sources->seen_sightings;
-        if (!news) return UINT64_MAX;
+        if (!news && sources->withdrawn_ms == 0) return UINT64_MAX;
         walk_begin(engine, sources, now_ms);
     }
     if (!walk_on(engine, sources, now_ms)) return now_ms + TURN_MS + PAUSE_MS;
+    if (sources->at < sources->end && sources->end != sources->short_end) sources->seen_cursor = sources->at;
+    sources->short_end = sources->end;
     sources->end = 0;
-    estimate_begin(sources);
+    estimate_begin(engine, sources);
     return now_ms + THREAD_MS;
 }
 
@@ -443,7 +526,7 @@ enum err sources_ask(struct engine *engine, struct client *client, const struct 
         one_voice_put(engine, &others, record);
         document_row(&rows, agency_key(engine, "agency", record->agency_id), KEY("confirmed", record->right),
                      KEY("contradicted", record->wrong), KEY("one_voice_with", &others), KEY("taken_back", record->taken_back),
-                     KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * fmax(0, record->weight / 3))));
+                     KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * record->weight)));
         buf_free(&others.values);
     }
     document_map(&document, KEY("sources", &rows));

@@ -1,5 +1,5 @@
 /* sources: estimates how reliable the reporting agencies are: did independent agencies confirm or contradict their reports, and how
-   many did they withdraw themselves? The estimator is in node/assess/reliability.h.
+   many did they withdraw themselves? The rules are in node/assess/rating.h and copies.h.
 
    Whenever objects or sightings have arrived, the values that several agencies report are collected in the background, a few
    milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. Nothing is stored on
@@ -14,11 +14,11 @@
 #include "gossip/policy/policy_facts.h"
 #include "node/control/scope.h"
 
-#define SOURCES_TRUST_LEAST 25 /* minimum trust of any source, in percent */
-
 struct client;
 struct engine;
+struct evidence_told;
 struct frame;
+struct object_view;
 
 struct source_record {
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -27,7 +27,7 @@ struct source_record {
     unsigned trust;        /* the percentage with which the source's reports count in a score; 100 if nothing is known about it */
     /* Id of a cluster of sources that agree because they are not independent, and so count as one source; 0: in no cluster. */
     unsigned voice;
-    double weight; /* weight of its opinion on others' reports: 0 until someone has confirmed the source */
+    double weight; /* weight of its opinion on others' reports, up to 1; 0 until someone has confirmed the source */
 };
 
 /* Source trust is estimated once per label, so that it reveals nothing about objects that a reader may not see. The estimate for a
@@ -42,10 +42,16 @@ unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsig
 const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                                            unsigned level);
 
+/* Fills in what the node knows about the object, for a reader of this level. `out` points into `names`, which the caller frees.
+   Reads no pages. */
+void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
+                      struct buf *names);
+
 enum err sources_load(struct engine *engine) MUST_USE;
 void sources_free(struct engine *engine);
 void sources_work(struct engine *engine);
-void sources_outdated(struct engine *engine);   /* the policy has changed: judge the sources again, even without new objects */
+void sources_outdated(struct engine *engine); /* the policy has changed: judge the sources again, even without new objects */
+void sources_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 bool sources_busy(const struct engine *engine); /* is the estimating thread running? For tests */
 
 /* Does the author mark the item as harmless (indicator_types, a label)? */

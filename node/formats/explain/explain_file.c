@@ -8,6 +8,7 @@
 #include "gossip/statements/permit.h"
 #include "gossip/records/proof.h"
 #include "gossip/records/recall.h"
+#include "gossip/statements/renewal.h"
 #include "gossip/statements/sighting.h"
 #include "gossip/records/wire.h"
 #include "node/formats/explain/explain_tables.h"
@@ -203,12 +204,19 @@ static const struct {
     const char *type;
     const struct schema *(*schema)(void);
 } statements[] = {
-    {INTRODUCTION_TYPE, introduction_schema},  {INQUIRY_TYPE, inquiry_schema},
-    {INQUIRY_STATE_TYPE, inquiry_news_schema}, {INQUIRY_CANCEL_TYPE, inquiry_cancel_schema},
-    {PERMIT_ASK_TYPE, permit_ask_schema},      {PERMIT_GRANT_TYPE, permit_grant_schema},
-    {PERMIT_DENY_TYPE, permit_denial_schema},  {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema},
-    {SIGHTING_TYPE, sighting_schema},          {SIGHTING_TOLD_TYPE, sighting_told_schema},
-    {PRESHARED_TYPE, preshared_word_schema},   {PRESHARED_OWN_TYPE, preshared_word_schema},
+    {INTRODUCTION_TYPE, introduction_schema},
+    {INQUIRY_TYPE, inquiry_schema},
+    {INQUIRY_STATE_TYPE, inquiry_news_schema},
+    {INQUIRY_CANCEL_TYPE, inquiry_cancel_schema},
+    {PERMIT_ASK_TYPE, permit_ask_schema},
+    {PERMIT_GRANT_TYPE, permit_grant_schema},
+    {PERMIT_DENY_TYPE, permit_denial_schema},
+    {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema},
+    {SIGHTING_TYPE, sighting_schema},
+    {SIGHTING_TOLD_TYPE, sighting_told_schema},
+    {PRESHARED_TYPE, preshared_word_schema},
+    {PRESHARED_OWN_TYPE, preshared_word_schema},
+    {RENEWAL_TYPE, renewal_schema},
     {"invitation", invitation_message_schema},
 };
 

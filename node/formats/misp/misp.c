@@ -329,6 +329,7 @@ static bool gone(struct misp *misp, const struct misp_put *put, const char *bar)
 static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute) {
     struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids)};
     enum misp_form form = MISP_FORM_COUNT;
+    put.uncorrelated = yes(attribute->uncorrelated) || yes(event->uncorrelated);
     misp->index++;
     if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;

@@ -21,7 +21,7 @@ struct misp_sighting {
 
 struct misp_attribute {
     struct bytes uuid, type, category, value, comment, timestamp, to_ids, deleted, distribution, first_seen, last_seen, relation,
-        sharing_group;
+        sharing_group, uncorrelated;
     struct misp_span tags, sightings;
     struct { /* of its event, which a search for attributes answers beside each of them */
         struct bytes uuid, info, distribution, date;
@@ -54,6 +54,7 @@ enum misp_extra { MISP_PROPOSALS, MISP_REPORTS, MISP_REFERENCES, MISP_OPINIONS, 
 
 struct misp_event {
     struct bytes uuid, info, date, timestamp, threat_level, analysis, distribution, published, extends, sharing_group;
+    struct bytes uncorrelated;                /* disable_correlation */
     struct bytes group_name;                  /* of the sharing group */
     struct bytes organisation, creator;       /* names of the owner and of the creator (Orgc) */
     struct bytes organisation_id, creator_id; /* their UUIDs */

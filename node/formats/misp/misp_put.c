@@ -137,6 +137,7 @@ static void extension_out(struct json_out *json, const struct misp_put *put, enu
     text_out(json, "last_seen", attribute->last_seen);
     text_out(json, "updated", attribute->timestamp); /* the object's own time is also that of the event */
     json_out_keys(json, KEY("to_ids", put->to_ids));
+    if (put->uncorrelated) json_out_keys(json, KEY("disable_correlation", put->uncorrelated));
     json_out_object_end(json);
     if (put->object) extension_object(json, put);
     json_out_object_end(json);

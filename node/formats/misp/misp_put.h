@@ -23,6 +23,7 @@ struct misp_put {
     struct misp_value value; /* of MISP_USE_VALUE */
     enum tlp tlp;            /* the label from its tags and distribution */
     bool to_ids;
+    bool uncorrelated;                                /* the attribute or its event has disable_correlation */
     uint64_t stated_ms;                               /* when the attribute itself was changed last, */
     uint64_t modified_ms;                             /* and when it or its event was: the object also contains the event's data */
     uint64_t created_ms, seen_first_ms, seen_last_ms; /* seen: 0 when not said */

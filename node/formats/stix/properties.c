@@ -1,12 +1,14 @@
 #include "node/formats/stix/properties.h"
 
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/text/date.h"
 #include "node/formats/text/input.h"
 
 #include <string.h>
 
-#define EVENT    "extensions." MISP_EXTENSION ".event"
-#define IDENTITY "identity--"
+#define EVENT     "extensions." MISP_EXTENSION ".event"
+#define ATTRIBUTE "extensions." MISP_EXTENSION ".attribute"
+#define IDENTITY  "identity--"
 
 static struct bytes uuid_at(struct bytes text, const char *path, uint8_t room[static UUID_CHARS]) {
     const struct bytes uuid = jsonpick_string(text, path, room, UUID_CHARS);
@@ -29,3 +31,17 @@ struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]) 
 struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]) {
     return uuid_at(text, "event.uuid", room);
 }
+
+uint64_t property_moment_ms(struct bytes text, const char *path) {
+    uint8_t room[64];
+    uint64_t ms;
+    const struct bytes moment = jsonpick_string(text, path, room, sizeof room);
+    return moment.size > 0 && date_parse(&ms, moment, DATE_ORDER_UNKNOWN) == DATE_GOOD ? ms : 0;
+}
+
+uint64_t property_last_seen_ms(struct bytes text) {
+    const uint64_t ms = property_moment_ms(text, "last_seen");
+    return ms > 0 ? ms : property_moment_ms(text, ATTRIBUTE ".last_seen");
+}
+
+bool property_uncorrelated(struct bytes text) { return jsonpick_true(text, ATTRIBUTE ".disable_correlation"); }

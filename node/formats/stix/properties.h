@@ -1,4 +1,4 @@
-/* properties: reads an object's creator and MISP event from its JSON text. Each function returns a UUID as text, copied into
+/* properties: reads an object's creator, MISP event and times from its JSON text. A UUID is returned as text, copied into
    `room`; empty: the object names none. Pure. */
 #ifndef NODE_PROPERTIES_H
 #define NODE_PROPERTIES_H
@@ -11,5 +11,12 @@ struct bytes property_creator(struct bytes text, uint8_t room[static UUID_CHARS]
 struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]);
 /* Like property_event, for a withdrawn object, whose text the engine has replaced by its type, id and event. */
 struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]);
+
+/* The time at this path (jsonpick.h), in UTC or with an offset; 0: there is none. */
+uint64_t property_moment_ms(struct bytes text, const char *path);
+/* When the object's author last saw its values: `last_seen` of the object or of its MISP attribute; 0: it does not say. */
+uint64_t property_last_seen_ms(struct bytes text);
+/* Is the object a MISP attribute with `disable_correlation`? */
+bool property_uncorrelated(struct bytes text);
 
 #endif

@@ -4,6 +4,7 @@
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/values/valueset.h"
 
 #include <string.h>
 
@@ -101,7 +102,29 @@ static void on_indexed(void *context, struct bytes id, enum reference_kind kind)
     indexing->visit(indexing->context, id, kind);
 }
 
+struct bytes references_host(char out[static REFERENCES_HOST_BYTES], struct bytes host) {
+    static const uint8_t space[UUID_BYTES] = {0x3b, 0x7e, 0x52, 0xc1, 0x0a, 0x94, 0x4f, 0x6d,
+                                              0x9b, 0x28, 0xe5, 0x41, 0x73, 0xd0, 0x8c, 0x16};
+    uint8_t uuid[UUID_BYTES];
+    uuid_v5(uuid, space, host);
+    memcpy(out, REFERENCES_HOST, sizeof REFERENCES_HOST);
+    uuid_text(out + strlen(REFERENCES_HOST), uuid);
+    return bytes_of_text(out);
+}
+
+static void hosts_visit(const struct item *item, references_visit *visit, void *context) {
+    struct bytes before = {0};
+    char id[REFERENCES_HOST_BYTES];
+    for (size_t i = 0; i < item->observable_count; i++) {
+        if (item->observables[i].kind != OBSERVABLE_URL) continue;
+        const struct bytes host = valueset_url_host(item->observables[i].value);
+        if (host.size > 0 && !bytes_equal(host, before)) visit(context, references_host(id, host), REFERENCE_HOST);
+        before = host;
+    }
+}
+
 bool references_indexed(const struct item *item, references_visit *visit, void *context) {
+    hosts_visit(item, visit, context);
     struct indexing indexing = {.own_id = item->id, .visit = visit, .context = context};
     uint8_t event[] = REFERENCES_EVENT "00000000-0000-0000-0000-000000000000";
     if (property_event(item->text, event + strlen(REFERENCES_EVENT)).size > 0)

@@ -4,12 +4,18 @@
 
 #include "gossip/codec/schema.h"
 #include "gossip/records/item.h"
+#include "node/formats/text/uuid.h"
 
 #define REFERENCES_MAX         65536 /* limit on the references of one object; even an object of the largest size has fewer */
 #define REFERENCES_INDEXED_MAX 10000 /* the most references of one object that are indexed */
 
 /* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
 #define REFERENCES_EVENT "x-misp-event--"
+/* Prefix of the id that stands for a host. Objects with a URL on that host refer to it, so that they can be found by the host. */
+#define REFERENCES_HOST       "x-url-host--"
+#define REFERENCES_HOST_BYTES (sizeof REFERENCES_HOST + UUID_CHARS)
+/* Returns the id for a host name or an address in text form, written into `out`. */
+struct bytes references_host(char out[static REFERENCES_HOST_BYTES], struct bytes host);
 
 /* One reference of an object. A publishing command sends the engine a list of these after the object (CONTROL_ITEM_REFERS).
    `inside`: the referenced object is in the same input. */
@@ -23,6 +29,7 @@ SCHEMA_FOR(reference);
 enum reference_kind {
     REFERENCE_PROPERTY, /* in a property whose name ends in _ref or _refs, at any depth, other than a marking or a creator */
     REFERENCE_CREATOR,  /* in a property whose name ends in _by_ref: who made or changed the object */
+    REFERENCE_HOST,     /* not in the text: the id that stands for the host of one of its URLs */
     REFERENCE_OTHER     /* anywhere else: the object's own id, a marking, a custom property, a key */
 };
 
@@ -31,9 +38,10 @@ typedef void references_visit(void *context, struct bytes id, enum reference_kin
 /* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
 enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
 
-/* Visits the ids under which the store's index finds the object: its MISP event and, unless it is an indicator, all ids in its
-   text. Its own id, identities, markings and extension definitions are left out, because nearly every object names them. Stored
-   indexes depend on this choice. False: out of memory. Invalid JSON is no error: a partner may have signed any text. */
+/* Visits the ids under which the store's index finds the object: its MISP event, the hosts of its URLs and, unless it is an
+   indicator, all ids in its text. Its own id, identities, markings and extension definitions are left out, because nearly every
+   object names them. Stored indexes depend on this choice. False: out of memory. Invalid JSON is no error: a partner may have
+   signed any text. */
 bool references_indexed(const struct item *item, references_visit *visit, void *context) MUST_USE;
 /* True if references_indexed would visit `id` for this item. */
 bool references_include(const struct item *item, struct bytes id);

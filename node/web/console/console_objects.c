@@ -89,7 +89,6 @@ static bool question(struct console_ask *ask, struct buf *list, struct ask_look 
 
 /* Writes the member "score": {points, reports...} with all terms of the formula, so that it can be recalculated by hand. */
 static void score_put(struct score *score, struct buf *out) {
-    static const char *const words[] = {"counts", "copy", "expired", "harmless"};
     struct json_out json = json_out_of(out);
     score_end(score);
     json_out_object(&json);
@@ -101,7 +100,7 @@ static void score_put(struct score *score, struct buf *out) {
         const struct score_report *report = &score->reports[i];
         json_out_map(&json, KEY("author", report->author),
                      report->said ? KEY("confidence", report->confidence) : KEY_NIL("confidence"),
-                     KEY("counts", words[report->counts]), KEY("percent", (uint64_t)(100 * report->worth + 0.5)));
+                     KEY("counts", score_count_name(report->counts)), KEY("percent", (uint64_t)(100 * report->worth + 0.5)));
     }
     json_out_array_end(&json);
     json_out_object_end(&json);

@@ -19,7 +19,15 @@ function related(objects, value) {
     .map(([text]) => text);
 }
 
-const words = { counts: "score.counts", copy: "score.copy", expired: "score.expired", harmless: "score.harmless" };
+const words = {
+  counts: "score.counts",
+  copy: "score.copy",
+  expired: "score.expired",
+  harmless: "score.harmless",
+  mention: "score.mention",
+  retracted: "score.retracted",
+  "well-known": "score.known",
+};
 
 function summary(answer, value) {
   const objects = answer.objects,

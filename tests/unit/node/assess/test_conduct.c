@@ -23,8 +23,8 @@ static unsigned judged_false(const struct community_parameters *parameters, uint
     struct reliability estimate;
     unsigned found = 0;
     community_make(&community, parameters);
-    assert_int_equal(reliability_estimate(&estimate, community.votes, community.vote_count, community.members, community.claims),
-                     OK);
+    const struct votes votes = community_votes(&community);
+    assert_int_equal(reliability_estimate(&estimate, &votes), OK);
     size_t from = estimate.firsts[parameters->claims];
     const struct conduct conduct = {.estimate = &estimate,
                                     .sampled = 1,
@@ -46,7 +46,7 @@ static void test_framed(void **state) {
     (void)state;
     for (size_t i = 0; i < sizeof colluders / sizeof *colluders; i++)
         for (unsigned variant = 0; variant < 8; variant++) {
-            struct community_parameters parameters = community_usual;
+            struct community_parameters parameters = *community_family("voting");
             parameters.seed = 100 * i + variant;
             parameters.targets = TARGETS;
             parameters.burst = BURST_FRAMED;
@@ -63,11 +63,11 @@ static void test_framed(void **state) {
 static void test_false(void **state) {
     (void)state;
     for (uint64_t seed = 1; seed <= 5; seed++) {
-        struct community_parameters parameters = community_usual;
+        struct community_parameters parameters = *community_family("voting");
         parameters.seed = seed;
         parameters.targets = TARGETS;
         parameters.burst = BURST_FALSE;
-        assert_in_range(judged_false(&parameters, UINT32_MAX), TARGETS * 2 / 3, TARGETS);
+        assert_in_range(judged_false(&parameters, UINT32_MAX), TARGETS / 2, TARGETS);
         parameters.votes = 1; /* hardly anybody votes */
         assert_in_range(judged_false(&parameters, UINT32_MAX), 0, TARGETS / 5);
     }

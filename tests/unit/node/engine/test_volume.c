@@ -121,6 +121,22 @@ static void test_jump(void **state) {
     }
 }
 
+/* A few trial values are no measure for the first real list. That list is a measure for the next ones. */
+static void test_trial(void **state) {
+    static struct replay replay;
+    (void)state;
+    for (uint32_t days = VOLUME_DAYS_KNOWN; days < VOLUME_TRIAL_DAYS; days++) {
+        usual_days(&replay, days);
+        assert_int_equal(day_add(&replay, DAY + days, DAY + days, 2000), 0);
+        assert_true(day_add(&replay, DAY + days + 1, DAY + days + 1, 250000) > 240000);
+    }
+    memset(&replay, 0, sizeof replay);
+    for (uint32_t week = 0; week < 20; week++) assert_int_equal(day_add(&replay, DAY + 7 * week, DAY + 7 * week, 1), 0);
+    assert_int_equal(day_add(&replay, DAY + 140, DAY + 140, 2000), 0);
+    usual_days(&replay, VOLUME_TRIAL_DAYS);
+    assert_true(day_add(&replay, DAY + VOLUME_TRIAL_DAYS, DAY + VOLUME_TRIAL_DAYS, 2000) > 1900);
+}
+
 /* Neither backdated objects nor one object with very many values can hide a jump. */
 static void test_hidden(void **state) {
     static struct replay replay;
@@ -338,7 +354,7 @@ int main(void) {
         cmocka_unit_test(test_partners),    cmocka_unit_test(test_jump),        cmocka_unit_test(test_hidden),
         cmocka_unit_test(test_history),     cmocka_unit_test(test_past),        cmocka_unit_test(test_absence),
         cmocka_unit_test(test_first_days),  cmocka_unit_test(test_disk),        cmocka_unit_test(test_real_lists),
-        cmocka_unit_test(test_real_trails), cmocka_unit_test(test_real_events),
+        cmocka_unit_test(test_real_trails), cmocka_unit_test(test_real_events), cmocka_unit_test(test_trial),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

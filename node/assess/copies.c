@@ -1,0 +1,123 @@
+#include "node/assess/copies.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define ANYBODY UINT32_MAX
+
+/* A report, in the order of its source. */
+struct place {
+    struct copies_report *report;
+    struct copies_report *from, *to; /* all reports of the same claim */
+};
+
+void copies_free(struct copies *copies) {
+    free(copies->spans);
+    *copies = (struct copies){0};
+}
+
+static bool precedes(const struct copies_report *one, const struct copies_report *other) {
+    if (one->source == other->source) return false;
+    return one->stated_ms != other->stated_ms ? one->stated_ms < other->stated_ms : one->cursor < other->cursor;
+}
+
+/* With ANYBODY, returns the report itself if it repeats an earlier one. Otherwise returns the report by which `repeater` repeats
+   it. Null: there is no such repetition. */
+static struct copies_report *repetition(const struct place *place, uint32_t repeater) {
+    for (struct copies_report *other = place->from; other < place->to; other++) {
+        if (repeater == ANYBODY && precedes(other, place->report)) return place->report;
+        if (other->source == repeater && precedes(place->report, other)) return other;
+    }
+    return NULL;
+}
+
+static void run_mark(const struct place *from, const struct place *to, uint32_t repeater) {
+    for (; from < to; from++) {
+        struct copies_report *copy = repetition(from, repeater);
+        if (copy) copy->passed_on = true;
+    }
+}
+
+/* Finds the runs among one source's reports. A run ends at its best sum, once the sum has fallen too far below that. */
+static void runs_mark(const struct place *places, size_t count, uint32_t repeater) {
+    size_t start = 0, end = 0;
+    int64_t sum = 0, best = 0;
+    for (size_t i = 0; i < count; i++) {
+        sum += repetition(&places[i], repeater) ? 1 : -COPIES_GAP;
+        if (sum > best) {
+            best = sum;
+            end = i + 1;
+        }
+        if (sum > 0 && best - sum < COPIES_RUN && i + 1 < count) continue;
+        if (best >= COPIES_RUN) run_mark(places + start, places + end, repeater);
+        start = i + 1;
+        sum = best = 0;
+    }
+}
+
+/* `repeats`: room for a count for each source. */
+static void source_search(const struct place *places, size_t count, size_t *repeats, uint32_t source_count) {
+    memset(repeats, 0, source_count * sizeof *repeats);
+    for (size_t i = 0; i < count; i++)
+        for (const struct copies_report *other = places[i].from; other < places[i].to; other++)
+            repeats[other->source] += precedes(places[i].report, other);
+    runs_mark(places, count, ANYBODY);
+    for (uint32_t repeater = 0; repeater < source_count; repeater++)
+        if (repeats[repeater] >= COPIES_RUN) runs_mark(places, count, repeater);
+}
+
+static int place_order(const void *a, const void *b) {
+    const struct copies_report *x = ((const struct place *)a)->report, *y = ((const struct place *)b)->report;
+    if (x->source != y->source) return x->source < y->source ? -1 : 1;
+    if (x->cursor != y->cursor) return x->cursor < y->cursor ? -1 : 1;
+    return (x > y) - (x < y);
+}
+
+static enum err spans_make(struct copies *out, const struct place *places, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        const struct copies_report *report = places[i].report;
+        if (!report->passed_on) continue;
+        if (i > 0 && places[i - 1].report->passed_on && places[i - 1].report->source == report->source) {
+            out->spans[out->count - 1].last = report->cursor;
+            continue;
+        }
+        struct copies_span *grown = array_room(out->spans, out->count, &out->capacity, sizeof *grown);
+        if (!grown) return ERR_MEMORY;
+        out->spans = grown;
+        out->spans[out->count++] = (struct copies_span){report->source, report->cursor, report->cursor};
+    }
+    return OK;
+}
+
+enum err copies_find(struct copies *out, struct copies_report *reports, size_t count, uint32_t source_count) {
+    struct place *places = calloc(count + 1, sizeof *places);
+    size_t *repeats = calloc(source_count + 1u, sizeof *repeats);
+    enum err err = ERR_MEMORY;
+    *out = (struct copies){0};
+    if (places && repeats) {
+        for (size_t from = 0, to; from < count; from = to) {
+            for (to = from; to < count && reports[to].claim == reports[from].claim;) to++;
+            for (size_t i = from; i < to; i++) places[i] = (struct place){&reports[i], reports + from, reports + to};
+        }
+        qsort(places, count, sizeof *places, place_order);
+        for (size_t from = 0, to; from < count; from = to) {
+            for (to = from; to < count && places[to].report->source == places[from].report->source;) to++;
+            source_search(places + from, to - from, repeats, source_count);
+        }
+        err = spans_make(out, places, count);
+    }
+    free(places);
+    free(repeats);
+    return err;
+}
+
+static int span_compare(const void *key, const void *element) {
+    const struct copies_span *sought = key, *span = element;
+    if (sought->source != span->source) return sought->source < span->source ? -1 : 1;
+    return sought->first < span->first ? -1 : sought->first > span->last;
+}
+
+bool copies_have(const struct copies *copies, uint32_t source, uint64_t cursor) {
+    const struct copies_span sought = {source, cursor, cursor};
+    return copies->count > 0 && bsearch(&sought, copies->spans, copies->count, sizeof sought, span_compare);
+}

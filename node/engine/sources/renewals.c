@@ -1,0 +1,196 @@
+#include "node/engine/sources/renewals.h"
+
+#include "gossip/codec/schema_table.h"
+#include "gossip/statements/renewal.h"
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define MINUTE_MS    (60 * 1000ull)
+#define FRESH_MS     (60 * MINUTE_MS)           /* an item that was published this recently needs no renewal */
+#define REPEAT_MS    (6 * 60 * MINUTE_MS)       /* the same renewal goes to the same readers at most this often */
+#define KEPT_MS      (30 * 24 * 60 * MINUTE_MS) /* lifetime of the statement; its effect lasts */
+#define NOTES_MAX    1024                       /* blocks whose renewals are collected at a time */
+#define SENT_SLOTS   4096
+#define ROWS_MAX     8192 /* of up to 16 KiB each */
+#define ROWS_OF_EACH 2048 /* blocks of one other agency; its oldest rows make room */
+#define TIME_BYTES   4
+
+SCHEMA(renewal_row, FIXED(node_id), UINT(seq), BIN(minutes));
+
+struct note {
+    uint64_t seq;
+    struct buf items; /* as in struct renewal */
+};
+
+struct renewals {
+    struct records rows;
+    struct note notes[NOTES_MAX];
+    size_t note_count;
+    struct buf agencies; /* ids of the recipients of the publication that the notes are from */
+    struct sent {
+        uint64_t hash, at_ms; /* of a renewal with its readers, and the wall time at which it was sent */
+    } sent[SENT_SLOTS];
+};
+
+static void zeros_append(struct buf *buf, size_t size) {
+    while (buf->size < size && !buf->failed) buf_put_u8(buf, 0);
+}
+
+/* --- the author --- */
+
+static struct note *note_of(struct engine *engine, struct renewals *renewals, uint64_t seq) {
+    for (size_t i = renewals->note_count; i > 0; i--)
+        if (renewals->notes[i - 1].seq == seq) return &renewals->notes[i - 1];
+    if (renewals->note_count == NOTES_MAX) renewals_send(engine);
+    renewals->notes[renewals->note_count] = (struct note){.seq = seq};
+    return &renewals->notes[renewals->note_count++];
+}
+
+void renewals_note(struct engine *engine, const struct publication *publication) {
+    struct renewals *renewals = renewals_of(engine);
+    const struct buf *same = &publisher_of(engine)->same;
+    if (!bytes_equal(bytes_of_buf(&renewals->agencies), bytes_of_buf(&publication->agencies))) {
+        renewals_send(engine);
+        buf_clear(&renewals->agencies);
+        buf_put(&renewals->agencies, bytes_of_buf(&publication->agencies));
+    }
+    for (size_t at = 0; at < same->size; at += 16) {
+        struct page_head head;
+        struct item held;
+        struct bytes encoded;
+        const uint64_t cursor = get_be64(same->data + at);
+        if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
+        const uint64_t index = head.item_first + cursor - head.cursor;
+        if (index >= BLOCK_ITEMS_MAX || engine_wall_ms(engine) < head.arrived_ms + FRESH_MS) continue;
+        struct buf *items = &note_of(engine, renewals, head.seq)->items;
+        zeros_append(items, index / 8 + 1);
+        if (!items->failed) items->data[index / 8] |= (uint8_t)(1u << index % 8);
+    }
+}
+
+/* Appends the ids of the publication's recipients that can read the block. */
+static enum err readers_find(struct engine *engine, const struct renewals *renewals, uint64_t seq, struct buf *out) {
+    struct buf nodes = {0};
+    const enum err err = recall_block_readers(engine, seq, &nodes);
+    for (size_t at = 0; err == OK && at < renewals->agencies.size; at += AGENCY_ID_BYTES) {
+        const struct agency *agency = engine_agency(engine, renewals->agencies.data + at);
+        if (agency && exchange_is_reader(agency, bytes_of_buf(&nodes))) buf_put_raw(out, agency->id, AGENCY_ID_BYTES);
+    }
+    buf_free(&nodes);
+    return err == OK ? buf_result(out) : err;
+}
+
+static enum err note_send(struct engine *engine, struct renewals *renewals, const struct note *note) {
+    uint8_t hash[HASH_BYTES];
+    struct buf readers = {0};
+    const uint64_t now_ms = engine_wall_ms(engine);
+    const struct renewal renewal = {note->seq, now_ms, bytes_of_buf(&note->items)};
+    enum err err = note->items.failed ? ERR_MEMORY : readers_find(engine, renewals, note->seq, &readers);
+    hash_of(hash, RENEWAL_TYPE, renewal.items, bytes_of_buf(&readers));
+    const struct sent now = {get_be64(hash) ^ note->seq, now_ms};
+    struct sent *before = &renewals->sent[now.hash % SENT_SLOTS];
+    if (err == OK && (before->hash != now.hash || now_ms - before->at_ms >= REPEAT_MS)) {
+        const struct statement statement = {.type = RENEWAL_TYPE,
+                                            .schema = renewal_schema(),
+                                            .record = &renewal,
+                                            .agencies = readers.data,
+                                            .agency_count = readers.size / AGENCY_ID_BYTES,
+                                            .tlp = TLP_AMBER_STRICT,
+                                            .carriage = CARRIAGE_DIRECT,
+                                            .valid_until_ms = now_ms + KEPT_MS};
+        err = recipients_say(engine, NULL, &statement);
+        if (err == OK) *before = now;
+    }
+    buf_free(&readers);
+    return err;
+}
+
+void renewals_send(struct engine *engine) {
+    struct renewals *renewals = renewals_of(engine);
+    enum err failure = OK;
+    for (size_t i = 0; i < renewals->note_count; i++) {
+        const enum err err = note_send(engine, renewals, &renewals->notes[i]);
+        if (err != OK) failure = err;
+        buf_free(&renewals->notes[i].items);
+    }
+    renewals->note_count = 0;
+    if (failure != OK) engine_notice(engine, "values that were published again could not be renewed: %s", err_text(failure));
+}
+
+/* --- the readers --- */
+
+/* Returns the index of the block's row, or SIZE_MAX. A row's mark is its block's number. */
+static size_t row_find(const struct records *rows, const uint8_t *node_id, uint64_t seq, struct renewal_row *row) {
+    for (size_t i = 0; i < rows->count; i++)
+        if (rows->rows[i].mark == seq && renewal_row_read(row, records_at(rows, i)) &&
+            memcmp(row->node_id, node_id, NODE_ID_BYTES) == 0)
+            return i;
+    return SIZE_MAX;
+}
+
+static bool may_go(const void *context, struct bytes value) {
+    (void)context;
+    (void)value;
+    return true;
+}
+
+void renewal_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct records *rows = &renewals_of(engine)->rows;
+    struct renewal renewal;
+    struct renewal_row row;
+    struct buf minutes = {0};
+    if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
+    const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
+    const size_t at = row_find(rows, seen->node_id, renewal.seq, &row);
+    if (at != SIZE_MAX) buf_put(&minutes, row.minutes);
+    zeros_append(&minutes, renewal.items.size * 8 * TIME_BYTES);
+    for (size_t i = 0; i < 8 * renewal.items.size && !minutes.failed; i++) {
+        uint8_t *time = minutes.data + i * TIME_BYTES;
+        if ((renewal.items.data[i / 8] >> i % 8 & 1) && get_be32(time) < minute) put_be32(time, minute);
+    }
+    row = (struct renewal_row){.seq = renewal.seq, .minutes = bytes_of_buf(&minutes)};
+    memcpy(row.node_id, seen->node_id, NODE_ID_BYTES);
+    const struct records_cause cause = {seen->agency_id, may_go, NULL};
+    const enum err err = minutes.failed ? ERR_MEMORY : records_keep(rows, batch, at, renewal_row_schema(), &row, &cause);
+    if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = renewal.seq;
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory for a renewal");
+    buf_free(&minutes);
+}
+
+uint64_t renewals_last_ms(const struct engine *engine, const struct object_view *view) {
+    const struct renewals *renewals = renewals_of(engine);
+    const uint64_t at = (view->head.item_first + view->cursor - view->head.cursor) * TIME_BYTES;
+    struct renewal_row row;
+    if (!renewals || view->via || row_find(&renewals->rows, view->head.node_id, view->head.seq, &row) == SIZE_MAX) return 0;
+    return at + TIME_BYTES <= row.minutes.size ? get_be32(row.minutes.data + at) * MINUTE_MS : 0;
+}
+
+/* --- the module --- */
+
+enum err renewals_load(struct engine *engine) {
+    struct renewals *renewals = calloc(1, sizeof *renewals);
+    struct renewal_row row;
+    if (!renewals) return ERR_MEMORY;
+    renewals_set(engine, renewals);
+    renewals->rows = (struct records){.max = ROWS_MAX, .each_max = ROWS_OF_EACH};
+    const enum err err = records_load(&renewals->rows, engine->store, META_RENEWAL, engine->agency_id);
+    for (size_t i = 0; i < renewals->rows.count; i++)
+        if (renewal_row_read(&row, records_at(&renewals->rows, i))) renewals->rows.rows[i].mark = row.seq;
+    return err;
+}
+
+void renewals_free(struct engine *engine) {
+    struct renewals *renewals = renewals_of(engine);
+    if (!renewals) return;
+    for (size_t i = 0; i < renewals->note_count; i++) buf_free(&renewals->notes[i].items);
+    records_free(&renewals->rows);
+    buf_free(&renewals->agencies);
+    free(renewals);
+    renewals_set(engine, NULL);
+}
