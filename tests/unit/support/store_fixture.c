@@ -41,7 +41,11 @@ static void directory_remove(const char *path) {
     DIR *directory = opendir(path);
     if (directory == NULL) return;
     const struct dirent *entry;
-    while ((entry = readdir(directory)) != NULL) (void)unlinkat(dirfd(directory), entry->d_name, 0);
+    while ((entry = readdir(directory)) != NULL) {
+        char below[1024];
+        if (unlinkat(dirfd(directory), entry->d_name, 0) == 0 || entry->d_type != DT_DIR || entry->d_name[0] == '.') continue;
+        if (snprintf(below, sizeof below, "%s/%s", path, entry->d_name) < (int)sizeof below) directory_remove(below);
+    }
     closedir(directory);
     (void)rmdir(path);
 }
