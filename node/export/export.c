@@ -205,6 +205,8 @@ bool export_carries_values(struct bytes type) {
 
 /* The verdict on an object's text, in the terms of an export's report. */
 static enum export_reason reason_of(enum verdict_reason verdict, const struct item *item) {
+    /* An observation (in MISP: an attribute without to_ids) is not a request to block the value. */
+    if (bytes_equal_text(item->type, "observed-data")) return EXPORT_OBSERVED;
     switch (verdict) {
     case VERDICT_REPORTED: return EXPORT_FITS;
     case VERDICT_REVOKED: return EXPORT_REVOKED;
@@ -215,7 +217,7 @@ static enum export_reason reason_of(enum verdict_reason verdict, const struct it
     case VERDICT_UNSOUND: return EXPORT_UNSOUND;
     case VERDICT_NOT_YET_VALID: return EXPORT_FUTURE;
     case VERDICT_EXPIRED: return EXPORT_EXPIRED;
-    default: return bytes_equal_text(item->type, "observed-data") ? EXPORT_OBSERVED : EXPORT_OBSERVABLE;
+    default: return EXPORT_OBSERVABLE;
     }
 }
 
