@@ -1,8 +1,8 @@
-/* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure.
-   A token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
-   name, hash, label, rights (letters: r read, w write, p --misp-published), expiry (milliseconds, 0: none), requests per second, collections
-   ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for none) and, if the token is bound to
-   a client certificate, the certificate's fingerprint (SHA-256, hexadecimal). */
+/* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure. A
+   token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
+   name, hash, label, rights (letters: r read, w write, p --misp-published, s --sightings), expiry (milliseconds, 0: none),
+   requests per second, collections ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for
+   none) and, if the token is bound to a client certificate, the certificate's fingerprint (SHA-256, hexadecimal). */
 #ifndef NODE_TOKENS_H
 #define NODE_TOKENS_H
 
@@ -32,6 +32,7 @@ struct token {
     enum tlp label_max; /* CLEAR to AMBER_STRICT */
     bool read, write;
     bool misp_published;     /* its MISP feed marks events above TLP:CLEAR as published too */
+    bool sightings;          /* it may report sightings */
     uint64_t expires_ms;     /* 0: no end */
     unsigned rate;           /* requests a second, from 1 */
     unsigned collections;    /* a bit for each of labels, and COLLECTION_ALL */
@@ -48,7 +49,8 @@ struct tokens {
     struct buf text;
 };
 
-/* Reads a file. ERR_SYNTAX with the number of the bad line, ERR_LIMIT, ERR_MEMORY; release with tokens_free, also after an error. */
+/* Reads a file. ERR_SYNTAX with the number of the bad line, ERR_LIMIT, ERR_MEMORY; release with tokens_free, also after an
+   error. */
 enum err tokens_parse(struct tokens *out, struct bytes file, size_t *line) MUST_USE;
 void tokens_free(struct tokens *tokens);
 void token_write(struct buf *out, const struct token *token); /* one line */
@@ -60,7 +62,8 @@ const struct token *tokens_of_hash(const struct tokens *tokens, const uint8_t ha
 const struct token *tokens_of_certificate(const struct tokens *tokens, const uint8_t fingerprint[static TOKENS_FINGERPRINT]);
 
 void token_hash(uint8_t out[static HASH_BYTES], struct bytes text);
-/* The web process holds marks in place of the hashes, and shows the engine the hash of the token that it was sent: from a mark nobody makes one. */
+/* The web process holds marks in place of the hashes, and shows the engine the hash of the token that it was sent: from a mark
+   nobody makes one. */
 void token_mark(uint8_t out[static HASH_BYTES], const uint8_t hash[static HASH_BYTES]);
 /* The web process identifies a request's sender to the engine by one of these bytes, followed by a token's hash, the fingerprint of
    a client certificate, or the hash of a user's session. */
@@ -71,8 +74,8 @@ void token_mark(uint8_t out[static HASH_BYTES], const uint8_t hash[static HASH_B
 /* The text of 32 random bytes. */
 void token_text(char out[static TOKENS_TEXT_BYTES], const uint8_t random[static 32]);
 
-/* Into token->collections and token->scope, a view: "all,green,group:nightfall". ERR_NOT_FOUND for a name that no collection has; ERR_LIMIT.
-   Whether there is such a group the node knows, when the token is used. */
+/* Into token->collections and token->scope, a view: "all,green,group:nightfall". ERR_NOT_FOUND for a name that no collection
+   has; ERR_LIMIT. Whether there is such a group the node knows, when the token is used. */
 enum err collections_parse(struct token *token, struct bytes text) MUST_USE;
 /* 64 hexadecimal digits, with or without colons between each two. */
 bool fingerprint_parse(uint8_t out[static TOKENS_FINGERPRINT], struct bytes text);
@@ -90,7 +93,8 @@ bool token_groups_all(const struct token *token);
 bool token_groups_some(const struct token *token);
 /* The next name or id of a group in a scope; false: there is no other. `rest` begins as token->scope. */
 bool token_group_next(struct bytes *rest, struct bytes *group);
-/* ... of this one, going by its name now (node/engine/policy/group_names.h says which group the name means)? A token names a group by its name, or by at least 8 digits of its id. */
+/* ... of this one, going by its name now (node/engine/policy/group_names.h says which group the name means)? A token names a
+   group by its name, or by at least 8 digits of its id. */
 bool token_group(const struct token *token, struct bytes name, const uint8_t id[static HASH_BYTES]);
 
 #endif

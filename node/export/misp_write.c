@@ -6,6 +6,7 @@
 #include "node/formats/values/observable.h"
 
 #include <gnutls/crypto.h>
+#include <sodium.h>
 #include <string.h>
 
 #define MD5_BYTES 16
@@ -58,13 +59,14 @@ void misp_write_attribute(struct json_out *json, const struct misp_written *attr
     json_out_key(json, "timestamp");
     json_out_digits(json, attribute->time_s);
     if (!back) {
-        misp_tags(json, attribute->item, attribute->tlp, NULL);
+        misp_tags(json, attribute->item, attribute->tlp, attribute->tags == MISP_TAGS_FEED ? NULL : &(struct misp_own_tags){0});
         return;
     }
     text_write(json, "first_seen", back->first_seen);
     text_write(json, "last_seen", back->last_seen);
     if (back->object_uuid.size > 0) text_write(json, "object_relation", back->relation);
-    const struct misp_own_tags tags = {back->labels, back->label_count - back->event_labels, attribute->labels_before};
+    const size_t left_out = attribute->tags == MISP_TAGS_WITH_EVENT ? 0 : back->event_labels;
+    const struct misp_own_tags tags = {back->labels, back->label_count - left_out, attribute->labels_before};
     misp_tags(json, attribute->item, attribute->tlp, &tags);
 }
 
@@ -84,9 +86,14 @@ static void hash_write(struct buf *out, struct bytes value, const char *event_uu
     buf_put_format(out, "%s,%s\n", hex, event_uuid);
 }
 
+bool misp_written_composite(const struct misp_written *attribute) {
+    const struct bytes type = attribute->type;
+    return (type.size > 0 && memchr(type.data, '|', type.size)) || bytes_equal_text(type, "malware-sample");
+}
+
 void misp_write_hashes(struct buf *out, const struct misp_written *attribute, const char *event_uuid) {
-    const struct bytes type = attribute->type, value = attribute->value;
-    const bool composite = (type.size > 0 && memchr(type.data, '|', type.size)) || bytes_equal_text(type, "malware-sample");
+    const struct bytes value = attribute->value;
+    const bool composite = misp_written_composite(attribute);
     for (size_t i = 0, start = 0; i <= value.size; i++) {
         if (i < value.size && (!composite || value.data[i] != '|')) continue;
         hash_write(out, bytes_of(value.data + start, i - start), event_uuid);
@@ -107,6 +114,29 @@ void misp_write_creator(struct json_out *json, struct bytes author) {
     misp_made_uuid(uuid, "organisation", author, bytes_of(NULL, 0));
     json_out_key(json, "Orgc");
     json_out_map(json, KEY("name", author), KEY("uuid", uuid));
+}
+
+uint64_t misp_decimal_id(const uint8_t uuid[static UUID_BYTES]) {
+    static const uint8_t key[crypto_shorthash_KEYBYTES];
+    uint8_t hash[crypto_shorthash_BYTES];
+    crypto_shorthash(hash, uuid, UUID_BYTES, key);
+    return get_be64(hash) >> 11 | 1;
+}
+
+void misp_write_id(struct json_out *json, const char *key, const uint8_t uuid[static UUID_BYTES]) {
+    json_out_key(json, key);
+    json_out_digits(json, misp_decimal_id(uuid));
+}
+
+void misp_write_creator_ids(struct json_out *json, struct bytes author) {
+    char text[UUID_CHARS + 1];
+    uint8_t uuid[UUID_BYTES];
+    misp_made_uuid(text, "organisation", author, bytes_of(NULL, 0));
+    if (!uuid_parse(uuid, bytes_of_text(text))) return;
+    misp_write_id(json, "org_id", uuid);
+    misp_write_id(json, "orgc_id", uuid);
+    json_out_key(json, "Org");
+    json_out_map(json, KEY("name", author), KEY("uuid", text));
 }
 
 void misp_write_event_tags(struct json_out *json, const struct misp_back *back) {

@@ -5,6 +5,14 @@
 
 #include "node/formats/json/json_out.h"
 #include "node/formats/misp/misp_back.h"
+#include "node/formats/text/uuid.h"
+
+/* Which tags an attribute has. */
+enum misp_tags_wanted {
+    MISP_TAGS_FEED, /* its own, or none if it would only repeat the event's label */
+    MISP_TAGS_OWN,
+    MISP_TAGS_WITH_EVENT
+};
 
 /* One attribute: a value of an object, or the attribute that an object was made from. */
 struct misp_written {
@@ -17,10 +25,12 @@ struct misp_written {
     uint64_t time_s;
     unsigned distribution;  /* the widest that the reader asks for, 0 to 3 */
     unsigned labels_before; /* TLP tags that the reader has to remove from the attribute, as bits of enum tlp */
+    enum misp_tags_wanted tags;
 };
 
 /* Sets type, category and value: from `back` if there is one, else from the item's value `index`, whose text goes to `room`. */
 void misp_written_value(struct misp_written *attribute, size_t index, struct buf *room);
+bool misp_written_composite(const struct misp_written *attribute); /* its value has two parts with a bar between */
 void misp_write_attribute(struct json_out *json, const struct misp_written *attribute);
 /* An attribute that is gone. It overwrites the value that a MISP holds. */
 void misp_write_deleted(struct json_out *json, const char *uuid, bool in_object, uint64_t time_s);
@@ -33,6 +43,12 @@ void misp_write_object(struct json_out *json, const struct misp_back *back);
 void misp_write_creator(struct json_out *json, struct bytes author);
 /* The event's tags other than TLP, as elements of an array. */
 void misp_write_event_tags(struct json_out *json, const struct misp_back *back);
+
+/* MISP's API has a number beside each UUID. This one follows from the UUID, so all nodes agree on it. It has at most 53 bits. */
+uint64_t misp_decimal_id(const uint8_t uuid[static UUID_BYTES]);
+void misp_write_id(struct json_out *json, const char *key, const uint8_t uuid[static UUID_BYTES]);
+/* The members org_id, orgc_id and Org of an event of this author. */
+void misp_write_creator_ids(struct json_out *json, struct bytes author);
 
 /* The widest distribution that a label allows (core format 2.2.1.14), and at most `wanted`. */
 unsigned misp_distribution(enum tlp tlp, unsigned wanted);

@@ -80,8 +80,14 @@ enum MHD_Result web_error(struct web_request *request, unsigned status, const ch
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     snprintf(number, sizeof number, "%u", status);
-    json_out_map(&json, KEY("title", status_title(status)), KEY("description", text), KEY("http_status", number));
-    if (status == MHD_HTTP_UNAUTHORIZED) {
+    if (request->foreign_api) {
+        answer.type = "application/json; charset=UTF-8";
+        if (status == MHD_HTTP_UNAUTHORIZED) answer.status = MHD_HTTP_FORBIDDEN; /* as MISP and CrowdSec refuse a key */
+        json_out_map(&json, KEY("name", text), KEY("message", text), KEY("url", request->url));
+    } else {
+        json_out_map(&json, KEY("title", status_title(status)), KEY("description", text), KEY("http_status", number));
+    }
+    if (answer.status == MHD_HTTP_UNAUTHORIZED) {
         answer.headers[at++] = "WWW-Authenticate";
         answer.headers[at++] = "Bearer realm=\"Comity\"";
         answer.headers[at++] = "WWW-Authenticate";

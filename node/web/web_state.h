@@ -115,8 +115,8 @@ struct web_record {
 };
 /* False ends the page here: this object and what follows are not taken. */
 typedef bool web_visit(void *context, const struct web_record *record);
-/* Asks for the objects that the filter lets through, of these labels; all up to end->after was looked at. ERR_CLOSED, ERR_MEMORY; ERR_CORRUPT: the engine
-   refuses. */
+/* Asks for the objects that the filter lets through, of these labels; all up to end->after was looked at. ERR_CLOSED,
+   ERR_MEMORY; ERR_CORRUPT: the engine refuses. */
 enum err web_page(struct web *web, const struct taxii_filter *filter, unsigned labels, web_visit *visit, void *context,
                   struct told_page_end *end) MUST_USE;
 
@@ -166,6 +166,7 @@ struct web_request {
     size_t body_bytes;       /* counted in web->bodies_bytes and the share */
     bool bodied;             /* the method has a body: the sender was checked before the body was read */
     bool console;            /* of a browser (node/web/console/console.h): it has a session, and no token */
+    bool foreign_api;        /* it is for MISP's or CrowdSec's API, which have their own keys and errors */
     unsigned refused;        /* the body is not taken: with this status; 0: it is */
 };
 

@@ -1,9 +1,10 @@
-"""verdicts: what a firewall's polls, a whole list and `comity match` cost at a node that holds reports with relationships from five
+"""verdicts: what a firewall's polls, a whole list, `comity match` and MISP's clients cost at a node that holds reports from five
 authors, and how fast it takes publications compared with the last release.
 
 BENCH_VERDICT_OBJECTS gives other numbers of objects, with commas between them. BENCH_VERDICT_BESIDE names the program to compare
 with; by default the last release is built."""
 import base64
+import functools
 import http.client
 import json
 import os
@@ -25,6 +26,7 @@ INDICATORS = 24  # of a report. With as many relationships, its malware and itse
 REPORT_OBJECTS = 2 * INDICATORS + 2
 BUNDLE_REPORTS = 200
 POLLS = 200
+LOOK_UPS = 2000
 TURNS = 5
 WHEN = "2026-01-05T00:00:00.000Z"
 
@@ -158,6 +160,39 @@ def lists_measure(bench: Any, node: Node, firewall: Firewall, reports: int) -> N
         firewall.changes(count * INDICATORS)
 
 
+def misp_measure(bench: Any, node: Node, client: Firewall, reports: int) -> None:
+    """The MISP feed's manifest, and look-ups of single values over one kept connection."""
+    def add(name: str, unit: str, value: float, **target: float) -> None:
+        bench.table.add("%s, %d objects" % (name, reports * REPORT_OBJECTS), unit, [value], **target)
+
+    def ask(path: str) -> http.client.HTTPResponse:
+        client.connection.request("GET", path, headers=client.headers)
+        answer = client.connection.getresponse()
+        client.body = answer.read()
+        return answer
+
+    def look_ups(pattern: str, hits: int) -> None:
+        for turn in range(LOOK_UPS):
+            begun = time.monotonic()
+            ask("/attributes/restSearch/value:" + pattern % (turn * 7919 % reports * INDICATORS + 1))
+            waits.append(time.monotonic() - begun)
+            if len(json.loads(client.body)["response"]["Attribute"]) != hits:
+                raise RuntimeError("a look-up got %r" % client.body[:200])
+
+    def current() -> bool:
+        return ask("/misp/manifest.json").getheader("X-Comity-Current") == "true"
+
+    client.connection.close()
+    add("MISP feed: first manifest", "s of CPU", cost(node, lambda: wait_until(current, 3600)))
+    add("MISP feed: manifest", "s of CPU", cost(node, current), at_most=1)
+    for name, pattern, hits in (("held", "h%08d.example", 1), ("unknown", "u%08d.example", 0)):
+        waits: list[float] = []
+        used = cost(node, functools.partial(look_ups, pattern, hits))
+        add("restSearch of %s values" % name, "a CPU second", LOOK_UPS / used, at_least=2000)
+        add("  99 % of them within", "ms", 1000 * sorted(waits)[LOOK_UPS * 99 // 100], at_most=10)
+    add("memory of the web process", "MB", web_peak_mb(node), at_most=200)
+
+
 def publishing_measure(bench: Any, old: str) -> None:
     """The two programs take turns. The node's later background work counts too."""
     nodes = []
@@ -202,6 +237,7 @@ def figure(bench: Any, numbers: list[int], say: Callable[[str], None]) -> None:
             node.start()
             settle(node)
             lists_measure(bench, node, firewall, reports)
+            misp_measure(bench, node, firewall, reports)
     finally:
         for each in authors + [node]:
             each.stop()

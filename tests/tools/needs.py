@@ -55,6 +55,7 @@ JUDGES = {
     unpack.Judge("suricata", ("suricata",), backports_in="bookworm"): r'(which\(|\[)"suricata"|suricata -T',
     unpack.Judge("unbound", ("unbound-checkconf",)): r"unbound-checkconf",
     unpack.Judge("bind9-utils", ("named-checkzone",)): r"named-checkzone",
+    unpack.Judge("crowdsec-custom-bouncer", ("crowdsec-custom-bouncer",)): r"crowdsec-custom-bouncer",
     unpack.Judge("nftables", ("nft",)): r'"nft",',
     unpack.Judge("prometheus", ("promtool",)): r"promtool",
     unpack.Judge("systemd", ("systemd-analyze", "systemd-sysusers", "systemd-tmpfiles")): r"systemd-analyze",

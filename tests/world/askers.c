@@ -177,6 +177,7 @@ static unsigned cursors_of(const struct asker *asker, enum frame_type type, cons
     case FRAME_ASK_PAGE: return 1u << 1;
     /* Element 5 is a hash over the asker's groups, whose ids are random. */
     case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2 | (asker->principal.scope.count > 0 ? 1u << 5 : 0);
+    case FRAME_ASK_MISP_SEARCH: return 1u << 2;
     case FRAME_ASK_COMMIT: return 1u << 3;
     /* the reply to `newest` is an array of two cursors */
     case FRAME_ASK_LOOK: return done->body.size > 0 && done->body.data[0] == 0x92 ? 1u << 0 | 1u << 1 : 0;

@@ -1,6 +1,7 @@
 /* comity token: who may use the web process. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/access/access_change.h"
+#include "node/cmd/access/token_settings.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/dir.h"
@@ -71,9 +72,11 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
     token->read = command_has(invocation, "read") || !command_has(invocation, "write");
     token->write = command_has(invocation, "write");
     token->misp_published = command_has(invocation, "misp-published");
+    token->sightings = command_has(invocation, "sightings");
     token->recipients = bytes_of_text(to ? to : "-");
     bool group = !token_groups_all(token) && token_groups_some(token);
     if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
+    if (token->sightings && !token->read) return command_usage(invocation, "--sightings needs --read");
     if (to && !token->write) return command_usage(invocation, "--publish-to needs --write");
     if (token->write && !to && !group)
         return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
@@ -116,9 +119,30 @@ static enum outcome token_options(const struct invocation *invocation, struct to
     return token_rights(invocation, token);
 }
 
+static void settings_put(struct buf *out, const struct invocation *invocation, const struct token *token, const char *text) {
+    struct config config;
+    struct buf settings = {0}, address = {0};
+    struct json_out json = json_out_of(out);
+    /* The token is stored by now, so it is printed even if the address is not known. */
+    if (setup_config(invocation, &config) != OUTCOME_SUCCESS) memset(&config, 0, sizeof config);
+    token_settings_address(&address, &config);
+    token_settings_write(invocation->json ? &settings : out, token_tool_find(command_value(invocation, "for")), token, text,
+                         &config, invocation->dir);
+    if (invocation->json) {
+        json_out_map(&json, KEY("name", token->name), KEY("token", text), KEY("url", bytes_of_buf(&address)),
+                     KEY("settings", bytes_of_buf(&settings)));
+        json_out_line(&json);
+    }
+    secret_wipe(settings.data, settings.capacity);
+    buf_free(&settings);
+    buf_free(&address);
+}
+
 static void token_say(const struct invocation *invocation, const struct token *token, const char *text) {
     struct buf out = {0};
-    if (invocation->json) {
+    if (command_has(invocation, "for")) {
+        settings_put(&out, invocation, token, text);
+    } else if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_map(&json, KEY("name", token->name), KEY("token", text));
         json_out_line(&json);
@@ -149,6 +173,8 @@ static enum outcome add(const struct invocation *invocation) {
     if (!fields_name_valid(token.name))
         return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
                              invocation->arguments[1]);
+    const char *tool = command_value(invocation, "for");
+    if (tool && !token_tool_find(tool)) return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
     enum outcome outcome = token_options(invocation, &token);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = tokens_load(invocation, &held, true);
@@ -179,7 +205,7 @@ static enum outcome add(const struct invocation *invocation) {
 static void token_json(struct json_out *json, const struct token *token) {
     json_out_object(json);
     json_out_keys(json, KEY("name", token->name), KEY("max_label", tlp_name(token->label_max)), KEY("read", token->read),
-                  KEY("write", token->write), KEY("misp_published", token->misp_published));
+                  KEY("write", token->write), KEY("misp_published", token->misp_published), KEY("sightings", token->sightings));
     json_out_key(json, "collections");
     json_out_array(json);
     for (struct bytes rest = token->scope; rest.size > 0;) json_out_string(json, fields_split(&rest, ','));
@@ -200,6 +226,7 @@ static void token_line(struct buf *out, const struct token *token) {
     buf_put_text(out, "\tto ");
     buf_put(out, token->recipients);
     if (token->bound) buf_put_text(out, "\twith its certificate");
+    if (token->sightings) buf_put_text(out, "\treports sightings");
     if (token->misp_published) buf_put_text(out, "\tMISP events published");
     buf_put_text(out, "\n");
 }
@@ -258,6 +285,8 @@ static const struct command_option options[] = {
     {"misp-published", NULL,
      "add: the MISP feed marks events above TLP:CLEAR as published too, so that MISP's rule exports take them. First set the "
      "feed's distribution in MISP to \"Inherit from feed\", or MISP passes these events on to other servers"},
+    {"sightings", NULL, "add: may report sightings through MISP's API; they reach an author by the rule of `comity match --tell`"},
+    {"for", "TOOL", "add: print the address and the settings to paste, for one of " TOKEN_SETTINGS_TOOLS},
     {"certificate", "FINGERPRINT",
      "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
     {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
@@ -267,9 +296,10 @@ static const struct command_option options[] = {
 
 const struct command cmd_token = {
     .name = "token",
-    .synopsis = "add NAME [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] "
-                "[--certificate FINGERPRINT] | "
-                "list | remove NAME",
+    .synopsis =
+        "add NAME [--for TOOL] [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] "
+        "[--certificate FINGERPRINT] | "
+        "list | remove NAME",
     .summary = "create, list and revoke the tokens that give tools access to the web process",
     .details =
         "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"

@@ -23,6 +23,7 @@ static const struct fixed {
     const char *option;
     const char *values;
 } fixed[] = {
+    {"token", "for", "wazuh graylog splunk elastic cortex intelmq misp2sentinel zeek pymisp misp opencti crowdsec firewall"},
     {"token", "tlp-max", "clear green amber amber+strict"},
     {"token", "collections", "all clear green amber amber-strict"},
     {"client", "tlp-max", "clear green amber amber+strict"},

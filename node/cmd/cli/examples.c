@@ -66,6 +66,7 @@ static const struct example examples[] = {
     {"Check a file of hooks before the node uses it", "hook check hooks.yaml"},
     {"Let a tool read up to TLP:AMBER for a year", "token add soc --tlp-max amber --until 365d"},
     {"End its access", "token remove soc"},
+    {"Print what to paste into Wazuh", "token add wazuh --for wazuh --sightings"},
     {"At the client, make a key; the command prints the public half", "client keygen soc.key"},
     {"Admit the client with that key", "client add soc 'KEY' --tlp-max amber --until 365d"},
     {"List what no export may block", "neverblock list"},

@@ -132,7 +132,15 @@ struct misp_catalogue {
     struct misp_catalogue *next;
 };
 
+#define CATALOGUE_SIGHTED 4096
+
+/* When the author of an object last heard of a sighting that a tool reported. */
+struct misp_sighted {
+    uint64_t cursor, told_s;
+};
+
 struct misp_catalogues {
+    struct misp_sighted sighted[CATALOGUE_SIGHTED]; /* by cursor; a collision only lets one more sighting through */
     struct misp_catalogue *first;
     uint64_t released_end; /* objects before this cursor were stored by a release that had no catalogues */
     uint64_t sweep_due_ms, work_due_ms;

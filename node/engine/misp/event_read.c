@@ -1,6 +1,7 @@
 #include "node/engine/misp/event_read.h"
 
 #include "node/base/moment.h"
+#include "node/control/requests_misp.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/misp_tags.h"
 #include "node/formats/json/document_map.h"
@@ -32,6 +33,7 @@ bool event_published(const struct misp_head *event, const struct misp_audience *
 
 /* A MISP that changes to a token with --misp-published has to read its unpublished events again: hence one second more. */
 uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience) {
+    if (audience->api) return event->changed_s;
     if (!audience->others && event->source_s > 0) return event->source_s;
     return event->changed_s + (audience->published && !is_public(event));
 }
@@ -95,12 +97,27 @@ void event_facts(struct json_out *json, struct offer *offer, struct misp_head *e
     json_out_key(json, "timestamp");
     json_out_digits(json, event_time_s(event, audience));
     misp_write_creator(json, bytes_of_text(engine_agency_name(offer->engine, event->author)));
+    if (audience->api) misp_write_creator_ids(json, bytes_of_text(engine_agency_name(offer->engine, event->author)));
     json_out_key(json, "Tag");
     json_out_array(json);
-    misp_tags_label(json, event->tlp, labels_before(offer, event->labels_before, event->changed_s));
+    misp_tags_label(json, event->tlp, audience->api ? 0 : labels_before(offer, event->labels_before, event->changed_s));
     buf_put(json->out, bytes_of_buf(&event->tags));
     json_out_array_end(json);
     json->out->failed |= event->facts.failed || event->tags.failed;
+}
+
+void event_members(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience) {
+    char uuid[UUID_CHARS + 1];
+    uuid_text(uuid, event->uuid);
+    json_out_keys(json, KEY("uuid", uuid), KEY("published", event_published(event, audience)));
+    json_out_key(json, "distribution");
+    json_out_digits(json, misp_distribution(event->tlp, audience->distribution));
+    event_facts(json, offer, event, audience);
+    if (!audience->api) return;
+    misp_write_id(json, "id", event->uuid);
+    json_out_key(json, "publish_timestamp");
+    json_out_digits(json, event_time_s(event, audience));
+    json_out_keys(json, KEY("sharing_group_id", "0"));
 }
 
 /* --- its attributes --- */
@@ -155,6 +172,11 @@ static void object_open(struct event_writing *writing, const struct misp_back *b
     uuid_text(uuid, row->object);
     json_out_object(&json);
     json_out_keys(&json, KEY("uuid", uuid), KEY("distribution", "5"), KEY("deleted", (bool)(back == NULL)));
+    if (writing->api) {
+        misp_write_id(&json, "id", row->object);
+        json_out_key(&json, "event_id");
+        json_out_digits(&json, writing->event_id);
+    }
     if (back)
         misp_write_object(&json, back);
     else
@@ -168,23 +190,46 @@ static void object_open(struct event_writing *writing, const struct misp_back *b
     writing->comma = false;
 }
 
+void event_row_write(struct json_out *json, const struct misp_row *row, const struct misp_written *attribute, uint64_t event_id) {
+    const bool in_object = memcmp(row->object, none, UUID_BYTES) != 0;
+    char uuid[UUID_CHARS + 1];
+    if (attribute) {
+        misp_write_attribute(json, attribute);
+    } else {
+        uuid_text(uuid, row->uuid);
+        misp_write_deleted(json, uuid, in_object, row->changed_s);
+    }
+    if (event_id == 0) return;
+    misp_write_id(json, "id", row->uuid);
+    json_out_key(json, "event_id");
+    json_out_digits(json, event_id);
+    json_out_key(json, "object_id");
+    json_out_digits(json, in_object ? misp_decimal_id(row->object) : 0);
+    json_out_keys(json, KEY("sharing_group_id", "0"), KEY("disable_correlation", (bool)false));
+    if (!in_object) json_out_keys(json, KEY_NIL("object_relation"));
+    if (!attribute || !attribute->back || attribute->back->first_seen.size == 0) json_out_keys(json, KEY_NIL("first_seen"));
+    if (!attribute || !attribute->back || attribute->back->last_seen.size == 0) json_out_keys(json, KEY_NIL("last_seen"));
+}
+
 static void row_write(struct event_writing *writing, struct offer *offer, struct buf *out) {
     const struct misp_row *row = &writing->reading.rows.list[writing->reading.at];
     struct misp_written attribute = {0};
     char uuid[UUID_CHARS + 1];
     if (!row->deleted && !event_read_attribute(offer, row, uuid, &attribute)) return;
+    if (row->deleted ? writing->api && !(writing->api & MISP_API_DELETED)
+                     : (writing->api & MISP_API_WARNINGLIST) && offer_never_blocked(offer, row->index))
+        return;
+    if (writing->api) {
+        attribute.labels_before = 0;
+        attribute.tags = MISP_TAGS_OWN;
+    }
     if (memcmp(row->object, writing->object, UUID_BYTES) != 0) object_open(writing, attribute.back, out);
     struct json_out json = json_out_of(out);
     json.comma = writing->comma;
     json_out_object(&json);
-    if (row->deleted) {
-        uuid_text(uuid, row->uuid);
-        misp_write_deleted(&json, uuid, memcmp(row->object, none, UUID_BYTES) != 0, row->changed_s);
-    } else {
-        attribute.distribution = writing->distribution;
-        misp_write_attribute(&json, &attribute);
-        writing->shown++;
-    }
+    attribute.distribution = writing->distribution;
+    event_row_write(&json, row, row->deleted ? NULL : &attribute, writing->event_id);
+    writing->shown += !row->deleted;
     json_out_object_end(&json);
     writing->comma = true;
 }
@@ -196,7 +241,7 @@ bool event_write_some(struct event_writing *writing, struct offer *offer, struct
     for (size_t i = 0; i < TURN_ROWS && out->size < TURN_BYTES && reading->at < reading->rows.count; i++, reading->at++)
         row_write(writing, offer, out);
     if (reading->at < reading->rows.count) return false;
-    buf_put_text(out, writing->in_objects ? "]}]" : "]");
+    buf_put_text(out, writing->in_objects ? "]}]" : writing->api ? "],\"Object\":[]" : "]");
     return true;
 }
 

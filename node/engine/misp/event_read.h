@@ -10,6 +10,7 @@ struct misp_audience {
     bool others;           /* the reader is not the MISP that this agency's own events come from */
     bool published;        /* events above TLP:CLEAR are published too */
     unsigned distribution; /* the widest that an event gets, 0 to 3 */
+    bool api;              /* the reader uses MISP's API, which has decimal ids */
 };
 
 /* Call before anything of the catalogue is shown: later changes then get a later timestamp. */
@@ -32,6 +33,8 @@ uint64_t event_time_s(const struct misp_head *event, const struct misp_audience 
 /* Writes the members that an event and its entry in a manifest share: info, date, threat_level_id, analysis, timestamp, Orgc, Tag
    and, if it has one, extends_uuid. The first call after a change of the event reads one object. */
 void event_facts(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience);
+/* Writes all members of an event but its attributes and objects. */
+void event_members(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience);
 
 /* A pass over an event's attributes. It has its own copy of the rows, so it may go on in later rounds. Zero-initialise it. */
 struct event_reading {
@@ -45,11 +48,15 @@ void event_read_end(struct event_reading *reading);
    may no longer see it, and the next catch_up will delete the row. */
 bool event_read_attribute(struct offer *offer, const struct misp_row *row, char uuid[static UUID_CHARS + 1],
                           struct misp_written *out);
+/* Writes a row's members. `attribute`: null if it is deleted. `event_id`: 0 for the feed, whose attributes have no ids. */
+void event_row_write(struct json_out *json, const struct misp_row *row, const struct misp_written *attribute, uint64_t event_id);
 
 /* Appends the next attributes as JSON: the member Attribute and, if there are any, the member Object. True: that was all. */
 struct event_writing {
     struct event_reading reading;
     unsigned distribution;
+    unsigned api;      /* enum misp_api_bits */
+    uint64_t event_id; /* as for event_row_write */
     bool begun, comma, in_objects;
     uint8_t object[UUID_BYTES]; /* the MISP object that is open */
     uint64_t shown;             /* attributes written, without the deleted ones */

@@ -65,7 +65,7 @@ enum err misp_view_read(struct misp_view *out, struct engine *engine, struct cli
 static const char *who(const struct client *client) { return client->principal.name[0] ? client->principal.name : "misp-feed"; }
 
 static struct misp_audience audience_of(const struct misp_asking *asking) {
-    return (struct misp_audience){asking->ask.others, asking->ask.published, asking->ask.distribution};
+    return (struct misp_audience){asking->ask.others, asking->ask.published, asking->ask.distribution, asking->ask.api != 0};
 }
 
 /* --- the reply --- */
@@ -107,11 +107,8 @@ static void event_head_write(struct misp_asking *asking, struct misp_head *event
     json_out_object(&json);
     json_out_key(&json, "Event");
     json_out_object(&json);
-    json_out_keys(&json, KEY("uuid", asking->event), KEY("published", event_published(event, &audience)));
-    json_out_key(&json, "distribution");
-    json_out_digits(&json, misp_distribution(event->tlp, audience.distribution));
-    event_facts(&json, asking->offer, event, &audience);
-    buf_put_u8(&asking->out, ',');
+    event_members(&json, asking->offer, event, &audience);
+    buf_put_text(&asking->out, asking->ask.api & MISP_API_METADATA ? "}}" : ",");
 }
 
 /* The event that is asked for; for hashes.csv, the next one. Null: there is none. */
@@ -151,6 +148,10 @@ static enum err reply_begin(struct engine *engine, struct client *client, struct
     uuid_text(asking->event, event->uuid);
     asking->writing.distribution = asking->ask.distribution;
     if (asking->ask.file == MISP_FEED_EVENT) event_head_write(asking, event);
+    *done = asking->ask.file == MISP_FEED_EVENT && (asking->ask.api & MISP_API_METADATA);
+    if (*done) return OK;
+    asking->writing.api = asking->ask.api;
+    asking->writing.event_id = asking->ask.api ? misp_decimal_id(event->uuid) : 0;
     return event_read_begin(&asking->writing.reading, engine, catalogue, event);
 }
 
@@ -163,10 +164,10 @@ static bool reply_go_on(struct engine *engine, struct misp_asking *asking, const
     return true;
 }
 
-static void out_send(struct client *client, struct buf *out) {
+void misp_text_send(struct client *client, uint64_t tag, struct buf *out) {
     for (size_t at = 0; at < out->size; at += FRAME_BYTES) {
         const struct told_bytes told = {bytes_of(out->data + at, out->size - at < FRAME_BYTES ? out->size - at : FRAME_BYTES)};
-        server_record(client, FRAME_ANSWER_KEPT, client->tag, told_bytes_schema(), &told);
+        server_record(client, FRAME_ANSWER_KEPT, tag, told_bytes_schema(), &told);
     }
     buf_clear(out);
 }
@@ -197,7 +198,7 @@ static enum err turn(struct engine *engine, struct client *client) {
     if (asking->out.failed) return ERR_MEMORY;
     ledger_session_shown(engine, client, POLICY_LIST, who(client), asking->writing.shown);
     asking->writing.shown = 0;
-    out_send(client, &asking->out);
+    misp_text_send(client, client->tag, &asking->out);
     engine_wake_at(engine, engine_monotonic_ms(engine));
     if (!done) return OK;
     server_record(client, FRAME_ANSWER_DONE, client->tag, told_misp_feed_schema(), &asking->told);

@@ -22,6 +22,8 @@ CLIENT_STATE(misp_asking);
 /* The view of the client's principal, narrowed by the options of an export. An error comes with a message for the client. */
 enum err misp_view_read(struct misp_view *out, struct engine *engine, struct client *client,
                         const struct misp_choice *choice) MUST_USE;
+/* Sends a text in ANSWER_KEPT frames, and empties it. */
+void misp_text_send(struct client *client, uint64_t tag, struct buf *out);
 void misp_feed_left(struct engine *engine, struct client *client);
 
 #endif

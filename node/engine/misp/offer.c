@@ -1,6 +1,7 @@
 #include "node/engine/misp/offer.h"
 
 #include "node/engine/blocking/egress.h"
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export.h"
@@ -125,6 +126,14 @@ bool offer_blocks(const struct offer *offer, size_t index) {
     if (!offer->back) return verdict_word_of(offer->reasons[index]) == VERDICT_BLOCK;
     for (size_t i = 0; i < offer->object.view.item.observable_count; i++)
         if (verdict_word_of(offer->reasons[i]) == VERDICT_BLOCK) return true;
+    return false;
+}
+
+bool offer_never_blocked(const struct offer *offer, size_t index) {
+    const struct item *item = &offer->object.view.item;
+    for (size_t i = 0; i < item->observable_count; i++)
+        if ((offer->back || i == index) && neverblock_explain(offer->engine, item->observables[i]).word == LISTS_STOPPED)
+            return true;
     return false;
 }
 

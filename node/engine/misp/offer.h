@@ -66,7 +66,8 @@ bool offer_wanted(const struct offer *offer, size_t index);
 struct misp_written offer_attribute(struct offer *offer, size_t index);
 /* Finds the verdicts of its newest version, for offer_blocks. Returns when time alone will change them, in seconds; 0: never. */
 uint64_t offer_judge(struct offer *offer);
-bool offer_blocks(const struct offer *offer, size_t index); /* the attribute's to_ids */
+bool offer_blocks(const struct offer *offer, size_t index);        /* the attribute's to_ids */
+bool offer_never_blocked(const struct offer *offer, size_t index); /* a value of the attribute is on a never-block list */
 
 /* Where an object that is shown belongs. */
 struct offer_place {

@@ -175,14 +175,6 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
 
 /* --- reporting sightings to authors --- */
 
-/* A sighting may be reported only if a person here confirmed the object, or the policy file names its author. */
-static bool may_tell(struct engine *engine, const struct object_view *view) {
-    const char *author = engine_agency_name(engine, view->author);
-    if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0 || !bytes_equal_text(view->item.type, "indicator"))
-        return false;
-    return policy_names_has(&engine->policy.tell_sightings, bytes_of_text(author)) || sighting_confirmed(engine, view);
-}
-
 /* Reports to the authors of a value's indicators roughly how many log lines contained it. Answers with the number of objects
    reported on. */
 enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -202,7 +194,7 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     if (verdict_alarms(verdict.reason) && neverblock_judge(engine, value).word == LISTS_FREE)
         found = store_find_value(engine->store, value, cursors, TELL_MAX);
     for (size_t i = 0; i < found; i++) {
-        if (object_view_at(engine, &view, cursors[i]) != OK || !may_tell(engine, &view)) continue;
+        if (object_view_at(engine, &view, cursors[i]) != OK || !sighting_may_tell(engine, &view)) continue;
         struct buf id = {0};
         uint8_t author[AGENCY_ID_BYTES];
         memcpy(author, view.author, AGENCY_ID_BYTES);

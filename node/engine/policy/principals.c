@@ -196,6 +196,13 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
 
 /* --- what a principal may fetch, publish and recall --- */
 
+bool principal_sights(const struct engine *engine, const struct client *client) {
+    if (client->principal.role != BY_TOKEN || !principals_of(engine)) return false;
+    const struct token *token = tokens_of_name(&principals_of(engine)->tokens, bytes_of_text(client->principal.name));
+    /* Two nodes may each have issued a token of one name. */
+    return token && token->sightings && group_owner_token(token->hash) == client->principal.group_names;
+}
+
 bool principal_takes(const struct engine *engine, const struct client *client, struct bytes name, enum policy_exit exit) {
     const struct principal *principal = &client->principal;
     const struct bytes own = bytes_of_text(principal->name);

@@ -39,4 +39,7 @@ bool principal_sees(const struct principal *principal, const struct item *item);
 
 MODULE_LATE_STATE(principals);
 
+/* Does the client act for a token that may report sightings? */
+bool principal_sights(const struct engine *engine, const struct client *client);
+
 #endif

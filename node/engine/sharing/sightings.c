@@ -168,6 +168,13 @@ bool sighting_confirmed(struct engine *engine, const struct object_view *view) {
     return opinion >= OPINION_AGREE;
 }
 
+bool sighting_may_tell(struct engine *engine, const struct object_view *view) {
+    const char *author = engine_agency_name(engine, view->author);
+    if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0 || !bytes_equal_text(view->item.type, "indicator"))
+        return false;
+    return policy_names_has(&engine->policy.tell_sightings, bytes_of_text(author)) || sighting_confirmed(engine, view);
+}
+
 /* A sighting or an opinion reveals the object's content, so the policy checks it under the object's marks, with the object's author
    as the reader. */
 

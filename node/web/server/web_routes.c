@@ -3,7 +3,9 @@
 #include "node/access/credentials.h"
 #include "node/web/console/console.h"
 #include "node/web/taxii_media.h"
+#include "node/web/web_crowdsec.h"
 #include "node/web/web_misp.h"
+#include "node/web/web_misp_api.h"
 #include "node/web/web_state.h"
 
 #include <netinet/in.h>
@@ -40,7 +42,11 @@ static bool user_find(struct web_request *request) {
     char space[CREDENTIALS_BYTES_MAX];
     struct bytes name = {0}, text;
     uint8_t mark[HASH_BYTES], fingerprint[TOKENS_FINGERPRINT], *proof = request->user.proof.bytes;
-    if (header && !credentials_read(header, space, &name, &text)) return false;
+    if (!header && request->foreign_api) header = web_header(request, "X-Api-Key");
+    /* Clients of MISP and CrowdSec send the token without a scheme. */
+    const bool bare = header && request->foreign_api && !strchr(header, ' ');
+    if (bare) text = bytes_of_text(header);
+    if (header && !bare && !credentials_read(header, space, &name, &text)) return false;
     if (header) {
         proof[0] = TOKEN_PROOF_HASH;
         token_hash(proof + 1, text);
@@ -70,6 +76,8 @@ static enum MHD_Result unknown_refuse(struct web_request *request) {
     web_limiter_doubt(web->door, web_guest_of(request), clock_monotonic_ms());
     if (!web_client_take(web, web_connection_key(request->connection), FAILURES_A_SECOND))
         return web_error(request, MHD_HTTP_TOO_MANY_REQUESTS, "Too many requests without a valid token");
+    if (request->foreign_api)
+        return web_error(request, MHD_HTTP_UNAUTHORIZED, "Send the token that `comity token add NAME` printed as the API key");
     return web_error(request, MHD_HTTP_UNAUTHORIZED,
                      "Send the token that `comity token add NAME` printed: as the password of user NAME, or as a Bearer token; one "
                      "that is bound to a client certificate is valid only with it");
@@ -107,6 +115,8 @@ static bool admitted(struct web_request *request, enum MHD_Result *result) {
 static enum MHD_Result route(struct web_request *request) {
     const char *url = request->url;
     if (strncmp(url, "/taxii2", 7) == 0 && (url[7] == '/' || url[7] == 0)) return taxii_handle(request);
+    if (request->foreign_api && !request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
+    if (request->foreign_api) return web_crowdsec_takes(url) ? web_crowdsec(request) : web_misp_api(request);
     bool get = strcmp(request->method, "GET") == 0 || strcmp(request->method, "HEAD") == 0;
     if (!get) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed for %.200s", url);
     if (strcmp(url, "/feed") == 0 || strncmp(url, "/misp/", 6) == 0 || strcmp(url, "/feed.jsonl") == 0 ||
@@ -124,6 +134,7 @@ static enum MHD_Result route(struct web_request *request) {
 static unsigned body_unwanted(const struct web_request *request) {
     const char *coding = web_header(request, "Content-Encoding");
     bool taxii = strncmp(request->url, "/taxii2/", 8) == 0;
+    if (request->foreign_api) return coding && strcasecmp(coding, "identity") != 0 ? MHD_HTTP_UNSUPPORTED_MEDIA_TYPE : 0;
     if (!taxii || strcmp(request->method, "POST") != 0) return MHD_HTTP_METHOD_NOT_ALLOWED;
     if (!taxii_media_accepted(web_header(request, "Accept"))) return MHD_HTTP_NOT_ACCEPTABLE;
     if (!request->user.token.write) return MHD_HTTP_FORBIDDEN;
@@ -180,8 +191,12 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         atomic_fetch_add(&request->web->requests, 1);
         request->console = console_takes(url);
         if (request->console) return MHD_YES;
+        request->foreign_api = web_misp_api_takes(url) || web_crowdsec_takes(url);
         /* Strangers' bodies are not even read: such an answer ends the connection, so others are given at the second call. */
         request->bodied = strcmp(method, "POST") == 0 || strcmp(method, "PUT") == 0 || strcmp(method, "PATCH") == 0;
+        /* Some of MISP's clients send their filters in the body of a GET. */
+        request->bodied |=
+            request->foreign_api && (web_header(request, "Content-Length") || web_header(request, "Transfer-Encoding"));
         if (request->bodied && !admitted(request, &result)) return result;
         if (request->bodied) request->refused = body_unwanted(request);
         return MHD_YES;
@@ -282,4 +297,5 @@ void web_http_stop(struct web *web) {
     web->daemon = NULL;
     web_limiter_free(web->door);
     web->door = NULL;
+    web_crowdsec_free();
 }

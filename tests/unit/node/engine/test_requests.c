@@ -60,7 +60,7 @@ static const struct {
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,page,take,taken,subscription "
-               "show,recall,groups,kept,matter list,matter show,misp feed,"},
+               "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
@@ -76,7 +76,7 @@ static const struct {
 /* Internal requests of the processes, which a command line user may not make. */
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
-    "user passphrase,";
+    "user passphrase,misp search,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

@@ -1,0 +1,113 @@
+#include "node/cmd/access/token_settings.h"
+
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
+#define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or load everything again regularly.\n"
+
+/* In a text, $U stands for the node's address, $N for the token's name, $T for the token, $S for whether it may report sightings
+   (true or false), and $! for a line that says so if it may not. */
+static const struct token_tool {
+    const char *name, *text;
+} tools[] = {
+    {"wazuh", "<!-- In /var/ossec/etc/ossec.conf, with the script of the MISP project's wazuh-integration: -->\n"
+              "<integration>\n"
+              "  <name>custom-misp_file_hashes.py</name>\n"
+              "  <hook_url>$U</hook_url>\n"
+              "  <api_key>$T</api_key>\n"
+              "  <group>syscheck</group>\n"
+              "  <rule_id>554</rule_id>\n"
+              "  <alert_format>json</alert_format>\n"
+              "  <options>{\"push_sightings\": $S}</options>\n"
+              "</integration>\n"},
+    {"graylog", "# A data adapter of the type HTTP JSONPath:\n"
+                "Lookup URL:            $U/attributes/restSearch/to_ids:1/value:${key}\n"
+                "Single value JSONPath: $.response.Attribute[0].category\n"
+                "HTTP headers:          Authorization: $T\n"},
+    {"splunk", "# A MISP instance in the app misp42:\n"
+               "MISP URL:     $U\n"
+               "MISP API key: $T\n$!"},
+    {"elastic", "# The integration MISP (ti_misp):\n"
+                "MISP URL:       $U\n"
+                "MISP API token: $T\n" COPIES},
+    {"cortex", "# The analyzer MISP:\n"
+               "url: $U\n"
+               "key: $T\n"},
+    {"intelmq", "# The parameters of intelmq.bots.experts.misp.expert:\n"
+                "misp_url: $U\n"
+                "misp_key: $T\n"},
+    {"misp2sentinel", "# In config.py. The filter as shipped asks for a workflow tag, which no event here has.\n"
+                      "misp_domain = '$U'\n"
+                      "misp_key = '$T'\n"
+                      "misp_event_filters = {'published': 1, 'publish_timestamp': '14d', 'includeEventTags': True}\n" COPIES},
+    {"zeek", "# In local.zeek, with the package zeekjs-misp:\n"
+             "redef MISP::url = \"$U\";\n"
+             "redef MISP::api_key = \"$T\";\n$!" COPIES},
+    {"pymisp", "from pymisp import PyMISP\n"
+               "misp = PyMISP('$U', '$T', ssl='web.crt')\n$!"},
+    {"misp", "# Sync Actions, Feeds, Add Feed:\n"
+             "Input source:  Network\n"
+             "Source format: MISP Feed\n"
+             "URL:           $U/misp\n"
+             "Headers:       Authorization: Bearer $T\n"
+             "Distribution:  Inherit from feed\n"},
+    {"opencti", "# Data, Ingestion, TAXII Feeds:\n"
+                "TAXII server URL:    $U/taxii2/api/\n"
+                "TAXII version:       TAXII 2.1\n"
+                "TAXII collection:    all\n"
+                "Authentication type: Bearer token\n"
+                "Token:               $T\n" COPIES},
+    {"crowdsec", "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
+                 "api_url: $U/\n"
+                 "api_key: $T\n"},
+    {"firewall",
+     "# Lists with one value a line, for pfSense, OPNsense, FortiGate, Palo Alto and others. HTTP Basic authentication:\n"
+     "Addresses: $U/lists/ipv4.txt\n"
+     "           $U/lists/ipv6.txt\n"
+     "Names:     $U/lists/domain.txt\n"
+     "URLs:      $U/lists/url.txt\n"
+     "User:      $N\n"
+     "Password:  $T\n"},
+};
+
+const struct token_tool *token_tool_find(const char *name) {
+    for (size_t i = 0; i < sizeof tools / sizeof *tools; i++)
+        if (strcasecmp(name, tools[i].name) == 0) return &tools[i];
+    return NULL;
+}
+
+void token_settings_address(struct buf *out, const struct config *config) {
+    const char *listen = config->web_listen, *port = strrchr(listen, ':');
+    char host[256] = "";
+    if (config->web_url[0]) {
+        size_t size = strlen(config->web_url);
+        while (config->web_url[size - 1] == '/') size--;
+        buf_put_raw(out, config->web_url, size);
+    } else if (!port) {
+        buf_put_text(out, "https://HOST:PORT");
+    } else if (strncmp(listen, "0.0.0.0:", 8) == 0 || strncmp(listen, "[::]:", 5) == 0 || strncmp(listen, "*:", 2) == 0) {
+        /* The certificate that the node makes has the machine's name. */
+        buf_put_format(out, "https://%s%s", gethostname(host, sizeof host - 1) == 0 ? host : "HOST", port);
+    } else {
+        buf_put_format(out, "https://%s", listen);
+    }
+}
+
+void token_settings_write(struct buf *out, const struct token_tool *tool, const struct token *token, const char *secret,
+                          const struct config *config, const char *dir) {
+    for (const char *at = tool->text; *at; at++) {
+        const char letter = at[0] == '$' && at[1] && strchr("UNTS!", at[1]) ? *++at : 0;
+        if (letter == 0) buf_put_u8(out, (uint8_t)*at);
+        if (letter == 'U') token_settings_address(out, config);
+        if (letter == 'N') buf_put(out, token->name);
+        if (letter == 'T') buf_put_text(out, secret);
+        if (letter == 'S') buf_put_text(out, token->sightings ? "true" : "false");
+        if (letter == '!' && !token->sightings) buf_put_text(out, NO_SIGHTINGS);
+    }
+    if (config->web_certificate[0] || config->web_url[0]) return;
+    const bool xml = tool->text[0] == '<';
+    buf_put_format(out, "%sThe tool's machine has to trust the certificate authority in %s/web.crt.%s\n", xml ? "<!-- " : "# ", dir,
+                   xml ? " -->" : "");
+}

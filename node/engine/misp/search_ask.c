@@ -1,0 +1,244 @@
+/* search_ask: answers ASK_MISP_SEARCH. Each request does one bounded piece of a search, and the reply says where the next
+   begins, so the engine keeps nothing in between. */
+#include "node/control/requests_misp.h"
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/misp/catch_up.h"
+#include "node/engine/misp/feed_ask.h"
+#include "node/engine/misp/search_match.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/sighting_word.h"
+#include "node/formats/json/document_map.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BATCH        2048         /* candidates that a piece puts in order */
+#define PIECE_ROWS   50000        /* read in one piece, unless the order by time needs more */
+#define PIECE_LOADS  4096         /* objects read in one piece; an event is finished */
+#define PIECE_BYTES  (256 * 1024) /* of text */
+#define SIGHTING_GAP 3600         /* seconds between two sightings of one object that tools cause */
+
+/* An attribute, or in a search for events an event, that has passed the tests that need no object. */
+struct candidate {
+    struct misp_place place;
+    struct misp_head *event;
+    struct misp_row row;
+};
+
+struct piece {
+    struct client *client;
+    struct misp_catalogue *catalogue;
+    struct misp_query query;
+    struct search search;
+    const struct ask_misp_search *ask;
+    struct told_misp_search told;
+    struct candidate *batch; /* those with the lowest places after ask->after; room for 2 * BATCH */
+    size_t count, room;
+    bool bounded; /* candidates after `bound` were left out */
+    struct misp_place bound;
+    size_t rows_read, loads;
+    struct buf out;
+};
+
+/* --- the next candidates --- */
+
+static int place_order(const struct misp_place *a, const struct misp_place *b) {
+    if (a->time_s != b->time_s) return a->time_s < b->time_s ? -1 : 1;
+    if (a->event != b->event) return a->event < b->event ? -1 : 1;
+    if (a->cursor != b->cursor) return a->cursor < b->cursor ? -1 : 1;
+    return a->attribute < b->attribute ? -1 : a->attribute > b->attribute;
+}
+
+static int candidate_order(const void *a, const void *b) {
+    return place_order(&((const struct candidate *)a)->place, &((const struct candidate *)b)->place);
+}
+
+static void batch_sort(struct piece *piece) {
+    if (piece->count > 1) qsort(piece->batch, piece->count, sizeof *piece->batch, candidate_order);
+    if (piece->count <= BATCH) return;
+    piece->count = BATCH;
+    piece->bounded = true;
+    piece->bound = piece->batch[BATCH - 1].place;
+}
+
+static void candidate_add(struct piece *piece, const struct candidate *candidate) {
+    if (place_order(&candidate->place, &piece->ask->after) <= 0) return;
+    if (piece->bounded && place_order(&candidate->place, &piece->bound) > 0) return;
+    struct candidate *batch = array_room(piece->batch, piece->count, &piece->room, sizeof *batch);
+    piece->search.failed |= !batch;
+    if (!batch) return;
+    piece->batch = batch;
+    batch[piece->count++] = *candidate;
+    if (piece->count == 2 * BATCH) batch_sort(piece);
+}
+
+static enum err rows_add(struct piece *piece, struct misp_head *event) {
+    struct misp_rows rows = {0};
+    const enum err err = catalogue_rows_read(piece->search.engine, piece->catalogue, event, &rows);
+    for (size_t i = 0; err == OK && i < rows.count; i++) {
+        const struct misp_row *row = &rows.list[i];
+        const struct misp_place place = {piece->query.by_time ? row->changed_s : 0, event->number, row->cursor,
+                                         (uint64_t)row->index << 32 | get_be32(row->uuid + UUID_BYTES - 4)};
+        if (search_row(&piece->search, event, row)) candidate_add(piece, &(struct candidate){place, event, *row});
+    }
+    piece->rows_read += rows.count;
+    free(rows.list);
+    return err;
+}
+
+/* The times of an event's rows lie between its made_s and changed_s, and made_s rises with the event's number. */
+static enum err batch_gather(struct piece *piece) {
+    const struct misp_catalogue *catalogue = piece->catalogue;
+    const struct misp_place *after = &piece->ask->after;
+    const bool by_time = piece->query.by_time;
+    enum err err = OK;
+    size_t at = by_time || after->event == 0 ? 0 : catalogue_after(catalogue, after->event - 1);
+    for (; at < catalogue->count && err == OK; at++) {
+        struct misp_head *event = catalogue->heads[at];
+        const struct misp_place first = {by_time ? event->made_s : 0, event->number, 0, 0};
+        const struct misp_place last = {by_time ? event->changed_s : 0, event->number, UINT64_MAX, UINT64_MAX};
+        if (piece->bounded && place_order(&first, &piece->bound) > 0) break;
+        if (place_order(&last, after) <= 0 || !search_event(&piece->search, event)) continue;
+        if (piece->query.kind == MISP_QUERY_EVENTS)
+            candidate_add(piece, &(struct candidate){.place = last, .event = event});
+        else
+            err = rows_add(piece, event);
+        if (!by_time && !piece->bounded && (piece->count >= BATCH || piece->rows_read >= PIECE_ROWS)) {
+            piece->bounded = true;
+            piece->bound = last;
+        }
+    }
+    batch_sort(piece);
+    return err;
+}
+
+/* --- what happens to a result --- */
+
+static bool event_has_match(struct piece *piece, struct misp_head *event, enum err *err) {
+    struct misp_rows rows = {0};
+    bool found = false;
+    if (!search_needs_attributes(&piece->query)) return true;
+    *err = catalogue_rows_read(piece->search.engine, piece->catalogue, event, &rows);
+    piece->loads += rows.count / 16; /* a row costs much less than an object */
+    for (size_t i = 0; *err == OK && i < rows.count && !found; i++) {
+        if (!search_row(&piece->search, event, &rows.list[i])) continue;
+        piece->loads++;
+        found = search_attribute(&piece->search, &rows.list[i]);
+    }
+    free(rows.list);
+    return found;
+}
+
+static void attribute_write(struct piece *piece, const struct candidate *found) {
+    struct search *search = &piece->search;
+    struct json_out json = json_out_of(&piece->out);
+    char event[UUID_CHARS + 1];
+    uuid_text(event, found->event->uuid);
+    json.comma = true;
+    json_out_object(&json);
+    event_row_write(&json, &found->row, found->row.deleted ? NULL : &search->attribute, misp_decimal_id(found->event->uuid));
+    json_out_keys(&json, KEY("event_uuid", event));
+    json_out_key(&json, "Event");
+    json_out_object(&json);
+    event_members(&json, search->offer, found->event, &SEARCH_AUDIENCE);
+    json_out_object_end(&json);
+    json_out_object_end(&json);
+}
+
+/* Follows the rule of `comity match --tell`. A tool reports each log line, so the author hears of an object at most hourly. */
+static void sighting_tell(struct piece *piece, const struct candidate *found) {
+    struct engine *engine = piece->search.engine;
+    const struct object_view *view = &piece->search.offer->object.view;
+    struct misp_sighted *last = &misp_catalogues_of(engine)->sighted[view->cursor % CATALOGUE_SIGHTED];
+    const uint64_t now_s = engine_wall_ms(engine) / 1000;
+    uint64_t total;
+    if (offer_never_blocked(piece->search.offer, found->row.index) || !sighting_may_tell(engine, view)) return;
+    if (last->cursor != view->cursor || now_s - last->told_s >= SIGHTING_GAP) {
+        const struct misp_sighted now = {view->cursor, now_s};
+        if (sighting_count(engine, view, SIGHTING_SEEN, 1, &total) != OK) return;
+        *last = now;
+        ledger_act(engine, NULL, piece->client, "observed tell", "1 objects");
+    }
+    piece->told.reported++;
+}
+
+static void result_take(struct piece *piece, const struct candidate *found) {
+    piece->told.taken++;
+    if (piece->query.kind == MISP_QUERY_ATTRIBUTES) attribute_write(piece, found);
+    if (piece->query.kind == MISP_QUERY_EVENTS) buf_put_raw(&piece->out, found->event->uuid, UUID_BYTES);
+    if (piece->query.kind != MISP_QUERY_SIGHTING) return;
+    buf_put_raw(&piece->out, found->row.uuid, UUID_BYTES);
+    buf_put_raw(&piece->out, found->event->uuid, UUID_BYTES);
+    sighting_tell(piece, found);
+}
+
+static enum err batch_work(struct piece *piece) {
+    struct told_misp_search *told = &piece->told;
+    enum err err = OK;
+    size_t at = 0;
+    for (; at < piece->count && err == OK; at++) {
+        const struct candidate *each = &piece->batch[at];
+        const bool enough = piece->ask->take > 0 && told->taken == piece->ask->take;
+        if (enough || piece->loads >= PIECE_LOADS || piece->out.size >= PIECE_BYTES) break;
+        told->after = each->place;
+        piece->loads++;
+        const bool passes = piece->query.kind == MISP_QUERY_EVENTS ? event_has_match(piece, each->event, &err)
+                                                                   : search_attribute(&piece->search, &each->row);
+        if (passes && told->skipped < piece->ask->skip)
+            told->skipped++;
+        else if (passes)
+            result_take(piece, each);
+    }
+    if (at == piece->count && piece->bounded) told->after = piece->bound;
+    told->more = at < piece->count || piece->bounded;
+    return err == OK && (piece->search.failed || piece->out.failed) ? ERR_MEMORY : err;
+}
+
+/* --- the request --- */
+
+static enum err piece_make(struct engine *engine, struct piece *piece) {
+    struct misp_view view;
+    enum catch_up state = CATCH_UP_CURRENT;
+    enum err err = misp_view_read(&view, engine, piece->client, &(struct misp_choice){0});
+    if (err != OK) return err;
+    err = catalogue_open(engine, &view, &piece->catalogue);
+    neverblock_fresh(engine);
+    if (err == OK && !piece->ask->waited) err = catch_up(engine, piece->catalogue, store_cursor_end(engine->store), &state);
+    piece->told.current = state == CATCH_UP_CURRENT;
+    if (err == OK && piece->told.current) {
+        event_read_shown(piece->catalogue);
+        err = search_begin(&piece->search, engine, piece->catalogue, &piece->query);
+        if (err == OK && piece->search.offer) err = batch_gather(piece);
+        if (err == OK) err = batch_work(piece);
+    }
+    return err == OK ? OK : server_refuse(piece->client, err, "the store cannot be searched (%s)", err_text(err));
+}
+
+enum err misp_search_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_misp_search *ask = frame->record;
+    if (ask->kind == MISP_QUERY_SIGHTING && !principal_sights(engine, client))
+        return server_refuse(client, ERR_DENIED, "this token may not report sightings: that needs `comity token add --sightings`");
+    struct piece *piece = calloc(1, sizeof *piece);
+    if (!piece) return ERR_MEMORY;
+    piece->client = client;
+    piece->ask = ask;
+    piece->told.after = ask->after;
+    enum err err = misp_query_read(&piece->query, (enum misp_query_kind)ask->kind, ask->address, ask->body, ask->now_s);
+    err = err == OK ? piece_make(engine, piece) : server_refuse(client, err, "%s", piece->query.why);
+    if (err == OK) {
+        ledger_session_look(engine, client, POLICY_LIST, client->principal.name);
+        if (piece->told.taken > 0 && ask->kind != MISP_QUERY_EVENTS)
+            ledger_session_shown(engine, client, POLICY_LIST, client->principal.name, piece->told.taken);
+        misp_text_send(client, frame->tag, &piece->out);
+        server_record(client, FRAME_ANSWER_DONE, frame->tag, told_misp_search_schema(), &piece->told);
+    }
+    search_end(&piece->search);
+    misp_query_free(&piece->query);
+    free(piece->batch);
+    buf_free(&piece->out);
+    free(piece);
+    return err;
+}

@@ -1,0 +1,491 @@
+#define _GNU_SOURCE /* memmem */
+#include "node/formats/misp/misp_query.h"
+
+#include "crypto/hash.h"
+#include "node/base/moment.h"
+#include "node/formats/json/json_out.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#define DAY_S       86400
+#define DATE_CHARS  10
+#define DIGITS_MAX  12
+#define SHOWN_BYTES 40
+
+/* What a parameter sets. */
+enum role {
+    ROLE_TEXTS,
+    ROLE_TIME, /* of what is searched for: attributes or events */
+    ROLE_ATTRIBUTE_TIME,
+    ROLE_EVENT_TIME,
+    ROLE_FROM,
+    ROLE_TO,
+    ROLE_TO_IDS,
+    ROLE_PUBLISHED,
+    ROLE_DELETED,
+    ROLE_PAGE,
+    ROLE_LIMIT,
+    ROLE_ORDER,
+    ROLE_EVENT_TAGS,
+    ROLE_WARNINGLIST,
+    ROLE_METADATA,
+    ROLE_FORMAT,
+    ROLE_SIGHTING_TYPE,
+    ROLE_NOTHING /* selects nothing: it asks for data that the node does not have, or always gives */
+};
+
+struct parameter {
+    const char *name;
+    enum role role;
+    enum misp_filter filter; /* of ROLE_TEXTS */
+};
+
+static const struct parameter of_searches[] = {{"value", ROLE_TEXTS, MISP_FILTER_VALUE},
+                                               {"type", ROLE_TEXTS, MISP_FILTER_TYPE},
+                                               {"category", ROLE_TEXTS, MISP_FILTER_CATEGORY},
+                                               {"tags", ROLE_TEXTS, MISP_FILTER_TAGS},
+                                               {"tag", ROLE_TEXTS, MISP_FILTER_TAGS},
+                                               {"uuid", ROLE_TEXTS, MISP_FILTER_ATTRIBUTE},
+                                               {"eventid", ROLE_TEXTS, MISP_FILTER_EVENT},
+                                               {"event_tags", ROLE_TEXTS, MISP_FILTER_EVENT_TAGS},
+                                               {"org", ROLE_TEXTS, MISP_FILTER_ORG},
+                                               {"eventinfo", ROLE_TEXTS, MISP_FILTER_INFO},
+                                               {"threat_level_id", ROLE_TEXTS, MISP_FILTER_THREAT_LEVEL},
+                                               {"timestamp", ROLE_TIME, 0},
+                                               {"attribute_timestamp", ROLE_ATTRIBUTE_TIME, 0},
+                                               {"event_timestamp", ROLE_EVENT_TIME, 0},
+                                               {"publish_timestamp", ROLE_EVENT_TIME, 0},
+                                               {"last", ROLE_EVENT_TIME, 0},
+                                               {"from", ROLE_FROM, 0},
+                                               {"date", ROLE_FROM, 0},
+                                               {"to", ROLE_TO, 0},
+                                               {"to_ids", ROLE_TO_IDS, 0},
+                                               {"published", ROLE_PUBLISHED, 0},
+                                               {"deleted", ROLE_DELETED, 0},
+                                               {"page", ROLE_PAGE, 0},
+                                               {"limit", ROLE_LIMIT, 0},
+                                               {"order", ROLE_ORDER, 0},
+                                               {"includeEventTags", ROLE_EVENT_TAGS, 0},
+                                               {"enforceWarninglist", ROLE_WARNINGLIST, 0},
+                                               {"metadata", ROLE_METADATA, 0},
+                                               {"returnFormat", ROLE_FORMAT, 0},
+                                               {"withAttachments", ROLE_NOTHING, 0},
+                                               {"excludeDecayed", ROLE_NOTHING, 0},
+                                               {"excludeLocalTags", ROLE_NOTHING, 0},
+                                               {"excludeGalaxy", ROLE_NOTHING, 0},
+                                               {"sgReferenceOnly", ROLE_NOTHING, 0},
+                                               {"headerless", ROLE_NOTHING, 0},
+                                               {0}};
+
+static const struct parameter of_sightings[] = {{"value", ROLE_TEXTS, MISP_FILTER_VALUE},
+                                                {"values", ROLE_TEXTS, MISP_FILTER_VALUE},
+                                                {"id", ROLE_TEXTS, MISP_FILTER_ATTRIBUTE},
+                                                {"uuid", ROLE_TEXTS, MISP_FILTER_ATTRIBUTE},
+                                                {"type", ROLE_SIGHTING_TYPE, 0},
+                                                {"source", ROLE_NOTHING, 0},
+                                                {"timestamp", ROLE_NOTHING, 0},
+                                                {0}};
+
+static bool begins(struct bytes text, const char *start) {
+    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
+}
+
+/* Null: it is unknown. */
+static const struct parameter *parameter_of(enum misp_query_kind kind, struct bytes name) {
+    static const struct parameter including = {"include", ROLE_NOTHING, 0};
+    for (const struct parameter *each = kind == MISP_QUERY_SIGHTING ? of_sightings : of_searches; each->name; each++)
+        if (bytes_equal_text(name, each->name)) return each;
+    return begins(name, including.name) ? &including : NULL;
+}
+
+/* --- values --- */
+
+struct reading {
+    struct misp_query *query;
+    uint64_t now_s;
+    struct bytes name; /* of the parameter that is being read */
+};
+
+static const struct jsontree_node *node_at(const struct reading *reading, uint32_t node) {
+    return jsontree_at(&reading->query->tree, node);
+}
+
+static enum err refuse(const struct reading *reading, const char *what) {
+    const int shown = (int)(reading->name.size < SHOWN_BYTES ? reading->name.size : SHOWN_BYTES);
+    snprintf(reading->query->why, sizeof reading->query->why, "%.*s: %s", shown, shown ? (const char *)reading->name.data : "",
+             what);
+    return ERR_SYNTAX;
+}
+
+static bool has_text(const struct jsontree_node *node) { return node->kind == JSONTREE_STRING || node->kind == JSONTREE_NUMBER; }
+
+static bool is_word(struct bytes text, const char *word) {
+    return text.size == strlen(word) && strncasecmp((const char *)text.data, word, text.size) == 0;
+}
+
+/* Reads the digits at the start, and returns what follows them. More than DIGITS_MAX are left over. */
+static struct bytes digits_read(uint64_t *out, struct bytes text) {
+    size_t at = 0;
+    for (*out = 0; at < text.size && at < DIGITS_MAX && isdigit(text.data[at]); at++) *out = *out * 10 + (text.data[at] - '0');
+    return bytes_of(text.data + at, text.size - at);
+}
+
+static enum err number_read(const struct reading *reading, const struct jsontree_node *node, uint64_t *out) {
+    if (has_text(node) && digits_read(out, node->text).size == 0 && *out <= UINT32_MAX) return OK;
+    return refuse(reading, "give a whole number");
+}
+
+static enum err flag_read(const struct reading *reading, const struct jsontree_node *node, bool *out) {
+    *out = node->kind == JSONTREE_TRUE || is_word(node->text, "1") || is_word(node->text, "true");
+    if (*out || node->kind == JSONTREE_FALSE || is_word(node->text, "0") || is_word(node->text, "false")) return OK;
+    return refuse(reading, "give 0 or 1");
+}
+
+static enum err accepts_read(const struct reading *reading, const struct jsontree_node *node, enum misp_accepts *out) {
+    const bool list = node->kind == JSONTREE_ARRAY;
+    unsigned accepts = 0;
+    for (node = list ? node_at(reading, node->child) : node;; node = node_at(reading, node->next)) {
+        bool flag = true;
+        if (!is_word(node->text, "only") && flag_read(reading, node, &flag) != OK) return refuse(reading, "give 0, 1 or [0, 1]");
+        accepts |= flag ? MISP_ACCEPTS_YES : MISP_ACCEPTS_NO;
+        if (!list || !node->next) break;
+    }
+    *out = (enum misp_accepts)accepts;
+    return OK;
+}
+
+uint64_t misp_day_s(struct bytes date) {
+    char text[] = "0000-00-00T00:00:00Z";
+    uint64_t ms = 0;
+    if (date.size != DATE_CHARS) return 0;
+    memcpy(text, date.data, DATE_CHARS);
+    return moment_parse(&ms, bytes_of(text, sizeof text - 1)) ? ms / 1000 : 0;
+}
+
+/* Seconds, also with a fraction; an age such as 14d; a date; or a time in UTC. */
+static bool time_read(const struct reading *reading, const struct jsontree_node *node, uint64_t *out_s) {
+    static const char units[] = "dhms";
+    static const uint64_t seconds[] = {DAY_S, 3600, 60, 1};
+    uint64_t ms;
+    if (!has_text(node) || node->text.size == 0) return false;
+    const struct bytes rest = digits_read(out_s, node->text);
+    if (rest.size == node->text.size) return false;
+    if (rest.size == 0) return true;
+    const char *unit = rest.size == 1 ? memchr(units, tolower(rest.data[0]), sizeof units - 1) : NULL;
+    if (unit) {
+        const uint64_t age_s = *out_s * seconds[unit - units];
+        *out_s = age_s < reading->now_s ? reading->now_s - age_s : 0;
+        return true;
+    }
+    if (rest.data[0] == '.') return digits_read(&ms, bytes_of(rest.data + 1, rest.size - 1)).size == 0;
+    *out_s = moment_parse(&ms, node->text) ? ms / 1000 : misp_day_s(node->text);
+    return *out_s != 0;
+}
+
+/* One time is the start of the period; a pair gives both ends, in any order. */
+static enum err period_read(const struct reading *reading, const struct jsontree_node *node, struct misp_period *out) {
+    const bool list = node->kind == JSONTREE_ARRAY;
+    const struct jsontree_node *first = list ? node_at(reading, node->child) : node;
+    const struct jsontree_node *second = list && first->next ? node_at(reading, first->next) : NULL;
+    uint64_t a, b = UINT64_MAX;
+    if (!time_read(reading, first, &a) || (second && (second->next || !time_read(reading, second, &b))))
+        return refuse(reading, "give seconds since 1970, an age such as 14d, a date such as 2026-01-31, or a pair of these");
+    *out = (struct misp_period){a < b ? a : b, a < b ? b : a};
+    return OK;
+}
+
+static enum err dates_read(const struct reading *reading, const struct jsontree_node *node, enum role role) {
+    struct misp_period period, *dates = &reading->query->event_date;
+    const enum err err = period_read(reading, node, &period);
+    if (err != OK) return err;
+    if (role == ROLE_FROM) dates->from_s = period.from_s - period.from_s % DAY_S;
+    if (role == ROLE_TO || period.to_s != UINT64_MAX) dates->to_s = period.to_s != UINT64_MAX ? period.to_s : period.from_s;
+    return OK;
+}
+
+static enum err order_read(const struct reading *reading, const struct jsontree_node *node) {
+    struct bytes text = node->text;
+    const uint8_t *dot = text.size > 0 ? memchr(text.data, '.', text.size) : NULL;
+    if (dot) text = bytes_of(dot + 1, text.size - (size_t)(dot + 1 - text.data));
+    if (text.size > 4 && is_word(bytes_of(text.data + text.size - 4, 4), " asc")) text.size -= 4;
+    reading->query->by_time = is_word(text, "timestamp") || is_word(text, "publish_timestamp");
+    return reading->query->by_time ? OK : refuse(reading, "only timestamp is supported, oldest first");
+}
+
+/* --- texts --- */
+
+/* In a text such as a URL whose every % begins an escape, it is no wildcard. */
+static bool has_wildcard(struct bytes text) {
+    for (size_t i = 0; i < text.size; i++)
+        if (text.data[i] == '%' && (i == 0 || i + 2 >= text.size || !isxdigit(text.data[i + 1]) || !isxdigit(text.data[i + 2])))
+            return true;
+    return false;
+}
+
+static enum err term_add(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
+    struct misp_query *query = reading->query;
+    const bool literal = query->kind == MISP_QUERY_SIGHTING;
+    if (!has_text(node) || node->text.size == 0)
+        return refuse(reading, "give a text, a list of texts, or lists under OR, AND and NOT");
+    if (query->term_count == MISP_QUERY_TERMS_MAX) {
+        snprintf(query->why, sizeof query->why, "at most %d terms fit into one request; split it", MISP_QUERY_TERMS_MAX);
+        return ERR_LIMIT;
+    }
+    term.text = node->text;
+    if (!literal && term.text.size > 1 && term.text.data[0] == '!') {
+        term.use = MISP_TERM_NOT;
+        term.text = bytes_of(term.text.data + 1, term.text.size - 1);
+    }
+    term.wildcard = !literal && has_wildcard(term.text);
+    query->terms[query->term_count++] = term;
+    return OK;
+}
+
+static enum err list_read(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
+    enum err err = OK;
+    if (node->kind != JSONTREE_ARRAY) return term_add(reading, node, term);
+    for (uint32_t each = node->child; each && err == OK; each = node_at(reading, each)->next)
+        err = term_add(reading, node_at(reading, each), term);
+    return err;
+}
+
+static enum err texts_read(const struct reading *reading, const struct jsontree_node *node, enum misp_filter filter) {
+    static const char *const uses[] = {[MISP_TERM_OR] = "OR", [MISP_TERM_AND] = "AND", [MISP_TERM_NOT] = "NOT"};
+    enum err err = OK;
+    if (node->kind != JSONTREE_OBJECT || reading->query->kind == MISP_QUERY_SIGHTING)
+        return list_read(reading, node, (struct misp_term){.filter = filter});
+    for (uint32_t each = node->child; each && err == OK; each = node_at(reading, each)->next) {
+        unsigned use = MISP_TERM_OR;
+        while (use <= MISP_TERM_NOT && !is_word(node_at(reading, each)->key, uses[use])) use++;
+        if (use > MISP_TERM_NOT) return refuse(reading, "an object may have only the keys OR, AND and NOT");
+        err = list_read(reading, node_at(reading, each), (struct misp_term){.filter = filter, .use = (enum misp_term_use)use});
+    }
+    return err;
+}
+
+/* --- the query --- */
+
+/* Clients send null, "" or [] for a parameter that they do not use. An empty `value` is an error: a script that looks up nothing
+   must not take the first attribute for a hit. */
+static bool unused(const struct jsontree_node *node, const struct parameter *parameter) {
+    const bool is_value = parameter && parameter->role == ROLE_TEXTS && parameter->filter == MISP_FILTER_VALUE;
+    const bool container = node->kind == JSONTREE_ARRAY || node->kind == JSONTREE_OBJECT;
+    if (node->kind == JSONTREE_NULL) return true;
+    return !is_value && (container ? node->child == 0 : node->kind == JSONTREE_STRING && node->text.size == 0);
+}
+
+static enum err parameter_read(const struct reading *reading, const struct jsontree_node *node) {
+    struct misp_query *query = reading->query;
+    const struct parameter *parameter = parameter_of(query->kind, node->key);
+    if (unused(node, parameter)) return OK;
+    if (!parameter) return refuse(reading, "this node does not support the parameter; comity-misp(7) lists those that it does");
+    switch (parameter->role) {
+    case ROLE_TEXTS: {
+        const enum err err = texts_read(reading, node, parameter->filter);
+        const bool empty = parameter->filter == MISP_FILTER_VALUE && !misp_query_has(query, MISP_FILTER_VALUE);
+        return err == OK && empty ? refuse(reading, "give at least one, or leave the parameter out") : err;
+    }
+    case ROLE_TIME:
+        return period_read(reading, node, query->kind == MISP_QUERY_EVENTS ? &query->event_time : &query->attribute_time);
+    case ROLE_ATTRIBUTE_TIME: return period_read(reading, node, &query->attribute_time);
+    case ROLE_EVENT_TIME: {
+        /* Several parameters limit this time, and all must hold. */
+        struct misp_period period = query->event_time;
+        const enum err err = period_read(reading, node, &period);
+        if (period.from_s > query->event_time.from_s) query->event_time.from_s = period.from_s;
+        if (period.to_s < query->event_time.to_s) query->event_time.to_s = period.to_s;
+        return err;
+    }
+    case ROLE_FROM:
+    case ROLE_TO: return dates_read(reading, node, parameter->role);
+    case ROLE_TO_IDS: return accepts_read(reading, node, &query->to_ids);
+    case ROLE_PUBLISHED: return accepts_read(reading, node, &query->published);
+    case ROLE_DELETED: return accepts_read(reading, node, &query->deleted);
+    case ROLE_PAGE: return number_read(reading, node, &query->page);
+    case ROLE_LIMIT: return number_read(reading, node, &query->limit);
+    case ROLE_ORDER: return order_read(reading, node);
+    case ROLE_EVENT_TAGS: return flag_read(reading, node, &query->event_tags);
+    case ROLE_WARNINGLIST: return flag_read(reading, node, &query->warninglist);
+    case ROLE_METADATA: return flag_read(reading, node, &query->metadata);
+    case ROLE_FORMAT: return is_word(node->text, "json") ? OK : refuse(reading, "only json is supported; /lists/ has plain lists");
+    case ROLE_SIGHTING_TYPE:
+        return is_word(node->text, "0") ? OK
+                                        : refuse(reading, "only 0 (seen) is taken; a person reports others with `comity sighting`");
+    case ROLE_NOTHING: break;
+    }
+    return OK;
+}
+
+/* Sets *first to the first parameter in a JSON text; 0: it has none. */
+static enum err parameters_parse(struct misp_query *query, struct bytes text, uint32_t *root, uint32_t *first) {
+    struct jsonwalk_fault fault = {0};
+    *root = *first = 0;
+    while (text.size > 0 && isspace(text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
+    if (text.size == 0) return OK;
+    const enum err err = jsontree_add(&query->tree, text, root, &fault);
+    if (err == ERR_MEMORY) return err;
+    const struct jsontree_node *node = err == OK ? jsontree_at(&query->tree, *root) : NULL;
+    if (!node || (node->kind != JSONTREE_OBJECT && (node->kind != JSONTREE_ARRAY || node->child))) {
+        snprintf(query->why, sizeof query->why, "send the parameters as one JSON object, each once%s%.100s", fault.reason[0] ? ": " : "",
+                 fault.reason);
+        return ERR_SYNTAX;
+    }
+    const uint32_t inner = node->kind == JSONTREE_OBJECT ? jsontree_member(&query->tree, *root, bytes_of_text("request")) : 0;
+    const struct jsontree_node *wrapped = inner ? jsontree_at(&query->tree, inner) : NULL;
+    if (wrapped && wrapped->kind == JSONTREE_OBJECT && inner == node->child && !wrapped->next) *root = inner;
+    *first = jsontree_at(&query->tree, *root)->child;
+    return OK;
+}
+
+static uint64_t fingerprint_of(const struct misp_query *query) {
+    uint8_t hash[HASH_BYTES] = {0};
+    for (uint32_t i = 1; i < query->tree.count; i++) {
+        const struct jsontree_node *node = jsontree_at(&query->tree, i);
+        if (bytes_equal_text(node->key, "page")) continue;
+        hash[0] ^= (uint8_t)node->kind;
+        hash_of(hash, "comity-misp-query", bytes_of(hash, sizeof hash), node->key);
+        hash_of(hash, "comity-misp-query", bytes_of(hash, sizeof hash), node->text);
+    }
+    return get_be64(hash) ^ query->kind;
+}
+
+enum err misp_query_read(struct misp_query *out, enum misp_query_kind kind, struct bytes address, struct bytes body,
+                         uint64_t now_s) {
+    const struct misp_period always = {0, UINT64_MAX};
+    struct reading reading = {.query = out, .now_s = now_s};
+    uint32_t roots[2] = {0}, firsts[2] = {0};
+    memset(out, 0, sizeof *out);
+    out->kind = kind;
+    out->attribute_time = out->event_time = out->event_date = always;
+    out->to_ids = out->published = MISP_ACCEPTS_BOTH;
+    out->deleted = MISP_ACCEPTS_NO;
+    if (address.size + body.size > MISP_QUERY_BYTES_MAX) {
+        snprintf(out->why, sizeof out->why, "a query may have at most %d bytes; split it", MISP_QUERY_BYTES_MAX);
+        return ERR_LIMIT;
+    }
+    enum err err = jsontree_init(&out->tree);
+    if (err == OK) err = parameters_parse(out, address, &roots[0], &firsts[0]);
+    if (err == OK) err = parameters_parse(out, body, &roots[1], &firsts[1]);
+    for (size_t part = 0; part < 2; part++)
+        for (uint32_t each = firsts[part]; each && err == OK; each = node_at(&reading, each)->next) {
+            reading.name = node_at(&reading, each)->key;
+            if (part == 0 && firsts[1] && jsontree_member(&out->tree, roots[1], reading.name)) continue;
+            err = parameter_read(&reading, node_at(&reading, each));
+        }
+    if (err != OK) return err;
+    if (out->page == 0) out->page = 1;
+    out->fingerprint = fingerprint_of(out);
+    reading.name = bytes_of_text("value");
+    return kind == MISP_QUERY_SIGHTING && out->term_count == 0 ? refuse(&reading, "name a value, or an attribute's id or UUID")
+                                                               : OK;
+}
+
+void misp_query_free(struct misp_query *query) { jsontree_free(&query->tree); }
+
+/* --- parameters in a path --- */
+
+/* The length of the name with which a part of a path begins; 0: the part is no "name:value". */
+static size_t name_size(struct bytes part) {
+    size_t size = 0;
+    while (size < part.size && size < SHOWN_BYTES && (isalpha(part.data[size]) || part.data[size] == '_')) size++;
+    return size < part.size && part.data[size] == ':' ? size : 0;
+}
+
+/* The offset of the slash at which the value ends, or the end of the text. In a URL only a known name begins a parameter. */
+static size_t value_end(struct bytes text) {
+    bool in_url = false;
+    for (size_t at = 0; at < text.size; at++) {
+        if (text.data[at] != '/') continue;
+        const struct bytes rest = bytes_of(text.data + at + 1, text.size - at - 1);
+        const size_t size = name_size(rest);
+        in_url |= at > 0 && text.data[at - 1] == ':' && rest.size > 0 && rest.data[0] == '/';
+        if (!in_url && rest.size == 0) return at;
+        if (size > 0 && (!in_url || parameter_of(MISP_QUERY_ATTRIBUTES, bytes_of(rest.data, size)))) return at;
+    }
+    return text.size;
+}
+
+static void alternatives_write(struct json_out *json, struct bytes value) {
+    const uint8_t *bars = value.size > 0 ? memmem(value.data, value.size, "||", 2) : NULL;
+    const bool list = bars != NULL;
+    if (list) json_out_array(json);
+    for (; bars; bars = memmem(value.data, value.size, "||", 2)) {
+        const size_t size = (size_t)(bars - value.data);
+        json_out_string(json, bytes_of(value.data, size));
+        value = bytes_of(bars + 2, value.size - size - 2);
+    }
+    json_out_string(json, value);
+    if (list) json_out_array_end(json);
+}
+
+bool misp_query_path(struct json_out *json, struct bytes path) {
+    while (path.size > 0) {
+        char name[SHOWN_BYTES + 1];
+        const size_t size = name_size(path);
+        if (size == 0) return false;
+        snprintf(name, sizeof name, "%.*s", (int)size, (const char *)path.data);
+        path = bytes_of(path.data + size + 1, path.size - size - 1);
+        const size_t end = value_end(path), used = end < path.size ? end + 1 : end;
+        json_out_key(json, name);
+        alternatives_write(json, bytes_of(path.data, end));
+        path = bytes_of(path.data + used, path.size - used);
+    }
+    return true;
+}
+
+/* --- matching --- */
+
+/* Each stretch between wildcards matches at its earliest place, so only the last wildcard is ever tried again. */
+static bool term_matches(const struct misp_term *term, struct bytes text) {
+    const struct bytes pattern = term->text;
+    size_t in_pattern = 0, in_text = 0, again_pattern = 0, again_text = 0;
+    if (!term->wildcard && pattern.size != text.size) return false;
+    while (in_text < text.size) {
+        if (term->wildcard && in_pattern < pattern.size && pattern.data[in_pattern] == '%') {
+            again_pattern = ++in_pattern;
+            again_text = in_text;
+        } else if (in_pattern < pattern.size && tolower(pattern.data[in_pattern]) == tolower(text.data[in_text])) {
+            in_pattern++;
+            in_text++;
+        } else if (again_pattern > 0) {
+            in_pattern = again_pattern;
+            in_text = ++again_text;
+        } else {
+            return false;
+        }
+    }
+    while (term->wildcard && in_pattern < pattern.size && pattern.data[in_pattern] == '%') in_pattern++;
+    return in_pattern == pattern.size;
+}
+
+bool misp_query_has(const struct misp_query *query, enum misp_filter filter) {
+    for (size_t i = 0; i < query->term_count; i++)
+        if (query->terms[i].filter == filter) return true;
+    return false;
+}
+
+bool misp_query_passes(const struct misp_query *query, enum misp_filter filter, const struct bytes *texts, size_t count) {
+    bool needs_one = false, has_one = false;
+    for (const struct misp_term *term = query->terms; term < query->terms + query->term_count; term++) {
+        bool matches = false;
+        if (term->filter != filter) continue;
+        for (size_t i = 0; i < count && !matches; i++) matches = term_matches(term, texts[i]);
+        if (term->use != MISP_TERM_OR && matches != (term->use == MISP_TERM_AND)) return false;
+        needs_one |= term->use == MISP_TERM_OR;
+        has_one |= term->use == MISP_TERM_OR && matches;
+    }
+    return has_one || !needs_one;
+}
+
+bool misp_query_indexed(const struct misp_query *query) {
+    bool any = false;
+    for (const struct misp_term *term = query->terms; term < query->terms + query->term_count; term++) {
+        if (term->filter != MISP_FILTER_VALUE || term->use == MISP_TERM_NOT) continue;
+        if (term->wildcard) return false;
+        any = true;
+    }
+    return any;
+}

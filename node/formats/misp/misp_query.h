@@ -1,0 +1,86 @@
+/* misp_query: the parameters of MISP's restSearch and of its sightings/add. A filter that is not understood is refused, because
+   ignoring it would return too much. Pure. */
+#ifndef NODE_MISP_QUERY_H
+#define NODE_MISP_QUERY_H
+
+#include "node/formats/json/jsontree.h"
+
+#define MISP_QUERY_BYTES_MAX (128 * 1024)
+#define MISP_QUERY_TERMS_MAX 1000 /* of all filters together */
+#define MISP_QUERY_WHY_BYTES 200
+
+enum misp_query_kind { MISP_QUERY_ATTRIBUTES, MISP_QUERY_EVENTS, MISP_QUERY_SIGHTING };
+
+/* The filters that compare texts. */
+enum misp_filter {
+    MISP_FILTER_VALUE,
+    MISP_FILTER_TYPE,
+    MISP_FILTER_CATEGORY,
+    MISP_FILTER_TAGS,
+    MISP_FILTER_ATTRIBUTE, /* the id or UUID of the attribute, or the UUID of its event */
+    MISP_FILTER_EVENT,     /* the id or UUID of the event */
+    MISP_FILTER_EVENT_TAGS,
+    MISP_FILTER_ORG,
+    MISP_FILTER_INFO,
+    MISP_FILTER_THREAT_LEVEL,
+    MISP_FILTER_COUNT
+};
+
+enum misp_term_use { MISP_TERM_OR, MISP_TERM_AND, MISP_TERM_NOT };
+
+struct misp_term {
+    enum misp_filter filter;
+    enum misp_term_use use;
+    bool wildcard; /* each % in the text stands for any characters */
+    struct bytes text;
+};
+
+/* Seconds since 1970; both ends are included. */
+struct misp_period {
+    uint64_t from_s, to_s;
+};
+
+/* The values of a flag that a query accepts. */
+enum misp_accepts { MISP_ACCEPTS_NO = 1, MISP_ACCEPTS_YES = 2, MISP_ACCEPTS_BOTH = 3 };
+
+struct misp_query {
+    enum misp_query_kind kind;
+    struct misp_term terms[MISP_QUERY_TERMS_MAX];
+    size_t term_count;
+    struct misp_period attribute_time, event_time, event_date;
+    enum misp_accepts to_ids, published, deleted;
+    uint64_t page, limit; /* pages count from 1; limit 0: everything */
+    bool by_time;         /* the order is by timestamp, oldest first */
+    bool event_tags, warninglist, metadata;
+    uint64_t fingerprint; /* the same for queries that differ only in `page` */
+    char why[MISP_QUERY_WHY_BYTES];
+    struct jsontree tree; /* holds the texts */
+};
+
+/* Reads the parameters of the address and then those of the body, which take precedence. Each is a JSON object, or empty. Ages such
+   as "14d" count back from `now_s`. ERR_SYNTAX or ERR_LIMIT with `why`; ERR_MEMORY. Call misp_query_free in any case. */
+enum err misp_query_read(struct misp_query *out, enum misp_query_kind kind, struct bytes address, struct bytes body,
+                         uint64_t now_s) MUST_USE;
+void misp_query_free(struct misp_query *query);
+
+struct json_out;
+/* Writes the parameters in a path such as "value:evil.example/type:domain||hostname" as members of an open JSON object. A value may
+   contain slashes. False: the path has a part that is no parameter. */
+bool misp_query_path(struct json_out *json, struct bytes path) MUST_USE;
+
+bool misp_query_has(const struct misp_query *query, enum misp_filter filter);
+/* Does something with these texts pass the filter? Case is ignored. A filter without terms passes everything. */
+bool misp_query_passes(const struct misp_query *query, enum misp_filter filter, const struct bytes *texts, size_t count);
+/* True if only values that the query spells out can pass, so that an index finds them all. */
+bool misp_query_indexed(const struct misp_query *query);
+
+static inline bool misp_period_has(struct misp_period period, uint64_t time_s) {
+    return period.from_s <= time_s && time_s <= period.to_s;
+}
+static inline bool misp_accepts(enum misp_accepts accepts, bool flag) {
+    return (accepts & (flag ? MISP_ACCEPTS_YES : MISP_ACCEPTS_NO)) != 0;
+}
+/* The start of the day in a text such as "2026-01-31"; 0: it is no date. */
+uint64_t misp_day_s(struct bytes date);
+
+#endif

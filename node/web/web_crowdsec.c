@@ -1,0 +1,281 @@
+#include "node/web/web_crowdsec.h"
+
+#include "node/base/clock.h"
+#include "node/control/verdict_told.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+#include "node/web/web_blocklist.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define BASE            "/v1/decisions"
+#define DURATION        "4h"
+#define RENEW_MS        3600000
+#define BOUNCERS_MAX    64
+#define DECISIONS_MAX   500000  /* of one bouncer */
+#define REMEMBERED_MAX  2000000 /* of all bouncers; then the one that asked longest ago is forgotten */
+#define VALUE_BYTES_MAX 17      /* an IPv6 address and a prefix length */
+
+struct decision {
+    uint64_t key; /* as in struct blocklist_change */
+    uint8_t kind, size, value[VALUE_BYTES_MAX];
+};
+
+struct decisions {
+    struct decision *list; /* by key */
+    size_t count, room;
+};
+
+static struct bouncer {
+    uint64_t key; /* of its token and address; 0: the place is free */
+    uint64_t position, asked_ms, renewed_ms;
+    struct decisions held;
+} bouncers[BOUNCERS_MAX];
+static pthread_mutex_t bouncers_lock = PTHREAD_MUTEX_INITIALIZER;
+
+/* --- what a bouncer holds --- */
+
+/* Takes the bouncer out of the table while its request is answered. All zero but the key: it is not known. */
+static struct bouncer bouncer_take(uint64_t key) {
+    struct bouncer found = {.key = key};
+    pthread_mutex_lock(&bouncers_lock);
+    for (size_t i = 0; i < BOUNCERS_MAX && found.asked_ms == 0; i++) {
+        if (bouncers[i].key != key) continue;
+        found = bouncers[i];
+        bouncers[i] = (struct bouncer){0};
+    }
+    pthread_mutex_unlock(&bouncers_lock);
+    return found;
+}
+
+static void bouncer_forget(struct bouncer *bouncer) {
+    free(bouncer->held.list);
+    *bouncer = (struct bouncer){0};
+}
+
+static void bouncer_keep(const struct bouncer *bouncer) {
+    pthread_mutex_lock(&bouncers_lock);
+    for (;;) {
+        struct bouncer *vacant = NULL, *oldest = NULL;
+        size_t remembered = bouncer->held.count;
+        for (struct bouncer *each = bouncers; each < bouncers + BOUNCERS_MAX; each++) {
+            if (each->key == bouncer->key) bouncer_forget(each); /* from a request at the same time */
+            if (!each->key) vacant = each;
+            if (each->key && (!oldest || each->asked_ms < oldest->asked_ms)) oldest = each;
+            remembered += each->held.count;
+        }
+        if (vacant && (remembered <= REMEMBERED_MAX || !oldest)) {
+            *vacant = *bouncer;
+            break;
+        }
+        if (oldest) bouncer_forget(oldest);
+    }
+    pthread_mutex_unlock(&bouncers_lock);
+}
+
+void web_crowdsec_free(void) {
+    for (size_t i = 0; i < BOUNCERS_MAX; i++) bouncer_forget(&bouncers[i]);
+}
+
+static int key_order(const void *one, const void *other) {
+    const uint64_t a = ((const struct decision *)one)->key, b = ((const struct decision *)other)->key;
+    return a < b ? -1 : a > b;
+}
+
+static bool decision_add(struct decisions *decisions, const struct decision *decision) {
+    struct decision *list = array_room(decisions->list, decisions->count, &decisions->room, sizeof *list);
+    if (!list) return false;
+    decisions->list = list;
+    list[decisions->count++] = *decision;
+    return true;
+}
+
+/* Reads the engine's changes, in the order of their keys. One of size 0 is a removal. */
+static enum err changes_read(struct decisions *out, const struct web_blocklist *list) {
+    struct blocklist_change change;
+    for (struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes)); reader.cursor.left > 0;) {
+        if (!schema_next(&change, blocklist_change_schema(), &reader) || change.value.value.size > VALUE_BYTES_MAX)
+            return ERR_FORMAT;
+        struct decision decision = {change.key, (uint8_t)change.value.kind, (uint8_t)change.value.value.size, {0}};
+        if (decision.size > 0) memcpy(decision.value, change.value.value.data, decision.size);
+        if (!decision_add(out, &decision)) return ERR_MEMORY;
+    }
+    if (out->count > 1) qsort(out->list, out->count, sizeof *out->list, key_order);
+    return OK;
+}
+
+/* --- decisions as JSON --- */
+
+struct writing {
+    bool addresses, ranges; /* the scopes that the bouncer asks for */
+    struct buf added, deleted, value;
+};
+
+static void decision_write(struct writing *writing, struct buf *out, uint64_t key, struct observable value) {
+    struct json_out json = json_out_of(out);
+    buf_clear(&writing->value);
+    observable_text(&writing->value, value);
+    out->failed |= writing->value.failed;
+    const bool range = writing->value.size > 0 && memchr(writing->value.data, '/', writing->value.size);
+    if (range ? !writing->ranges : !writing->addresses) return;
+    json.comma = out->size > 0;
+    json_out_map(&json, KEY("id", key >> 11), /* exact in JavaScript */
+                 KEY("origin", "comity"), KEY("scenario", "comity/indicator"), KEY("scope", range ? "Range" : "Ip"),
+                 KEY("type", "ban"), KEY("value", bytes_of_buf(&writing->value)),
+                 KEY("duration", out == &writing->deleted ? "0s" : DURATION));
+}
+
+static void held_write(struct writing *writing, struct buf *out, const struct decision *decision) {
+    const struct observable value = {(enum observable_kind)decision->kind, bytes_of(decision->value, decision->size)};
+    decision_write(writing, out, decision->key, value);
+}
+
+/* Merges the changes into what the bouncer holds, and writes the difference. With `whole`, the changes are all values. A renewal
+   deletes and adds, because bouncers do not extend an entry that they have. */
+static enum err changes_apply(struct writing *writing, struct bouncer *bouncer, const struct decisions *changes, bool whole,
+                              bool renew) {
+    const struct decisions *held = &bouncer->held;
+    struct decisions next = {0};
+    bool good = true;
+    for (size_t in_held = 0, in_changes = 0; good && (in_held < held->count || in_changes < changes->count);) {
+        const int order = in_held == held->count         ? 1
+                          : in_changes == changes->count ? -1
+                                                         : key_order(&held->list[in_held], &changes->list[in_changes]);
+        const struct decision *before = order <= 0 ? &held->list[in_held++] : NULL;
+        const struct decision *after = order >= 0 ? &changes->list[in_changes++] : whole ? NULL : before;
+        if (after && after->size == 0) after = NULL;
+        if (before && !after) held_write(writing, &writing->deleted, before);
+        if (!after) continue;
+        if (renew) held_write(writing, &writing->deleted, after);
+        if (renew || !before) held_write(writing, &writing->added, after);
+        good = decision_add(&next, after);
+    }
+    free(bouncer->held.list);
+    bouncer->held = next;
+    return good ? OK : ERR_MEMORY;
+}
+
+/* --- routes --- */
+
+static const char *argument(const struct web_request *request, const char *name) {
+    return MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, name);
+}
+
+static bool listed(const char *list, const char *word) {
+    for (struct bytes rest = bytes_of_text(list); rest.size > 0;) {
+        const struct bytes each = fields_split(&rest, ',');
+        if (each.size == strlen(word) && strncasecmp((const char *)each.data, word, each.size) == 0) return true;
+    }
+    return false;
+}
+
+/* Does a word of the list occur in the decisions' scenario? */
+static bool scenario_has(const char *list) {
+    for (struct bytes rest = bytes_of_text(list); rest.size > 0;) {
+        const struct bytes each = fields_split(&rest, ',');
+        for (const char *at = "comity/indicator"; each.size > 0 && *at; at++)
+            if (strncasecmp(at, (const char *)each.data, each.size) == 0) return true;
+    }
+    return false;
+}
+
+static struct writing writing_of(const struct web_request *request) {
+    const char *scopes = argument(request, "scopes"), *origins = argument(request, "origins"), *type = argument(request, "type");
+    const char *with = argument(request, "scenarios_containing"), *without = argument(request, "scenarios_not_containing");
+    bool any = (!origins || !*origins || listed(origins, "comity")) && (!type || !*type || listed(type, "ban"));
+    any = any && (!with || !*with || scenario_has(with)) && (!without || !scenario_has(without));
+    if (!scopes || !*scopes) scopes = "ip,range";
+    return (struct writing){.addresses = any && listed(scopes, "ip"), .ranges = any && listed(scopes, "range")};
+}
+
+static void list_put(struct buf *out, const struct buf *decisions) {
+    buf_put_text(out, decisions->size > 0 ? "[" : "null");
+    buf_put(out, bytes_of_buf(decisions));
+    if (decisions->size > 0) buf_put_text(out, "]");
+    out->failed |= decisions->failed;
+}
+
+static enum MHD_Result writing_send(struct web_request *request, struct writing *writing, enum err err, bool stream) {
+    struct web_answer answer = {.status = MHD_HTTP_OK, .type = "application/json; charset=utf-8"};
+    if (err == OK && stream) {
+        buf_put_text(&answer.body, "{\"deleted\":");
+        list_put(&answer.body, &writing->deleted);
+        buf_put_text(&answer.body, ",\"new\":");
+    }
+    if (err == OK) list_put(&answer.body, &writing->added);
+    if (err == OK && stream) buf_put_text(&answer.body, "}");
+    buf_free(&writing->added);
+    buf_free(&writing->deleted);
+    buf_free(&writing->value);
+    if (err == ERR_LIMIT)
+        return web_error(request, MHD_HTTP_INTERNAL_SERVER_ERROR,
+                         "This token has more than %d addresses to block: give it a lower label, or use /lists/", DECISIONS_MAX);
+    if (err != OK) return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", err_text(err));
+    return web_answer(request, &answer);
+}
+
+static enum MHD_Result stream_answer(struct web_request *request) {
+    const char *startup = argument(request, "startup");
+    const bool starts = startup && strcmp(startup, "true") == 0;
+    const uint64_t now_ms = clock_monotonic_ms() + 1;
+    struct writing writing = writing_of(request);
+    struct web_blocklist list = {0};
+    struct decisions changes = {0};
+    struct bouncer bouncer = bouncer_take((get_be64(request->user.token.hash) ^ web_address_key(request)) | 1);
+    enum err err = web_blocklist_ask(&list, request, EXPORT_KIND(OBSERVABLE_IPV4) | EXPORT_KIND(OBSERVABLE_IPV6), bouncer.position);
+    if (err == OK && (list.told.reset ? 0 : bouncer.held.count) + list.told.count > 2 * DECISIONS_MAX) err = ERR_LIMIT;
+    if (err == OK && list.told.reset && list.told.count > DECISIONS_MAX) err = ERR_LIMIT;
+    if (err == OK) err = changes_read(&changes, &list);
+    if (err == OK) {
+        const bool known = bouncer.asked_ms != 0;
+        const bool renew = known ? starts || now_ms - bouncer.renewed_ms >= RENEW_MS : !starts;
+        if (renew || list.told.reset || changes.count > 0)
+            err = changes_apply(&writing, &bouncer, &changes, list.told.reset, renew);
+        if (renew || !known) bouncer.renewed_ms = now_ms;
+        /* If this answer fails, the next one renews everything. */
+        bouncer.position = err == OK ? list.told.position : 0;
+        bouncer.asked_ms = err == OK ? now_ms : 0;
+    }
+    if (bouncer.asked_ms != 0)
+        bouncer_keep(&bouncer);
+    else
+        bouncer_forget(&bouncer);
+    free(changes.list);
+    web_blocklist_free(&list);
+    return writing_send(request, &writing, err, true);
+}
+
+/* The look-up of one address, which bouncers in live mode make for each client. */
+static enum MHD_Result address_answer(struct web_request *request) {
+    const char *text = argument(request, "ip"), *reason;
+    struct writing writing = writing_of(request);
+    struct told_verdict told = {0};
+    struct observable value;
+    struct arena arena = {0};
+    struct buf values = {0};
+    const bool address = text && observable_of_list(&value, bytes_of_text(text), &arena, &reason) == OK &&
+                         (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6);
+    const struct ask_values ask = {observables_list(&values, &value, address ? 1 : 0)};
+    enum err err = buf_result(&values);
+    if (err == OK && address)
+        err = web_ask(request->web, &request->user.proof, QUESTION_OF(VERDICT, ask_values, &ask, TOLD(told_verdict, &told)), NULL,
+                      NULL);
+    if (err == OK && verdict_word_of(told.verdict.reason) == VERDICT_BLOCK) decision_write(&writing, &writing.added, 0, value);
+    arena_free(&arena);
+    buf_free(&values);
+    if (!address) return web_error(request, MHD_HTTP_BAD_REQUEST, "Ask for one address with ?ip=, or for all at " BASE "/stream");
+    return writing_send(request, &writing, err, false);
+}
+
+bool web_crowdsec_takes(const char *url) { return strncmp(url, BASE, strlen(BASE)) == 0; }
+
+enum MHD_Result web_crowdsec(struct web_request *request) {
+    const char *rest = request->url + strlen(BASE);
+    if (strcmp(request->method, "GET") != 0) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed here");
+    if (strcmp(rest, "/stream") == 0) return stream_answer(request);
+    if (rest[0] == 0) return address_answer(request);
+    return web_error(request, MHD_HTTP_NOT_FOUND, "There is no %.200s; bouncers ask " BASE "/stream", request->url);
+}

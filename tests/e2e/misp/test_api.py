@@ -1,0 +1,252 @@
+#!/usr/bin/python3
+"""MISP's reading API and CrowdSec's decision stream, asked as the tools of response teams ask them."""
+import ipaddress
+import json
+import os
+import re
+import shutil
+import ssl
+import subprocess
+import sys
+import time
+import urllib.request
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from lib import OK, USAGE, check, check_equal, indicator, indicators, main, must, skip, story  # noqa: E402
+from web import Web, start, token, web_mesh  # noqa: E402
+
+THEN = "1767225600"
+HASH = "9e107d9d372bb6826bd81d3542a419d6"
+
+
+class Tool(Web):
+    """A client that sends its key as MISP's clients do."""
+
+    def __init__(self, node, name, *options):
+        super().__init__(node, name, token(node, name, "--rate", "10000", *options))
+        self.authorization = self.secret
+
+    def post(self, path, **body):
+        return self(path, method="POST", body=json.dumps(body).encode(), Accept="application/json", Content_Type="application/json")
+
+    def attributes(self, **body):
+        return self.post("/attributes/restSearch", **body).value["response"]["Attribute"]
+
+    def values(self, **body):
+        return sorted(each["value"] for each in self.attributes(**body))
+
+    def events(self, **body):
+        return [each["Event"] for each in self.post("/misp/events/restSearch", **body).value["response"]]
+
+
+def attribute(value, kind, **more):
+    return dict({"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": kind, "category": "Network activity", "to_ids": True,
+                 "value": value, "timestamp": THEN}, **more)
+
+
+def address(value, **more):
+    kind = "ipv6" if ":" in value else "ipv4"
+    return dict(indicator(value.replace("/", "-")), pattern="[%s-addr:value = '%s']" % (kind, value), **more)
+
+
+def stocked(place):
+    """A reader with a partner's MISP event, a GREEN list and an AMBER indicator."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    event = {"uuid": str(uuid.uuid4()), "info": "Nightfall", "date": "2026-01-01", "timestamp": THEN, "threat_level_id": "1",
+             "Tag": [{"name": "tlp:green"}, {"name": "campaign:nightfall"}],
+             "Attribute": [attribute("c2.example|45.83.64.7", "domain|ip"), attribute("google.com", "domain"),
+                           attribute("http://drop.example/a%20b/c", "url", Tag=[{"name": "stage:one"}]),
+                           attribute("seen.example", "domain", to_ids=False)],
+             "Object": [{"uuid": str(uuid.uuid4()), "name": "file", "timestamp": THEN,
+                         "Attribute": [attribute(HASH, "md5", category="Payload delivery", object_relation="md5")]}]}
+    check_equal(partner("publish", "-", "--to-all", input=json.dumps({"Event": event}).encode()).code, OK, "an event is published")
+    partner.publish_good([indicator("listed.example"), address("2a01:4f8::7")], "green", [node])
+    partner.publish_good([indicator("amber.example")], "amber", [node])
+    must(lambda: node("search", "amber.example").code == OK, 20, "all has arrived")
+    return node, partner
+
+
+@story
+def searches(place):
+    """Each filter selects what it does in MISP, within the token's rights; what is not understood is refused."""
+    node, partner = stocked(place)
+    tool, low = Tool(node, "soc"), Tool(node, "low", "--tlp-max", "green")
+    url, pair = "http://drop.example/a%20b/c", "c2.example|45.83.64.7"
+    event = sorted([HASH, pair, "google.com", url, "seen.example"])
+    everything = sorted(event + ["listed.example", "2a01:4f8::7", "amber.example"])
+    table = [({}, everything), ({"value": "LISTED.example"}, ["listed.example"]), ({"value": "45.83.64.7"}, [pair]),
+             ({"value": pair}, [pair]), ({"value": "2a01:04f8:0::7"}, ["2a01:4f8::7"]), ({"value": url}, [url]),
+             ({"value": "unknown.example"}, []), ({"value": "%.com"}, ["google.com"]), ({"value": "example"}, []),
+             ({"value": [HASH.upper(), "0" * 32], "type": ["md5", "sha1"], "to_ids": 1}, [HASH]),
+             ({"value": HASH, "type": "sha1"}, []), ({"category": "Payload delivery"}, [HASH]),
+             ({"to_ids": 0}, [pair, "google.com", "seen.example"]), ({"to_ids": [0, 1]}, everything),
+             ({"type": "domain", "enforceWarninglist": True}, ["amber.example", "listed.example", "seen.example"]),
+             ({"tags": "campaign:%"}, event), ({"tags": ["tlp:amber"]}, ["amber.example"]),
+             ({"tags": {"AND": ["stage:one", "tlp:green"]}}, [url]), ({"tags": ["!tlp:green"], "eventid": []}, ["amber.example"]),
+             ({"eventinfo": "night%", "threat_level_id": 1, "org": "agency.b"}, event), ({"to": "2026-01-01"}, event),
+             ({"last": "1h", "published": True}, everything), ({"published": 0}, []),
+             ({"timestamp": [0, int(time.time()) - 3600]}, []), ({"request": {"value": "seen.example"}}, ["seen.example"]),
+             ({"returnFormat": "json", "withAttachments": 0, "includeContext": 0, "deleted": False, "org": None}, everything)]
+    for body, wanted in table:
+        check_equal(tool.values(**body), wanted, "the attributes for %s" % json.dumps(body))
+    check_equal((low.values(value="amber.example"), len(low.values())), ([], 7), "a token sees nothing above its label")
+    for path, wanted in (("value:listed.example", ["listed.example"]), ("value:http://drop.example/a%2520b/c/type:url", [url]),
+                         ("json/type:md5||url/limit:5/", [HASH, url])):
+        found = tool("/attributes/restSearch/" + path).value["response"]["Attribute"]
+        check_equal(sorted(each["value"] for each in found), wanted, "GET %s" % path)
+    for body in ({"object_name": "file"}, {"value": ""}, {"value": []}, {"timestamp": "yesterday"}, {"order": "timestamp desc"},
+                 {"returnFormat": "csv"}, {"to_ids": 2}, {"tags": {"XOR": ["a"]}}, {"limit": -1}, {"value": ["x"] * 1001}):
+        answer = tool.post("/attributes/restSearch", **body)
+        check_equal((answer.status, sorted(answer.value)), (400, ["message", "name", "url"]), "refused: %.40s" % json.dumps(body))
+    check_equal(tool("/servers/getVersion", Authorization="wrong").status, 403, "a wrong key gets MISP's status")
+    check_equal(tool("/users/view/me.json").value["User"]["email"], "soc", "PyMISP learns who it is")
+    check_equal(tool("/taxii2/").status, 401, "TAXII takes no bare key")
+
+    found = tool.attributes(value=HASH, includeEventTags=1)[0]
+    numbers = [found[key] for key in ("id", "event_id", "object_id", "timestamp")] + [found["Event"]["publish_timestamp"]]
+    check(all(re.fullmatch(r"[1-9]\d*", each) for each in numbers), "ids and times are numbers written as text", found)
+    check(abs(int(found["timestamp"]) - time.time()) < 3600, "the time is that of the arrival", found)
+    check("campaign:nightfall" in [tag["name"] for tag in found["Tag"]], "the event's tags are included on request", found)
+    check_equal(tool.values(eventid=found["event_id"]), event, "an event is found by its id")
+    whole = tool.events(value=HASH)
+    check_equal([(each["id"], each["info"], each["published"], len(each["Attribute"]), each["Object"][0]["id"]) for each in whole],
+                [(found["event_id"], "Nightfall", True, 4, found["object_id"])], "a search for events returns the whole event")
+    check_equal(len(tool.events(value=HASH, enforceWarninglist=1)[0]["Attribute"]), 3, "without popular names, on request")
+    check_equal([each["Object"] for each in tool.events(tags="tlp:amber")], [[]], "an event without objects has an empty list")
+    check_equal(["Attribute" in each for each in tool.events(metadata=1)], [False] * 3, "metadata comes without attributes")
+    check_equal([len(tool.events(limit=2, page=page, order="timestamp")) for page in (1, 2, 3)], [2, 1, 0], "events come in pages")
+
+    gone = tool.attributes(value="listed.example")[0]
+    check_equal(partner("recall", indicator("listed.example")["id"], "--reason", "wrong").code, OK, "an indicator is recalled")
+    must(lambda: node("search", "listed.example").code != OK, 20, "the recall arrives")
+    check_equal(tool.values(value="listed.example"), [], "the next look-up misses it")
+    check_equal([(each["uuid"], each["deleted"]) for each in tool.attributes(deleted=1)], [(gone["uuid"], True)],
+                "it counts as deleted")
+    check_equal(["listed.example" in json.dumps(tool.events(deleted=1))], [False], "and its value is nowhere")
+
+
+@story
+def pages(place):
+    """A client that pages, or follows the timestamps, gets each attribute; a long answer is complete."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    tool, wanted, had, since = Tool(node, "soc"), set(), set(), "0"
+    for batch, count in enumerate((4500, 3, 40)):
+        objects, _ = indicators("batch%d" % batch, count)
+        node.publish_good(objects, "green", [partner])
+        wanted |= {each["pattern"].split("'")[1] for each in objects}
+        got = []
+        for page in range(1, 20):
+            more = tool.attributes(timestamp=since, order="timestamp", page=page, limit=1300)
+            got += more
+            if not more:
+                break
+        times = [int(each["timestamp"]) for each in got]
+        check(times == sorted(times) and len({each["id"] for each in got}) == len(got), "pages are in order, without repeats")
+        had |= {each["value"] for each in got}
+        since = got[-1]["timestamp"]
+        check_equal(len(wanted - had), 0, "the cursor misses nothing of publication %d" % batch)
+    every = [each["uuid"] for each in tool.attributes()]
+    check_equal((len(every), len(set(every))), (len(wanted), len(wanted)), "an answer of megabytes has each once")
+    check_equal([each["uuid"] for each in tool.attributes(page=3, limit=2100)], every[4200:], "a page may be asked for first")
+    check_equal(tool.attributes(page=2), [], "without a limit there is one page")
+
+
+@story
+def sightings(place):
+    """A sighting needs its own right, and reaches the author only by the rule of `match --tell`."""
+    node, partner = stocked(place)
+    plain, tool = Tool(node, "plain"), Tool(node, "zeek", "--sightings")
+    key = indicator("listed.example")["id"]
+    check_equal(plain.post("/sightings/add", values=["listed.example"]).status, 403, "a token that only reads may not")
+    check_equal(tool.post("/sightings/add", value="listed.example", type="1").status, 400, "a tool calls nothing a false positive")
+    check("Sighting" not in tool.post("/sightings/add", value="%.example").value, "an unknown value gets only a message")
+    answer = tool.post("/sightings/add", values=["listed.example"], source="wazuh").value
+    check_equal((answer["reported"], "Sighting" in answer), (0, True), "an unconfirmed indicator's author hears nothing")
+    check_equal(node("sighting", key, "--opinion", "agree").code, OK, "somebody confirms it")
+    found = tool.attributes(value="listed.example")[0]
+    for name in (found["uuid"], found["id"]):
+        answer = tool("/sightings/add/" + name, method="POST", body=b"").value
+        check_equal((answer["reported"], answer["Sighting"]["attribute_id"]), (1, found["id"]), "now it is reported")
+    seen = must(lambda: partner("get", key, "--json").value["sightings"]["seen"], 20, "the author hears of it")
+    check_equal(seen, 1, "once an hour")
+
+
+def decisions(web, startup=False, **query):
+    answer = web("/v1/decisions/stream", dict(query, startup=str(startup).lower()), Authorization=None, X_Api_Key=web.secret).value
+    return tuple(sorted(each["value"] for each in answer[key] or []) for key in ("new", "deleted"))
+
+
+@story
+def stream(place):
+    """A bouncer gets the addresses to block, then the changes; after a restart of the node everything is renewed."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    web = Web(node, "fw", token(node, "fw", "--rate", "10000", "--tlp-max", "green"))
+    blocked = ["2a01:4f8::7", "45.83.64.7", "45.83.65.0/24"]
+    objects = [address(each) for each in blocked]
+    node.publish_good(objects + [address("10.0.0.1"), address("45.83.66.1", revoked=True), indicator("c2.example")], "green",
+                      [partner])
+    node.publish_good([address("45.83.67.1")], "amber", [partner])
+    check_equal(decisions(web, True), (blocked, []), "at the start all whose verdict is block")
+    check_equal(decisions(web), ([], []), "then nothing")
+    node.publish_good([address("45.83.68.1")], "green", [partner])
+    check_equal(node("recall", objects[1]["id"], "--reason", "wrong").code, OK, "one is recalled")
+    check_equal(decisions(web), (["45.83.68.1"], ["45.83.64.7"]), "then the changes")
+    ask = lambda value: web("/v1/decisions", {"ip": value}, Authorization=None, X_Api_Key=web.secret).value
+    check_equal([bool(ask(each)) for each in ("45.83.65.9", "45.83.64.7", "45.83.67.1")], [True, False, False], "single addresses")
+    check_equal(web("/v1/decisions/stream", Authorization=None, X_Api_Key="wrong").status, 403, "a wrong key is refused")
+    node.stop()
+    start(place, node, link=False)
+    check_equal(decisions(web, scopes="range"), (["45.83.65.0/24"], ["45.83.65.0/24"]), "a renewal, of the scopes asked for")
+
+
+@story
+def bouncer(place):
+    """Debian's CrowdSec bouncer, set up as `token add --for crowdsec` says, adds and removes addresses."""
+    program = shutil.which("crowdsec-custom-bouncer") or skip("crowdsec-custom-bouncer is not installed")
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    objects = [address("45.83.64.7"), address("45.83.65.0/24")]
+    node.publish_good(objects, "green", [partner])
+    script, calls, settings = place.path("script"), place.path("calls"), place.path("bouncer.yaml")
+    with open(script, "w", encoding="ascii") as out:
+        out.write('#!/bin/sh\necho "$1 $2" >>%s\n' % calls)
+    os.chmod(script, 0o755)
+    with open(settings, "w", encoding="ascii") as out:
+        out.write("bin_path: %s\nupdate_frequency: 200ms\nlog_mode: stdout\nlog_level: info\ndaemonize: false\n" % script)
+        out.write("prometheus:\n  enabled: false\n" + node("token", "add", "fw", "--for", "crowdsec").text)
+
+    def held():
+        values = set()
+        if os.path.exists(calls):
+            with open(calls, encoding="ascii") as file:
+                for verb, value in (line.split() for line in file):
+                    (values.add if verb == "add" else values.discard)(str(ipaddress.ip_network(value)))
+        return values
+    environment = {"PATH": os.environ["PATH"], "SSL_CERT_FILE": os.path.join(node.dir, "web.crt")}
+    with subprocess.Popen([program, "-c", settings], env=environment, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL) as process:
+        try:
+            must(lambda: held() == {"45.83.64.7/32", "45.83.65.0/24"}, 20, "the bouncer adds both", held)
+            check_equal(node("recall", objects[0]["id"], "--reason", "wrong").code, OK, "one is recalled")
+            must(lambda: held() == {"45.83.65.0/24"}, 20, "the bouncer removes it", held)
+        finally:
+            process.kill()
+
+
+@story
+def settings(place):
+    """The settings for each tool have the token and an address that answers."""
+    node, _ = web_mesh(place, "agency.a", "agency.b")
+    refused = node("token", "add", "x", "--for", "nonesuch")
+    check_equal((refused.code, node("token", "list", "--json").value), (USAGE, []), "an unknown tool gets no token")
+    tools = re.search(r"one of ([a-z0-9 ]+)", str(refused))[1].split()
+    context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+    for tool in tools:
+        made = node("token", "add", tool, "--for", tool, "--json").value
+        check(made["token"] in made["settings"] and made["url"] in made["settings"], "%s: its settings have both" % tool, made)
+    asked = urllib.request.Request(made["url"] + "/servers/getVersion", headers={"Authorization": made["token"]})
+    check_equal(opener.open(asked).status, 200, "the address answers, under a name that the certificate has")
+
+
+main()
