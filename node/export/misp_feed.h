@@ -16,8 +16,8 @@ struct misp_feed_source {
     struct ask_misp_feed options;                                         /* `choice`, `others`, `published` and `distribution` */
 };
 
-/* Gives the sink the events, hashes.csv and last the manifest, so that it names nothing that is not there. ERR_LIMIT: see MISP_FEED_TOO_LARGE. Other errors are those of `ask` and the
-   sink. */
+/* Gives the sink the events, hashes.csv and last the manifest, so that it names nothing that is not there. ERR_LIMIT: see
+   MISP_FEED_TOO_LARGE. Other errors are those of `ask` and the sink. */
 enum err misp_feed_write(const struct misp_feed_source *source, const struct export_sink *sink) MUST_USE;
 
 #endif

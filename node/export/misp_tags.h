@@ -9,7 +9,7 @@
 /* Writes {"name": ...} as an element of an array. */
 void misp_tag(struct json_out *json, struct bytes name);
 
-/* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted: a MISP removes no other tag. */
+/* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted, so that MISP drops them. */
 void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before);
 const char *misp_label_tag(enum tlp tlp); /* "tlp:green" */
 

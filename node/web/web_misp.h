@@ -1,5 +1,5 @@
-/* web_misp: a MISP feed for MISP servers to subscribe to: GET /misp/manifest.json, /misp/hashes.csv and /misp/UUID.json, of all that
-   a token may see. The engine writes the files (node/engine/misp/catalogue.h); the two lists pass through here in pieces. Below
+/* web_misp: a feed for MISP servers to subscribe to: GET /misp/manifest.json, /misp/hashes.csv and /misp/UUID.json, of all that a
+   token may see. The engine writes the files (node/engine/misp/catalogue.h); the two lists pass through here in pieces. Below
    /misp/others/ is the same feed for a MISP that is not the source of this agency's events: there their times rise, too. */
 #ifndef NODE_WEB_MISP_H
 #define NODE_WEB_MISP_H

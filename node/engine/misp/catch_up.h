@@ -13,7 +13,7 @@
 enum catch_up {
     CATCH_UP_CURRENT,
     CATCH_UP_MORE, /* call again in the next round */
-    /* Call again in a moment. Each change that a reader has seen uses up a second, and timestamps must not run away from the clock. */
+    /* Call again in a moment. Each change that a reader has seen uses up a second, and timestamps must stay near the clock. */
     CATCH_UP_WAIT
 };
 

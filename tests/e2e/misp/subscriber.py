@@ -1,4 +1,4 @@
-"""subscriber: what a MISP server keeps of a feed, after app/Model/Feed.php, Event.php, MispObject.php and MispAttribute.php of MISP 2.5.
+"""subscriber: what a MISP server keeps of a feed, after the models Feed, Event, MispObject and MispAttribute of MISP 2.5.
 It reads an event again when the manifest's timestamp rose, an object when its own did, and changes an attribute only by a later
 timestamp and in its own place. It removes nothing that a feed omits, and no tag unless the feed marks it as deleted."""
 import json

@@ -21,8 +21,8 @@ def moment(seconds):
 
 
 def attribute(value, **more):
-    return dict({"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": "domain", "category": "Network activity", "to_ids": True,
-                 "value": value, "timestamp": str(THEN)}, **more)
+    return dict({"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": "domain", "category": "Network activity",
+                 "to_ids": True, "value": value, "timestamp": str(THEN)}, **more)
 
 
 def event(name, attributes, label="green", **more):
@@ -74,7 +74,8 @@ def taken_back(place):
         b.world.run(days * DAY * 1000)
         b.start()
         left = Subscriber(misp.read).fetch()
-        check_equal((len(left.events), len(left.attributes) - len(left.holds())), (events, deleted + events - 1), "%d days later" % days)
+        check_equal((len(left.events), len(left.attributes) - len(left.holds())), (events, deleted + events - 1),
+                    "%d days later" % days)
 
 
 @story
@@ -84,12 +85,14 @@ def misp_events(place):
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")
     misp = Subscriber(folder_reader(b))
     inside = [attribute(name + ".example", object_relation="domain") for name in ("first", "second")]
-    holder = {"uuid": str(uuid.uuid4()), "name": "domain-ip", "meta-category": "network", "timestamp": str(THEN), "Attribute": inside}
+    holder = {"uuid": str(uuid.uuid4()), "name": "domain-ip", "meta-category": "network", "timestamp": str(THEN),
+              "Attribute": inside}
     a.publish_good(event("Operation Lantern", [attribute("outside.example")], Object=[holder]), None, [b])
     comes_to(misp, ["first.example", "outside.example", "second.example"], "the event is there")
     key = misp.event("first.example")["uuid"]
     check_equal((key, misp.attribute("first.example")["place"][1], misp.events[key]["info"]),
-                (str(uuid.uuid5(uuid.NAMESPACE_URL, "Operation Lantern")), holder["uuid"], "Operation Lantern"), "as its author made it")
+                (str(uuid.uuid5(uuid.NAMESPACE_URL, "Operation Lantern")), holder["uuid"], "Operation Lantern"),
+                "as its author made it")
     c.publish_good(event("Operation Lantern", [attribute("outside.example")]).replace('"outside.', '"other.'), None, [b])
     comes_to(misp, ["first.example", "other.example", "outside.example", "second.example"], "another author's value is added")
     check(misp.event("other.example")["uuid"] != key, "in an event of its own")
@@ -120,7 +123,8 @@ def own_events(place):
     comes_to(other, ["copy.example", "one.example", "original.example", "two.example"], "and the own events")
     recall(b, "indicator--" + attribute("two.example")["uuid"])
     comes_to(other, ["copy.example", "one.example", "original.example"], "other MISPs hear of a recall")
-    check_equal([row["timestamp"] for row in source.fetch().manifest.values()], [str(THEN)] * 2, "the source sees its own timestamps")
+    check_equal([row["timestamp"] for row in source.fetch().manifest.values()], [str(THEN)] * 2,
+                "the source sees its own timestamps")
 
 
 @story
@@ -132,7 +136,8 @@ def to_ids(place):
     bare = {"type": "domain-name", "spec_version": "2.1", "id": "domain-name--%s" % uuid.uuid4(), "value": "bare.example"}
     a.publish_good([indicator("one.example"), indicator("two.example", modified=moment(now() + 5 * 3600)),
                     indicator("microsoft.com"), indicator("org.uk"), bare,
-                    indicator("lan", pattern="[ipv4-addr:value = '192.168.0.0/16']"), indicator("fine.example", indicator_types=["benign"]),
+                    indicator("lan", pattern="[ipv4-addr:value = '192.168.0.0/16']"),
+                    indicator("fine.example", indicator_types=["benign"]),
                     indicator("soon.example", valid_from=moment(now() + 200))], "green", [b])
     comes_to(misp, ["one.example", "two.example"], "only what blocks has to_ids")
     check_equal((len(misp.holds()), blocked(b)), (8, misp.detects()), "the rest is there without it, and the node's list agrees")
@@ -161,8 +166,10 @@ def events_have_a_meaning(place):
     for name in ("one", "two"):
         a.publish_good([indicator(name + ".example")], "green", [b])
     comes_to(misp, values + ["one.example", "two.example"], "three publications")
-    check(len({misp.event(value)["uuid"] for value in (values[0], values[1], "one.example")}) == 2, "a list and single values are apart")
-    report = lambda name, members: {"type": "report", "spec_version": "2.1", "id": "report--%s" % uuid.uuid5(uuid.NAMESPACE_URL, name),
+    check(len({misp.event(value)["uuid"] for value in (values[0], values[1], "one.example")}) == 2,
+          "a list and single values are apart")
+    report = lambda name, members: {"type": "report", "spec_version": "2.1",
+                                    "id": "report--%s" % uuid.uuid5(uuid.NAMESPACE_URL, name),
                                     "created": moment(THEN), "modified": moment(THEN), "published": moment(THEN), "name": name,
                                     "object_refs": [each["id"] for each in members]}
     a.publish_good([report("A secret title", named[2:])], "amber", [b])
@@ -210,7 +217,8 @@ def any_history(place):
             b.kill()
             b.start()
         if dice.random() < 0.5:
-            must(lambda: sorted(set(misp.fetch().detects())) == blocked(b), 10, "step %d" % step, lambda: (misp.detects(), blocked(b)))
+            must(lambda: sorted(set(misp.fetch().detects())) == blocked(b), 10, "step %d" % step,
+                 lambda: (misp.detects(), blocked(b)))
     check(misp.detects() and not misp.refused, "and MISP refused nothing")
 
 
@@ -223,7 +231,8 @@ def published(place):
     a.publish_good([indicator("clear.example")], "clear", [b])
     a.publish_good([indicator("amber.example")], "amber", [b])
     a.publish_good([indicator("green.example"), indicator("wrong.example")], "green", [b])
-    a.publish_good(event("mixed", [attribute("open.example"), attribute("closed.example", Tag=[{"name": "tlp:green"}])], "clear"), None, [b])
+    a.publish_good(event("mixed", [attribute("open.example"), attribute("closed.example", Tag=[{"name": "tlp:green"}])], "clear"),
+                   None, [b])
     values = ["clear.example", "closed.example", "green.example", "open.example"]
     comes_to(misp, values + ["wrong.example"], "MISP has what its token may see")
     check_equal([misp.event(value)["published"] for value in values], [True, False, False, False], "only TLP:CLEAR is published")
@@ -234,8 +243,10 @@ def published(place):
     comes_to(misp, values, "another token with the same rights tells of it")
     check_equal({(misp.event(value)["published"], misp.event(value)["distribution"]) for value in values}, {(True, "0")},
                 "with --misp-published all are, for this organisation only")
-    check_equal([each["misp_published"] for each in b("token", "list", "--json").value], [False, True], "the list says which token has it")
-    check_equal(b("token", "add", "x", "--write", "--publish-to", "*", "--misp-published").code, USAGE, "one that does not read cannot")
+    check_equal([each["misp_published"] for each in b("token", "list", "--json").value], [False, True],
+                "the list says which token has it")
+    check_equal(b("token", "add", "x", "--write", "--publish-to", "*", "--misp-published").code, USAGE,
+                "one that does not read cannot")
     many = [json.loads(event("event %d" % i, [attribute("e%d.example" % i)])) for i in range(300)]
     a.publish_good(json.dumps({"response": many}), None, [b])
     must(lambda: len(web("/misp/manifest.json").value) == 303, 30, "a manifest of several pieces is whole")
