@@ -7,6 +7,7 @@
 #include "node/formats/values/observable.h"
 #include "node/web/web_blocklist.h"
 
+#include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -15,9 +16,10 @@
 #define DURATION        "4h"
 #define RENEW_MS        3600000
 #define BOUNCERS_MAX    64
-#define DECISIONS_MAX   500000  /* of one bouncer */
-#define REMEMBERED_MAX  2000000 /* of all bouncers; then the one that asked longest ago is forgotten */
-#define VALUE_BYTES_MAX 17      /* an IPv6 address and a prefix length */
+#define DECISIONS_MAX   500000           /* of one bouncer */
+#define REMEMBERED_MAX  2000000          /* of all bouncers together */
+#define FORGET_MS       (4 * 3600000ull) /* without a request: the bouncer's decisions have ended by then */
+#define VALUE_BYTES_MAX 17               /* an IPv6 address and a prefix length */
 
 struct decision {
     uint64_t key; /* as in struct blocklist_change */
@@ -56,24 +58,32 @@ static void bouncer_forget(struct bouncer *bouncer) {
     *bouncer = (struct bouncer){0};
 }
 
-static void bouncer_keep(const struct bouncer *bouncer) {
+/* False: there is no room for a new bouncer. One that still asks is never forgotten, for it would miss removals. */
+static bool bouncer_keep(const struct bouncer *bouncer, bool known) {
+    struct bouncer *vacant = NULL;
+    size_t remembered = bouncer->held.count;
     pthread_mutex_lock(&bouncers_lock);
-    for (;;) {
-        struct bouncer *vacant = NULL, *oldest = NULL;
-        size_t remembered = bouncer->held.count;
-        for (struct bouncer *each = bouncers; each < bouncers + BOUNCERS_MAX; each++) {
-            if (each->key == bouncer->key) bouncer_forget(each); /* from a request at the same time */
-            if (!each->key) vacant = each;
-            if (each->key && (!oldest || each->asked_ms < oldest->asked_ms)) oldest = each;
-            remembered += each->held.count;
-        }
-        if (vacant && (remembered <= REMEMBERED_MAX || !oldest)) {
-            *vacant = *bouncer;
-            break;
-        }
-        if (oldest) bouncer_forget(oldest);
+    for (struct bouncer *each = bouncers; each < bouncers + BOUNCERS_MAX; each++) {
+        if (each->key == bouncer->key || each->asked_ms + FORGET_MS < bouncer->asked_ms) bouncer_forget(each);
+        if (!each->key) vacant = each;
+        remembered += each->held.count;
     }
+    const bool room = vacant && (known || remembered <= REMEMBERED_MAX);
+    if (room) *vacant = *bouncer;
     pthread_mutex_unlock(&bouncers_lock);
+    return room;
+}
+
+/* Bouncers differ by token and by their whole address. */
+static uint64_t bouncer_key(const struct web_request *request) {
+    const union MHD_ConnectionInfo *info = MHD_get_connection_info(request->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+    const void *from = info ? info->client_addr : NULL;
+    struct bytes address = {0};
+    uint8_t hash[HASH_BYTES];
+    if (from && info->client_addr->sa_family == AF_INET) address = bytes_of(&((const struct sockaddr_in *)from)->sin_addr, 4);
+    if (from && info->client_addr->sa_family == AF_INET6) address = bytes_of(&((const struct sockaddr_in6 *)from)->sin6_addr, 16);
+    hash_of(hash, "comity-web-bouncer", bytes_of(request->user.token.hash, HASH_BYTES), address);
+    return get_be64(hash) | 1;
 }
 
 void web_crowdsec_free(void) {
@@ -213,6 +223,9 @@ static enum MHD_Result writing_send(struct web_request *request, struct writing 
     if (err == ERR_LIMIT)
         return web_error(request, MHD_HTTP_INTERNAL_SERVER_ERROR,
                          "This token has more than %d addresses to block: give it a lower label, or use /lists/", DECISIONS_MAX);
+    if (err == ERR_FULL)
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The node serves at most %d bouncers, with %d addresses together",
+                         BOUNCERS_MAX, REMEMBERED_MAX);
     if (err != OK) return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", err_text(err));
     return web_answer(request, &answer);
 }
@@ -224,13 +237,13 @@ static enum MHD_Result stream_answer(struct web_request *request) {
     struct writing writing = writing_of(request);
     struct web_blocklist list = {0};
     struct decisions changes = {0};
-    struct bouncer bouncer = bouncer_take((get_be64(request->user.token.hash) ^ web_address_key(request)) | 1);
+    struct bouncer bouncer = bouncer_take(bouncer_key(request));
+    const bool known = bouncer.asked_ms != 0;
     enum err err = web_blocklist_ask(&list, request, EXPORT_KIND(OBSERVABLE_IPV4) | EXPORT_KIND(OBSERVABLE_IPV6), bouncer.position);
     if (err == OK && (list.told.reset ? 0 : bouncer.held.count) + list.told.count > 2 * DECISIONS_MAX) err = ERR_LIMIT;
     if (err == OK && list.told.reset && list.told.count > DECISIONS_MAX) err = ERR_LIMIT;
     if (err == OK) err = changes_read(&changes, &list);
     if (err == OK) {
-        const bool known = bouncer.asked_ms != 0;
         const bool renew = known ? starts || now_ms - bouncer.renewed_ms >= RENEW_MS : !starts;
         if (renew || list.told.reset || changes.count > 0)
             err = changes_apply(&writing, &bouncer, &changes, list.told.reset, renew);
@@ -239,10 +252,9 @@ static enum MHD_Result stream_answer(struct web_request *request) {
         bouncer.position = err == OK ? list.told.position : 0;
         bouncer.asked_ms = err == OK ? now_ms : 0;
     }
-    if (bouncer.asked_ms != 0)
-        bouncer_keep(&bouncer);
-    else
-        bouncer_forget(&bouncer);
+    const bool kept = bouncer.asked_ms != 0 && bouncer_keep(&bouncer, known);
+    if (!kept) bouncer_forget(&bouncer);
+    if (!kept && err == OK) err = ERR_FULL;
     free(changes.list);
     web_blocklist_free(&list);
     return writing_send(request, &writing, err, true);

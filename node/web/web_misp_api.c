@@ -13,6 +13,9 @@
 #define JSON_MEDIA   "application/json; charset=UTF-8"
 #define MISP_VERSION "2.5.0"       /* of the API that clients may assume */
 #define WHOLE_BYTES  (1024 * 1024) /* a longer answer is sent while it is made */
+#define WHOLE_MS     250           /* and so is a slower one */
+#define SLICE_MS     50
+#define SIGHTING_MS  5000
 #define BLOCK_BYTES  (64 * 1024)
 
 static enum MHD_Result json_answer(struct web_request *request, struct buf body) {
@@ -87,9 +90,13 @@ static ssize_t stream_read(void *context, uint64_t position, char *out, size_t r
     (void)position;
     if (search->sent == search->text.size) {
         if (search->ended) return MHD_CONTENT_READER_END_OF_STREAM;
-        buf_clear(&search->text);
+        buf_free(&search->text);
         search->sent = 0;
-        if (web_search_write(search, BLOCK_BYTES) != OK) return MHD_CONTENT_READER_END_WITH_ERROR;
+        if (web_search_write(search, BLOCK_BYTES, SLICE_MS) != OK) return MHD_CONTENT_READER_END_WITH_ERROR;
+        /* A search that has found nothing yet sends a space, and so lets the thread turn to its other connections. */
+        if (search->text.size == 0) buf_put_u8(&search->text, ' ');
+        if (search->text.failed) return MHD_CONTENT_READER_END_WITH_ERROR;
+        web_search_charge(search);
     }
     const size_t size = search->text.size - search->sent < room ? search->text.size - search->sent : room;
     memcpy(out, search->text.data + search->sent, size);
@@ -107,7 +114,7 @@ static enum MHD_Result search_answer(struct web_request *request, enum misp_quer
     struct web_search search;
     if (strncmp(path, "json", 4) == 0 && (path[4] == '/' || path[4] == 0)) path += path[4] ? 5 : 4;
     enum err err = search_begin(&search, request, kind, path);
-    if (err == OK) err = web_search_write(&search, WHOLE_BYTES);
+    if (err == OK) err = web_search_write(&search, WHOLE_BYTES, WHOLE_MS);
     if (err != OK) return search_failed(request, &search, err);
     if (search.ended) {
         const struct buf text = search.text;
@@ -115,6 +122,8 @@ static enum MHD_Result search_answer(struct web_request *request, enum misp_quer
         web_search_free(&search);
         return json_answer(request, text);
     }
+    search.share = request->share;
+    web_search_charge(&search);
     struct web_search *kept = malloc(sizeof *kept);
     if (kept) *kept = search;
     struct MHD_Response *response =
@@ -161,7 +170,7 @@ static enum MHD_Result sighting_answer(struct web_request *request, const char *
     if (id[0]) snprintf(path, sizeof path, "id:%.60s", id);
     enum err err = search_begin(&search, request, MISP_QUERY_SIGHTING, path);
     while (err == OK && search.more && !(found && id[0])) {
-        err = web_search_piece(&search);
+        err = clock_monotonic_ms() - search.begun_ms < SIGHTING_MS ? web_search_piece(&search) : ERR_BUSY;
         if (err != OK || found || search.found.size < sizeof first) continue;
         memcpy(first, search.found.data, sizeof first);
         found = true;

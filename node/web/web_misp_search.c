@@ -2,11 +2,13 @@
 
 #include "node/base/clock.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define CURRENT_WAIT_MS 10000
+#define CURRENT_WAIT_MS 60000
+#define PAUSE_MS        2
 #define BOOKMARKS       256
 #define BOOKMARK_MS     600000
 
@@ -46,6 +48,7 @@ enum err web_search_begin(struct web_search *search, struct web_request *request
     if (err == OK) err = buf_result(&search->address);
     snprintf(search->end.why, sizeof search->end.why, "%s", query->why);
     search->more = true;
+    search->begun_ms = clock_monotonic_ms();
     search->key = query->fingerprint ^ get_be64(request->user.token.hash);
     search->ask.take = query->limit;
     search->ask.skip = err == OK ? (query->page - 1) * query->limit : 0;
@@ -71,24 +74,16 @@ static enum err piece_ask(struct web_search *search, struct told_misp_search *to
                    &search->end, NULL);
 }
 
-static enum err current_await(struct web_search *search) {
-    const struct ask_misp_feed ask = {.file = MISP_FEED_NOTHING, .wait_ms = CURRENT_WAIT_MS};
-    struct told_misp_feed told = {0};
-    const enum err err = web_ask(search->web, &search->proof,
-                                 QUESTION_OF(MISP_FEED, ask_misp_feed, &ask, TOLD(told_misp_feed, &told)), &search->end, NULL);
-    return err == OK && !told.current ? ERR_BUSY : err;
-}
-
 enum err web_search_piece(struct web_search *search) {
     struct ask_misp_search *ask = &search->ask;
     struct told_misp_search told = {0};
     enum err err = piece_ask(search, &told);
-    ask->waited = true;
-    if (err == OK && !told.current) {
-        err = current_await(search);
-        if (err == OK) err = piece_ask(search, &told);
-    }
     if (err != OK) return err;
+    if (!told.current) {
+        (void)poll(NULL, 0, PAUSE_MS);
+        return clock_monotonic_ms() - search->begun_ms < CURRENT_WAIT_MS ? OK : ERR_BUSY;
+    }
+    ask->waited = true;
     const bool paged = ask->take > 0;
     ask->after = told.after;
     ask->skip -= told.skipped;
@@ -124,10 +119,11 @@ static void attributes_write(struct web_search *search) {
     search->any = true;
 }
 
-enum err web_search_write(struct web_search *search, size_t bytes) {
+enum err web_search_write(struct web_search *search, size_t bytes, uint64_t time_ms) {
+    const uint64_t until_ms = clock_monotonic_ms() + time_ms;
     const bool events = search->ask.kind == MISP_QUERY_EVENTS;
     enum err err = OK;
-    while (err == OK && !search->ended && !search->text.failed && search->text.size < bytes) {
+    while (err == OK && !search->ended && !search->text.failed && search->text.size < bytes && clock_monotonic_ms() < until_ms) {
         const size_t left = search->found.size - search->found_at;
         if (events && left >= UUID_BYTES) {
             err = event_write(search);
@@ -143,7 +139,21 @@ enum err web_search_write(struct web_search *search, size_t bytes) {
     return err == OK ? buf_result(&search->text) : err;
 }
 
+static void charge_set(struct web_search *search, size_t bytes) {
+    if (!search->share) return;
+    atomic_fetch_add(&search->share->bytes, bytes);
+    atomic_fetch_sub(&search->share->bytes, search->charged);
+    atomic_fetch_add(&search->web->answers_bytes, bytes);
+    atomic_fetch_sub(&search->web->answers_bytes, search->charged);
+    search->charged = bytes;
+}
+
+void web_search_charge(struct web_search *search) {
+    charge_set(search, search->text.capacity + search->found.capacity + search->body.capacity);
+}
+
 void web_search_free(struct web_search *search) {
+    charge_set(search, 0);
     buf_free(&search->address);
     buf_free(&search->body);
     buf_free(&search->found);

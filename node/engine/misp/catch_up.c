@@ -268,6 +268,14 @@ static bool is_current(struct engine *engine, const struct misp_catalogue *catal
     return true;
 }
 
+bool catch_up_complete(const struct engine *engine, const struct misp_catalogue *catalogue) {
+    if (catalogue->state.cursor < cursor_last(engine, UINT64_MAX)) return false;
+    if (catalogue->state.tombstone != tombstones_of(engine)->last) return false;
+    for (size_t i = 0; i < catalogue->count; i++)
+        if (catalogue->heads[i]->stale || catalogue->heads[i]->touched_to != 0) return false;
+    return true;
+}
+
 /* What is taken back comes first; new objects get a part of every turn. */
 static void turn_take(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;

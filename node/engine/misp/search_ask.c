@@ -82,7 +82,10 @@ static enum err rows_add(struct piece *piece, struct misp_head *event) {
         const struct misp_row *row = &rows.list[i];
         const struct misp_place place = {piece->query.by_time ? row->changed_s : 0, event->number, row->cursor,
                                          (uint64_t)row->index << 32 | get_be32(row->uuid + UUID_BYTES - 4)};
-        if (search_row(&piece->search, event, row)) candidate_add(piece, &(struct candidate){place, event, *row});
+        /* In the order by time only a full batch ends the gathering, so there the other filters are applied afterwards. */
+        const bool wanted = piece->query.by_time ? misp_period_has(piece->query.attribute_time, row->changed_s)
+                                                 : search_row(&piece->search, event, row);
+        if (wanted) candidate_add(piece, &(struct candidate){place, event, *row});
     }
     piece->rows_read += rows.count;
     free(rows.list);
@@ -186,7 +189,8 @@ static enum err batch_work(struct piece *piece) {
         told->after = each->place;
         piece->loads++;
         const bool passes = piece->query.kind == MISP_QUERY_EVENTS ? event_has_match(piece, each->event, &err)
-                                                                   : search_attribute(&piece->search, &each->row);
+                                                                   : search_row(&piece->search, each->event, &each->row) &&
+                                                                         search_attribute(&piece->search, &each->row);
         if (passes && told->skipped < piece->ask->skip)
             told->skipped++;
         else if (passes)
@@ -206,11 +210,13 @@ static enum err piece_make(struct engine *engine, struct piece *piece) {
     if (err != OK) return err;
     err = catalogue_open(engine, &view, &piece->catalogue);
     neverblock_fresh(engine);
-    if (err == OK && !piece->ask->waited) err = catch_up(engine, piece->catalogue, store_cursor_end(engine->store), &state);
-    piece->told.current = state == CATCH_UP_CURRENT;
+    if (err == OK) err = catch_up(engine, piece->catalogue, store_cursor_end(engine->store), &state);
+    piece->told.current =
+        err == OK && (state == CATCH_UP_CURRENT || piece->ask->waited || catch_up_complete(engine, piece->catalogue));
     if (err == OK && piece->told.current) {
         event_read_shown(piece->catalogue);
         err = search_begin(&piece->search, engine, piece->catalogue, &piece->query);
+        piece->search.rejudge = state != CATCH_UP_CURRENT;
         if (err == OK && piece->search.offer) err = batch_gather(piece);
         if (err == OK) err = batch_work(piece);
     }
@@ -229,7 +235,7 @@ enum err misp_search_ask(struct engine *engine, struct client *client, const str
     enum err err = misp_query_read(&piece->query, (enum misp_query_kind)ask->kind, ask->address, ask->body, ask->now_s);
     err = err == OK ? piece_make(engine, piece) : server_refuse(client, err, "%s", piece->query.why);
     if (err == OK) {
-        ledger_session_look(engine, client, POLICY_LIST, client->principal.name);
+        if (piece->told.current && !ask->waited) ledger_session_look(engine, client, POLICY_LIST, client->principal.name);
         if (piece->told.taken > 0 && ask->kind != MISP_QUERY_EVENTS)
             ledger_session_shown(engine, client, POLICY_LIST, client->principal.name, piece->told.taken);
         misp_text_send(client, frame->tag, &piece->out);

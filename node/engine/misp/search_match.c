@@ -18,42 +18,49 @@ static int cursor_order(const void *one, const void *other) {
     return a < b ? -1 : a > b;
 }
 
-static enum err reading_add(struct search *search, struct search_reading reading, uint64_t found[static SEARCH_HOLDERS_MAX]) {
-    const size_t count = store_find_value(search->engine->store, reading.value, found, SEARCH_HOLDERS_MAX);
+/* The index gives the oldest objects first, so it is asked again with more room until it has given all. */
+static enum err reading_add(struct search *search, struct search_reading reading) {
+    size_t count = 0;
+    for (bool full = true; full;) {
+        if (search->cursor_room - search->cursor_count <= count) {
+            if (search->cursor_room >= SEARCH_HOLDERS_MAX) return ERR_LIMIT;
+            const size_t room = search->cursor_room ? 4 * search->cursor_room : 256;
+            uint64_t *cursors = realloc(search->cursors, room * sizeof *cursors);
+            if (!cursors) return ERR_MEMORY;
+            search->cursors = cursors;
+            search->cursor_room = room;
+        }
+        const size_t left = search->cursor_room - search->cursor_count;
+        count = store_find_value(search->engine->store, reading.value, search->cursors + search->cursor_count, left);
+        full = count == left;
+    }
+    search->cursor_count += count;
     if (count == 0) return store_find_result(search->engine->store);
     struct search_reading *readings = array_room(search->readings, search->reading_count, &search->reading_room, sizeof *readings);
     if (!readings) return ERR_MEMORY;
     search->readings = readings;
     readings[search->reading_count++] = reading;
-    for (size_t i = 0; i < count; i++) {
-        uint64_t *cursors = array_room(search->cursors, search->cursor_count, &search->cursor_room, sizeof *cursors);
-        if (!cursors) return ERR_MEMORY;
-        search->cursors = cursors;
-        cursors[search->cursor_count++] = found[i];
-    }
     return store_find_result(search->engine->store);
 }
 
-static enum err text_find(struct search *search, struct bytes text, struct bytes spelled,
-                          uint64_t found[static SEARCH_HOLDERS_MAX]) {
+static enum err text_find(struct search *search, struct bytes text, struct bytes spelled) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX];
     enum err err = OK;
     const size_t count = observable_guess(values, text, &search->arena);
-    for (size_t i = 0; i < count && err == OK; i++) err = reading_add(search, (struct search_reading){values[i], spelled}, found);
+    for (size_t i = 0; i < count && err == OK; i++) err = reading_add(search, (struct search_reading){values[i], spelled});
     return err;
 }
 
 /* The index has the halves of a composite value such as "domain|ip", so that is looked for by its first half too. */
 static enum err holders_find(struct search *search) {
     const struct misp_query *query = search->query;
-    uint64_t found[SEARCH_HOLDERS_MAX];
     enum err err = OK;
     for (const struct misp_term *term = query->terms; term < query->terms + query->term_count && err == OK; term++) {
         if (term->filter != MISP_FILTER_VALUE || term->use == MISP_TERM_NOT) continue;
         const uint8_t *bar = memchr(term->text.data, '|', term->text.size);
-        err = text_find(search, term->text, term->text, found);
+        err = text_find(search, term->text, term->text);
         if (err == OK && bar)
-            err = text_find(search, bytes_of(term->text.data, (size_t)(bar - term->text.data)), (struct bytes){0}, found);
+            err = text_find(search, bytes_of(term->text.data, (size_t)(bar - term->text.data)), (struct bytes){0});
     }
     if (search->cursor_count > 1) qsort(search->cursors, search->cursor_count, sizeof *search->cursors, cursor_order);
     return err;
@@ -184,7 +191,7 @@ bool search_row(struct search *search, const struct misp_head *event, const stru
     /* In a search for events, `deleted` only adds the deleted attributes to them. */
     const bool wanted = misp_accepts(query->deleted, row->deleted) || (query->kind == MISP_QUERY_EVENTS && !row->deleted);
     if (!wanted || (search->indexed && !holder_between(search, row->cursor, row->cursor))) return false;
-    if (!row->deleted && !misp_accepts(query->to_ids, row->to_ids)) return false;
+    if (!row->deleted && !search->rejudge && !misp_accepts(query->to_ids, row->to_ids)) return false;
     return misp_period_has(query->attribute_time, row->changed_s) &&
            names_pass(search, MISP_FILTER_ATTRIBUTE, row->uuid, event->uuid);
 }
@@ -222,6 +229,11 @@ bool search_attribute(struct search *search, const struct misp_row *row) {
     struct misp_written *attribute = &search->attribute;
     if (row->deleted) return !misp_query_has(query, MISP_FILTER_VALUE);
     if (!event_read_attribute(search->offer, row, search->uuid, attribute)) return false;
+    if (search->rejudge) {
+        (void)offer_judge(search->offer);
+        attribute->to_ids = offer_blocks(search->offer, row->index);
+        if (!misp_accepts(query->to_ids, attribute->to_ids)) return false;
+    }
     attribute->labels_before = 0;
     attribute->tags = query->event_tags ? MISP_TAGS_WITH_EVENT : MISP_TAGS_OWN;
     if (!text_passes(search, MISP_FILTER_TYPE, attribute->type) || !text_passes(search, MISP_FILTER_CATEGORY, attribute->category))

@@ -6,7 +6,7 @@
 #include "node/engine/misp/event_read.h"
 #include "node/formats/misp/misp_query.h"
 
-#define SEARCH_HOLDERS_MAX 4096 /* the newest objects with a value that a look-up considers */
+#define SEARCH_HOLDERS_MAX (1u << 20) /* objects that the values of one query may have together */
 
 /* The API's reader is no MISP server, so it sees every event as published and with this node's timestamps. */
 #define SEARCH_AUDIENCE ((struct misp_audience){.others = true, .published = true, .api = true})
@@ -31,13 +31,14 @@ struct search {
     struct arena arena;
     struct jsontree tree;
     struct buf json;
-    bool failed; /* out of memory */
+    bool rejudge; /* set by the caller: the rows' to_ids may be outdated, so each attribute's verdict is asked for */
+    bool failed;  /* out of memory */
     /* The attribute that search_attribute last accepted; valid until `offer` is used again. */
     struct misp_written attribute;
     char uuid[UUID_CHARS + 1];
 };
 
-/* Looks the query's values up in the index. ERR_MEMORY, ERR_CORRUPT, ERR_IO. Call search_end in any case. */
+/* Looks the query's values up in the index. ERR_LIMIT, ERR_MEMORY, ERR_CORRUPT, ERR_IO. Call search_end in any case. */
 enum err search_begin(struct search *search, struct engine *engine, const struct misp_catalogue *catalogue,
                       const struct misp_query *query) MUST_USE;
 void search_end(struct search *search);

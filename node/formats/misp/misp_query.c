@@ -10,10 +10,11 @@
 #include <string.h>
 #include <strings.h>
 
-#define DAY_S       86400
-#define DATE_CHARS  10
-#define DIGITS_MAX  12
-#define SHOWN_BYTES 40
+#define DAY_S              86400
+#define DATE_CHARS         10
+#define DIGITS_MAX         12
+#define SHOWN_BYTES        40
+#define WILDCARD_TERMS_MAX 32
 
 /* What a parameter sets. */
 enum role {
@@ -240,6 +241,9 @@ static enum err term_add(const struct reading *reading, const struct jsontree_no
         term.text = bytes_of(term.text.data + 1, term.text.size - 1);
     }
     term.wildcard = !literal && has_wildcard(term.text);
+    size_t wildcards = term.wildcard;
+    for (size_t i = 0; term.wildcard && i < query->term_count; i++) wildcards += query->terms[i].wildcard;
+    if (wildcards > WILDCARD_TERMS_MAX) return refuse(reading, "at most 32 terms of a request may have a wildcard");
     query->terms[query->term_count++] = term;
     return OK;
 }
@@ -273,7 +277,7 @@ static enum err texts_read(const struct reading *reading, const struct jsontree_
 static bool unused(const struct jsontree_node *node, const struct parameter *parameter) {
     const bool is_value = parameter && parameter->role == ROLE_TEXTS && parameter->filter == MISP_FILTER_VALUE;
     const bool container = node->kind == JSONTREE_ARRAY || node->kind == JSONTREE_OBJECT;
-    if (node->kind == JSONTREE_NULL) return true;
+    if (node->kind == JSONTREE_NULL) return !is_value;
     return !is_value && (container ? node->child == 0 : node->kind == JSONTREE_STRING && node->text.size == 0);
 }
 
@@ -329,8 +333,8 @@ static enum err parameters_parse(struct misp_query *query, struct bytes text, ui
     if (err == ERR_MEMORY) return err;
     const struct jsontree_node *node = err == OK ? jsontree_at(&query->tree, *root) : NULL;
     if (!node || (node->kind != JSONTREE_OBJECT && (node->kind != JSONTREE_ARRAY || node->child))) {
-        snprintf(query->why, sizeof query->why, "send the parameters as one JSON object, each once%s%.100s", fault.reason[0] ? ": " : "",
-                 fault.reason);
+        snprintf(query->why, sizeof query->why, "send the parameters as one JSON object, each once%s%.100s",
+                 fault.reason[0] ? ": " : "", fault.reason);
         return ERR_SYNTAX;
     }
     const uint32_t inner = node->kind == JSONTREE_OBJECT ? jsontree_member(&query->tree, *root, bytes_of_text("request")) : 0;

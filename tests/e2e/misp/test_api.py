@@ -95,7 +95,8 @@ def searches(place):
                          ("json/type:md5||url/limit:5/", [HASH, url])):
         found = tool("/attributes/restSearch/" + path).value["response"]["Attribute"]
         check_equal(sorted(each["value"] for each in found), wanted, "GET %s" % path)
-    for body in ({"object_name": "file"}, {"value": ""}, {"value": []}, {"timestamp": "yesterday"}, {"order": "timestamp desc"},
+    for body in ({"object_name": "file"}, {"value": ""}, {"value": []}, {"value": None}, {"timestamp": "yesterday"},
+                 {"order": "timestamp desc"},
                  {"returnFormat": "csv"}, {"to_ids": 2}, {"tags": {"XOR": ["a"]}}, {"limit": -1}, {"value": ["x"] * 1001}):
         answer = tool.post("/attributes/restSearch", **body)
         check_equal((answer.status, sorted(answer.value)), (400, ["message", "name", "url"]), "refused: %.40s" % json.dumps(body))
@@ -149,6 +150,10 @@ def pages(place):
     every = [each["uuid"] for each in tool.attributes()]
     check_equal((len(every), len(set(every))), (len(wanted), len(wanted)), "an answer of megabytes has each once")
     check_equal([each["uuid"] for each in tool.attributes(page=3, limit=2100)], every[4200:], "a page may be asked for first")
+    check_equal(tool.attributes(order="timestamp", to_ids=0), [], "a search in which nothing passes comes to an end")
+    again = [dict(indicator("same%d" % at), pattern="[domain-name:value = 'same.example']") for at in range(600)]
+    node.publish_good(again, "green", [partner])
+    check_equal(len(tool.attributes(value="same.example")), 600, "a value's reports are all found, however many")
     check_equal(tool.attributes(page=2), [], "without a limit there is one page")
 
 
