@@ -263,7 +263,7 @@ def questions(place):
     a, _ = place.mesh("agency.a", "agency.b")
     held = ["45.77.1.9", "45.77.1.64/26", "45.77.0.0/16", "45.78.1.9", "2a01:4f8::7", "top.example", "www.top.example",
             "http://a.top.example/x",
-            "stop.example", "http://other.example/top.example"]
+            "stop.example", "http://other.example/top.example", "http://45.80.0.5/x"]
     check_equal(a("publish", place.path("list", "\n".join(held)), "--tlp", "green", "--to-all").code, OK, "they are published")
 
     def found(*words):
@@ -274,6 +274,9 @@ def questions(place):
     check_equal(a("search", "45.79.0.0/16").code, NOT_FOUND, "an empty one")
     check_equal(found("top.example"), held[5:6], "a domain alone")
     check_equal(found("top.example", "--below"), sorted(held[5:8]), "and with what is below it")
+    check_equal(found("*.top.example", "--below"), sorted(held[5:8]), "also with a star")
+    check_equal(found("45.77.1.0/255.255.255.0"), sorted(held[:3]), "a network with a mask")
+    check_equal([found("45.80.0.0/24"), found("45.80.0.0/24", "--texts")], [[], held[10:]], "a URL at an address in a network")
     check_equal(found("stop[.]example, 45.78.1.9\nabsent.example"), ["45.78.1.9", "stop.example"], "pasted values")
     check_equal([a("search", text).code for text in ("stop.example absent.example", "none.example absent.example")],
                 [OK, NOT_FOUND], "one is enough")
@@ -337,6 +340,10 @@ def reports(place):
     check("3 objects, 0 refused" in lint, "the table could be published", lint)
     prose = subprocess.run([COMITY, "lint", place.path("text")], stdout=subprocess.PIPE, check=False, timeout=60).stdout.decode()
     check("comity extract" in prose, "who publishes the report itself learns what to do", prose)
+    for name, data, told in (("event", '{"Event": {"info": "bad.com"}}', True), ("rows", "type,value\nlink,bad.com\n", True),
+                             ("text", REPORT, False)):
+        said = subprocess.run([COMITY, "extract", place.path(name, data)], capture_output=True, check=False, timeout=60).stderr
+        check_equal(b"`comity publish`" in said, told, "structured input is sent to publish: " + name)
     damaged = subprocess.run([COMITY, "extract", place.path("bad.pdf", b"%PDF-1.4 nothing")], stderr=subprocess.PIPE, check=False,
                              timeout=60)
     check(damaged.returncode > 1 and b"cannot read" in damaged.stderr, "a damaged PDF is no report without values", damaged)

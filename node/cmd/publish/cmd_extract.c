@@ -1,9 +1,12 @@
 /* comity extract: the indicators of a report, as a table to look through and publish. Needs no node. */
-#define _GNU_SOURCE /* strcasestr */
+#define _GNU_SOURCE /* memmem, strcasestr */
 #include "node/base/dir.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/textfile.h"
+#include "node/formats/misp/misp.h"
+#include "node/formats/table/jsonrows.h"
+#include "node/formats/table/table.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/csvcell.h"
 #include "node/formats/text/encoding.h"
@@ -93,6 +96,30 @@ static void labels_tell(const struct invocation *invocation, struct bytes text) 
     }
 }
 
+/* What `comity publish` reads by its fields is read here as text. */
+static void structure_tell(const struct invocation *invocation, struct bytes text) {
+    const bool whole = text.size <= TABLE_SAMPLE_BYTES;
+    bool more;
+    if (!whole) text.size = TABLE_SAMPLE_BYTES;
+    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
+    if (text.size == 0) return;
+    const bool json = text.data[0] == '{' || text.data[0] == '[';
+    const bool stix =
+        json && (memmem(text.data, text.size, "\"bundle--", 9) || memmem(text.data, text.size, "\"spec_version\"", 14));
+    const char *format = NULL;
+    if (stix)
+        format = "STIX";
+    else if (json && misp_likely(text, &more))
+        format = "a MISP event";
+    else if (json ? jsonrows_likely(text, &more) : table_named(text, whole))
+        format = "a table";
+    if (format)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: this is %s, but extract reads it as text and ignores its types, flags such as to_ids, and markings: "
+                     "give the file itself to `comity publish`",
+                     format);
+}
+
 /* --- values to leave out --- */
 
 static bool is_network(enum observable_kind kind) { return kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6; }
@@ -168,6 +195,10 @@ static void rows_write(struct extraction *extraction) {
     command_print_buf(&extraction->out);
     command_flush();
     const uint64_t *aside = extraction->aside;
+    if (aside[EXTRACT_BROKEN] > 0)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: e-mail addresses left out because their top-level domain does not exist: %" PRIu64,
+                     aside[EXTRACT_BROKEN]);
     command_fail(invocation, OUTCOME_SUCCESS,
                  "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are, %" PRIu64
                  " references, %" PRIu64 " like file names or code, %" PRIu64 " certificate or other fingerprints%s",
@@ -193,6 +224,7 @@ static enum outcome run(const struct invocation *invocation) {
         if (!extraction.lists)
             command_fail(invocation, OUTCOME_SUCCESS,
                          "note: without a node's never-block list (--dir) popular names are not left out");
+        structure_tell(invocation, bytes_of_buf(&text));
         labels_tell(invocation, bytes_of_buf(&text));
         enum err err = extract_text(bytes_of_buf(&text), on_found, &extraction);
         if (err != OK || extraction.texts.failed || extraction.rows.failed)

@@ -69,7 +69,8 @@ static enum err object_show(void *context, const struct answer *answer) {
 /* An object that has a value inside the wanted one. */
 static enum err inner_show(void *context, const struct answer *answer) {
     struct search *search = context;
-    if (!within_item(&answer->item, search->outer)) return OK;
+    const bool hosted = command_has(search->client.invocation, "texts") && within_url_host(&answer->item, search->outer);
+    if (!hosted && !within_item(&answer->item, search->outer)) return OK;
     if (search_texts_shown(&search->texts, answer->cursor, search->texts.indexed)) return OK;
     buf_put_u64(&search->texts.shown, answer->cursor);
     search->inside++;
@@ -158,6 +159,7 @@ static enum outcome search_one(struct search *search, const char *value) {
         struct buf filter = {0};
         search->outer = candidates[0];
         within_filter(&filter, search->outer);
+        if (!below && command_has(invocation, "texts")) buf_put_text(&filter, " or kind = url");
         search->texts.indexed = search->texts.shown.size / 8;
         outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, &filter);
         buf_free(&filter);
@@ -266,7 +268,8 @@ static const struct command_option options[] = {
     REASON_OPTION,
     {"explain", NULL, "show how the score is calculated, term by term; with --json, print this instead of the objects"},
     {"texts", NULL,
-     "also search the texts of all objects for URLs at a host, an address or a number; always done for names and other words"},
+     "also search the texts of all objects for URLs at a host or in a network, an address or a number; always done for names and "
+     "other words"},
     {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
     {"wait", "SECONDS", "if no object has the value yet, wait so long for one to arrive"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/formats/text/blanks.h"
+#include "node/formats/text/fold.h"
 #include "node/formats/table/csvsource.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/table/tablerows.h"
@@ -14,8 +15,10 @@ struct csv {
     const struct intake_options *options;
     struct buf window; /* unread input: the start of the table until its layout is learned, then the start of a row */
     bool learned;
-    bool named;    /* see csv_names_first */
-    bool skipping; /* the rest of a line that is too long */
+    bool named;                 /* see csv_names_first */
+    enum prose_heading section; /* what the last heading between tables announced */
+    enum tlsprint print;        /* the table's hashes are these fingerprints, as its heading or title says */
+    bool skipping;              /* the rest of a line that is too long */
     struct table table;
     struct csvrow row;
     bool windows_told, context_told;
@@ -39,19 +42,25 @@ struct csv *csv_new(const struct intake_options *options, uint64_t offset_first)
 
 void csv_names_first(struct csv *csv) { csv->named = true; }
 
-void csv_next_table(struct csv *csv, struct intake_place place) {
+void csv_next_table(struct csv *csv, struct intake_place place, bool named) {
     csvrow_free(&csv->row);
     csvsource_free(&csv->source);
     arena_free(&csv->names);
     buf_clear(&csv->window);
-    csv->named = true;
+    csv->named = named;
     csv->learned = csv->skipping = false;
     csv->error = OK;
     place.index = csv->place.index;
     csv->place = place;
 }
 
-void csv_comment(struct csv *csv, struct bytes line) { generate_comment(&csv->generate, line); }
+void csv_comment(struct csv *csv, struct bytes line) {
+    const enum prose_heading section = prose_heading(line);
+    const enum tlsprint print = prose_fingerprint_title(line);
+    generate_comment(&csv->generate, line);
+    if (section != PROSE_NO_HEADING || line.data[0] == '#') csv->section = section;
+    if (section != PROSE_NO_HEADING || line.data[0] == '#' || print != TLSPRINT_NONE) csv->print = print;
+}
 
 void csv_free(struct csv *csv) {
     if (csv == NULL) return;
@@ -292,6 +301,27 @@ static void columns_note(struct csv *csv) {
     until_note(csv, &place);
 }
 
+/* A title may say that the hashes are fingerprints. It is believed if the table has one column of hashes, whose name and types say
+   nothing else. */
+static void title_apply(struct csv *csv, struct bytes text) {
+    struct table *table = &csv->table;
+    struct table_column *hashes = NULL;
+    char name[64];
+    for (size_t at = 0, size, line = 1; at < text.size && csv->print == TLSPRINT_NONE; at += size, line++) {
+        size = line_size(bytes_of(text.data + at, text.size - at));
+        if (at >= table->first_at && text.data[at] != '#') break;
+        if (line != table->names_line) csv->print = prose_fingerprint_title(bytes_of(text.data + at, size));
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        const struct column column = table->columns[i].column;
+        if (column.use == COLUMN_TYPE || kinds_print(column.kinds) || (hashes && (column.kinds & KINDS_HASH))) return;
+        if (column.use == COLUMN_VALUE && !(column.kinds & ~KINDS_HASH)) hashes = &table->columns[i];
+    }
+    if (csv->print == TLSPRINT_NONE || !hashes || hashes->by == TABLE_BY_OPERATOR) return;
+    if (fold(name, sizeof name, hashes->name, true) && !strstr(name, "file") && !strstr(name, "sample"))
+        hashes->column.kinds = KINDS_PRINT(csv->print);
+}
+
 /* The begin of the table is there. */
 static void learn(struct csv *csv, bool last) {
     struct bytes text = bytes_of_buf(&csv->window);
@@ -303,7 +333,9 @@ static void learn(struct csv *csv, bool last) {
         return;
     }
     csvrow_init(&csv->row, csv->table.delimiter);
+    title_apply(csv, text);
     csvsource_init(&csv->source, csv->options, &csv->table, &csv->names);
+    csv->source.section = csv->section;
     columns_note(csv);
     if (csv->options->layout) csv->options->layout(csv->options->context, &csv->table);
     size_t done = head_pass(csv, text);

@@ -13,9 +13,10 @@ void csv_free(struct csv *csv);
 /* Before the first byte is fed: commas part the fields, and the first row names them, whatever it looks like. */
 void csv_names_first(struct csv *csv);
 
-/* After csv_finish, or before the first byte: another table begins here, as with csv_names_first. What comments said still holds. */
-void csv_next_table(struct csv *csv, struct intake_place place);
-/* A line between tables, which may classify those that follow. */
+/* After csv_finish, or before the first byte: another table begins here; if `named`, as with csv_names_first. What comments said
+   still holds. */
+void csv_next_table(struct csv *csv, struct intake_place place, bool named);
+/* A line between tables, which may classify those that follow, or be their heading. */
 void csv_comment(struct csv *csv, struct bytes line);
 
 /* As intake_feed and intake_finish: bad rows are refused by themselves, and a table without a column for values ends it (ERR_SYNTAX). */

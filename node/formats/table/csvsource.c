@@ -358,6 +358,30 @@ static bool ascii(struct bytes text) {
     return true;
 }
 
+/* In a table of fields and values ("File name | a.zip", "JA3 | e7d7..."), the cell that says what the value is; else empty. */
+static struct bytes label_of(const struct csvsource *reader, const struct csvrow *row, const struct csvsource_column *column) {
+    const struct table_column *columns = reader->table->columns;
+    const bool labelled = column->field == 1 && column->kinds == KINDS_ANY && reader->fields[COLUMN_TYPE] < 0 &&
+                          columns[0].column.use == COLUMN_LEFT_OUT && columns[1].by != TABLE_BY_OPERATOR;
+    const struct bytes label = labelled ? csvrow_field(row, 0) : bytes_of(NULL, 0);
+    return label.size > 0 && label.data[0] > '9' ? label : bytes_of(NULL, 0); /* dates and numbers say nothing */
+}
+
+/* False if the row's label or the table's heading shows that the cell holds a reference, a file's name or something harmless. */
+static bool indicates(struct csvsource *reader, const struct csvsource_column *column, struct bytes label, struct bytes cell,
+                      struct observable value) {
+    char why[160];
+    enum prose_heading section = prose_heading(label);
+    if (section == PROSE_NO_HEADING || section == PROSE_OTHER) section = reader->section;
+    if (section == PROSE_NO_HEADING || section == PROSE_OTHER || (section == PROSE_FILES && column->kinds != KINDS_ANY))
+        return true;
+    if (reader->table->columns[column->field].by == TABLE_BY_OPERATOR) return true;
+    const char *reason = prose_aside(section, value, !bytes_equal(observable_refang(cell, &reader->arena), cell));
+    if (!reason) return true;
+    snprintf(why, sizeof why, "%s or say --column %zu=value", reason, column->field + 1);
+    return refuse(reader, column->field, cell, why);
+}
+
 enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
                                      struct csvsource_values *out) {
     const struct csvsource_column *column = &reader->values[index];
@@ -385,7 +409,15 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
         if (bytes_equal_text(type, "Intel::URL")) cell = zeek_url(reader, cell);
     }
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);
-    return value_read(reader, column->field, cell, kinds, out) ? CSVSOURCE_VALUES : CSVSOURCE_REFUSED;
+    const struct bytes label = label_of(reader, row, column);
+    if (!value_read(reader, column->field, cell, kinds, out)) return CSVSOURCE_REFUSED;
+    const bool hash = out->count == 1 && (KINDS_OF(out->list->value.kind) & KINDS_HASH);
+    const enum tlsprint print = hash ? prose_fingerprint(label) : TLSPRINT_NONE;
+    if (print != TLSPRINT_NONE) {
+        out->count = 0;
+        if (!value_read(reader, column->field, cell, KINDS_PRINT(print), out)) return CSVSOURCE_REFUSED;
+    }
+    return indicates(reader, column, label, cell, out->list->value) ? CSVSOURCE_VALUES : CSVSOURCE_REFUSED;
 }
 
 bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value) {

@@ -5,6 +5,7 @@
 #include "node/formats/table/csvmarks.h"
 #include "node/formats/table/generate.h"
 #include "node/formats/table/rowstatus.h"
+#include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/table/table.h"
 
@@ -38,6 +39,7 @@ struct csvsource {
         enum rowstatus reading;
     } statuses[CSV_COLUMNS_MAX]; /* the columns that may mark a row as revoked, inactive or benign */
     size_t status_count;
+    enum prose_heading section; /* what the heading above the table announced */
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
     bool windows;       /* the row was not UTF-8: non-ASCII letters are a guess, so no value may contain one */

@@ -4,19 +4,22 @@
 
 #include "gossip/codec/pack.h"
 #include "node/formats/text/excerpt.h"
+#include "node/formats/text/fold.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/generate.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
+#include "node/formats/values/valuescan.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define REASON_BYTES      256
 #define SHOWN_BYTES_MAX   80
-#define HEADING_BYTES_MAX 40 /* of a heading that announces fingerprints; a longer line may only mention them */
+#define HEADING_BYTES_MAX 32 /* of a comment with one # that is surely a heading; a longer one may be a sentence */
 
 struct list {
     const struct intake_options *options;
@@ -29,7 +32,7 @@ struct list {
     struct marks marks;         /* of the value under way */
     enum err error;             /* sticky */
     enum prose_heading section; /* what the last heading announced; none: this is a bare list */
-    bool commented;             /* that heading was a comment, which counts for bulleted lines only */
+    bool commented;             /* that heading may be a mere comment, so it counts for bulleted lines only */
     struct bytes written;       /* the line under way */
     bool bulleted;              /* that line */
     enum tlsprint print;        /* the hashes that follow are these fingerprints, as the last heading or comment says */
@@ -67,11 +70,20 @@ static bool starts(struct bytes text, const char *start) {
     return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
 
+/* True if the # at `at` numbers a label and begins no comment: "C2 #1: 192.0.2.1". */
+static bool numbers_label(struct bytes line, size_t at) {
+    size_t end = at + 1;
+    while (end < line.size && isdigit(line.data[end])) end++;
+    const struct bytes label = trimmed(bytes_of(line.data, at));
+    return end > at + 1 && end < line.size && line.data[end] == ':' && label.size > 0 && !prose_valued(label);
+}
+
 /* Without its comment, the blanks around, and the mark of a list's point. */
 static struct bytes bared(struct bytes line) {
     static const char *const bullets[] = {"- ", "* ", "\u2022 ", "\u2013 "};
     for (size_t i = 0; i < line.size; i++)
-        if ((line.data[i] == '#' || line.data[i] == ';') && (i == 0 || blank(line.data[i - 1]))) line.size = i;
+        if ((line.data[i] == '#' || line.data[i] == ';') && (i == 0 || blank(line.data[i - 1])) && !numbers_label(line, i))
+            line.size = i;
     line = trimmed(line);
     for (size_t i = 0; i < sizeof bullets / sizeof *bullets; i++)
         if (starts(line, bullets[i])) line = trimmed(bytes_of(line.data + strlen(bullets[i]), line.size - strlen(bullets[i])));
@@ -138,22 +150,19 @@ static enum err value_read(struct list *list, struct reading *out, struct bytes 
     return reading_fingerprint(out, print, text, &list->arena, reason);
 }
 
-/* Why a value that is not defanged is no indicator, in a list that has headings like a report; null: it is one. */
+/* Why a value is no indicator, in a list that has headings like a report; null: it is one. */
 static const char *aside(struct list *list, struct observable value) {
     const enum prose_heading section = list->commented && !list->bulleted ? PROSE_NO_HEADING : list->section;
     if (section == PROSE_NO_HEADING || list->options->format == INTAKE_LIST) return NULL;
-    if (!bytes_equal(observable_refang(list->written, &list->arena), list->written)) return NULL;
-    if (section == PROSE_REFERENCES && value.kind == OBSERVABLE_URL)
-        return "it stands among the references; if it is an indicator, defang it or say --format list";
-    if (value.kind == OBSERVABLE_DOMAIN && (section == PROSE_FILES || prose_file_name(value.value)))
-        return "it looks like a file's name; if it is a domain, defang it or say --format list";
-    return NULL;
+    return prose_aside(section, value, !bytes_equal(observable_refang(list->written, &list->arena), list->written));
 }
 
 static enum err value_put(struct list *list, struct generate_source *source, const struct reading *reading) {
     const char *reason = aside(list, reading->value);
     if (reason) {
-        refuse(list, list->written, reason);
+        char advice[REASON_BYTES / 2];
+        snprintf(advice, sizeof advice, "%s or say --format list", reason);
+        refuse(list, list->written, advice);
         return OK;
     }
     source->observable = reading->value;
@@ -213,6 +222,13 @@ static enum err hosts_read(struct list *list, struct generate_source *source, st
     return err;
 }
 
+/* "HASH: file.exe" has a colon that belongs to neither. */
+static struct bytes colon_bared(struct bytes word) {
+    uint8_t room[VALUESCAN_HASH_BYTES];
+    const struct bytes front = bytes_of(word.data, word.size - 1);
+    return word.data[front.size] == ':' && valuescan_hash(room, front).kind != OBSERVABLE_TEXT ? front : word;
+}
+
 /* More than one word: several values, or one with what belongs to it. */
 static enum err words_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct bytes rest = text, first = word_take(&rest), behind = trimmed(rest), word;
@@ -220,8 +236,14 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     const char *reason, *ignored;
     size_t values = 0, notes = 0;
     if (leads_nowhere(first)) return hosts_read(list, source, rest);
-    if (value_read(list, &reading, first, &reason) != OK) {
-        refuse(list, text, reason);
+    if (list->labelled == TLSPRINT_NONE) list->labelled = prose_fingerprint_note(behind);
+    if (value_read(list, &reading, colon_bared(first), &reason) != OK) {
+        const bool later = !prose_valued(first) && prose_valued(behind);
+        refuse(list, text, later ? "words stand before the value; begin the line with the value, or use `comity extract`" : reason);
+        return OK;
+    }
+    if (strchr("\"'`", first.data[first.size - 1]) && strchr("+&.%", behind.data[0])) {
+        refuse(list, text, "this is code that puts a value together from pieces; write the whole value");
         return OK;
     }
     const bool defanged = memmem(list->written.data, list->written.size, "[.]", 3) != NULL;
@@ -241,6 +263,17 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     if (notes > 0) source->description = behind;
     if (notes > 0) comment_read(list, behind, source);
     return value_put(list, source, &reading);
+}
+
+/* Takes the label off "C2 Host/IP #1: 192.0.2.1". Any other label, such as "URL:", may also stand before a source or a victim. */
+static struct bytes server_unlabelled(struct bytes text) {
+    char folded[2 * HEADING_BYTES_MAX];
+    const uint8_t *colon = memmem(text.data, text.size < HEADING_BYTES_MAX ? text.size : HEADING_BYTES_MAX, ": ", 2);
+    if (!colon) return text;
+    const struct bytes label = bytes_of(text.data, (size_t)(colon - text.data));
+    const struct bytes rest = trimmed(bytes_of(colon + 1, text.size - label.size - 1));
+    const bool server = fold(folded, sizeof folded, label, false) && fold_find(folded, "c2") == folded;
+    return server && !prose_valued(label) && (kindwords_column(label) & KINDS_PLACE) && prose_valued(rest) ? rest : text;
 }
 
 /* "a.example,b.example". False: the line is no such enumeration. */
@@ -268,22 +301,30 @@ static bool several_put(struct list *list, struct generate_source *source, struc
 /* A table with a single column is a list whose first line names the column. */
 static bool heading(struct list *list, struct bytes text) {
     struct column column = column_of_name(text);
-    if (list->headed || list->place.index != 1 || column.use != COLUMN_VALUE) return false;
+    if (list->headed || list->place.index != 1 || column.use != COLUMN_VALUE || prose_valued(text)) return false;
     list->headed = true;
     list->print = kinds_print(column.kinds);
     list->place.index = 0;
     return true;
 }
 
+/* A heading of Markdown's, or a comment that is neither a sentence nor a field ("# Reference:"), that sets its values aside. */
+static bool sets_aside(struct bytes line, enum prose_heading section) {
+    const bool brief = line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size);
+    return section != PROSE_OTHER && (brief || starts(line, "## ") || starts(line, "### "));
+}
+
 static void section_note(struct list *list, struct bytes line, bool comment) {
     const enum prose_heading section = prose_heading(line);
-    const enum tlsprint print = line.size <= HEADING_BYTES_MAX ? prose_fingerprint(line) : TLSPRINT_NONE;
+    const enum tlsprint print = comment || !prose_valued(line) ? prose_fingerprint_title(line) : TLSPRINT_NONE;
     unsigned kinds;
     if (print != TLSPRINT_NONE || section != PROSE_NO_HEADING || kindwords_type(line, &kinds) == KINDWORDS_KINDS)
         list->print = print;
+    /* Where the references themselves are comments, the values below them are none. */
+    if (section == PROSE_NO_HEADING && comment && list->section == PROSE_REFERENCES) list->commented = true;
     if (section == PROSE_NO_HEADING) return;
     list->section = section;
-    list->commented = comment;
+    list->commented = comment && !sets_aside(line, section);
 }
 
 static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
@@ -298,9 +339,9 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
-    const struct bytes unlabelled = words ? reading_labelled(plain, &print) : plain;
+    const struct bytes unlabelled = words ? server_unlabelled(reading_labelled(plain, &print)) : plain;
     if (unlabelled.size < plain.size) {
-        list->labelled = print;
+        if (print != TLSPRINT_NONE) list->labelled = print;
         return text_read(list, source, unlabelled);
     }
     size_t count = reading_networks(networks, plain, &list->arena, &why);
@@ -337,7 +378,7 @@ static enum err line_read(struct list *list, struct bytes line) {
     const uint8_t *end = text.data + text.size;
     arena_reset(&list->arena);
     list->written = text;
-    list->labelled = TLSPRINT_NONE;
+    list->labelled = prose_fingerprint_note(bytes_of(end, (size_t)(line.data + line.size - end)));
     list->bulleted = text.data != trimmed(line).data;
     list->marks = (struct marks){0};
     if (pack_utf8_valid(line)) comment_read(list, bytes_of(end, (size_t)(line.data + line.size - end)), &source);

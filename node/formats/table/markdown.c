@@ -117,7 +117,8 @@ static void line_read(struct markdown *markdown, struct bytes line) {
         row_feed(markdown, is_rule(line) ? bytes_of(NULL, 0) : line);
     } else if (is_rule(line) && has_bar(bytes_of_buf(&markdown->before))) {
         markdown->inside = true;
-        csv_next_table(markdown->csv, markdown->before_place);
+        /* Markdown demands a header, so a table without one has its first values there. */
+        csv_next_table(markdown->csv, markdown->before_place, !prose_valued(bytes_of_buf(&markdown->before)));
         row_feed(markdown, bytes_of_buf(&markdown->before));
         row_feed(markdown, bytes_of(NULL, 0)); /* an empty row for the rule keeps the line numbers true */
         buf_clear(&markdown->before);

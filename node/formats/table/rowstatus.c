@@ -41,10 +41,19 @@ enum rowstatus rowstatus_of_name(const char *folded) {
     return among(certain, name) || among("|deleted|revocation|", name) ? ROWSTATUS_AGAINST : ROWSTATUS_NONE;
 }
 
+/* A cross or an empty box, where a tick would say yes. */
+static bool is_cross(struct bytes cell) {
+    static const char *const crosses[] = {"\u274c", "\u274e", "\u2715", "\u2716", "\u2717", "\u2718", "\u2610", "\u00d7", ":x:"};
+    for (size_t i = 0; i < sizeof crosses / sizeof *crosses; i++)
+        if (cell.size >= strlen(crosses[i]) && memcmp(cell.data, crosses[i], strlen(crosses[i])) == 0) return true;
+    return false;
+}
+
 bool rowstatus_objects(enum rowstatus column, struct bytes cell) {
     char words[WORDS_BYTES];
     /* fast path: nearly every cell ends here */
     if (column == ROWSTATUS_NONE && (cell.size < 6 || cell.size > 20 || cell.data[0] < 'A')) return false;
+    if ((column == ROWSTATUS_FOR || column == ROWSTATUS_AGAINST) && is_cross(cell)) return column == ROWSTATUS_FOR;
     if (!fold(words, sizeof words, cell, false)) return column == ROWSTATUS_AGAINST;
     if (column == ROWSTATUS_AGAINST) return words[0] && !among(no, words) && !among("|null|none|n a|na|nan|unknown|", words);
     return among(certain, words) || (column != ROWSTATUS_NONE && among(likely, words)) ||

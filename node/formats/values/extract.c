@@ -367,6 +367,19 @@ static void token_take(void *context, const struct valuescan_token *token) {
     value_note(extracting, reading.value, defanged, aside, text);
 }
 
+/* In a sentence, such a word is more likely a prompt or a package: "root@host", "lib@1.2". */
+static void broken_email_look(struct extracting *extracting) {
+    struct reading reading;
+    const char *reason;
+    const struct bytes text = extracting->plain;
+    if (!extracting->alone || !memchr(text.data, '@', text.size)) return;
+    if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, &extracting->words, &reason) == OK) return;
+    if (extracting->covered == text.data &&
+        reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, text, &extracting->words, &reason) == OK &&
+        reading.value.kind == OBSERVABLE_EMAIL)
+        value_note(extracting, reading.value, false, EXTRACT_BROKEN, text);
+}
+
 static void word_look(struct extracting *extracting, struct bytes word) {
     if (word.size < 4) return;
     arena_reset(&extracting->words);
@@ -382,6 +395,7 @@ static void word_look(struct extracting *extracting, struct bytes word) {
     extracting->covered = plain.data;
     extracting->path = bytes_of(plain.data, 0);
     if (!extracting->failed) valuescan_text(plain, token_take, extracting);
+    if (!extracting->failed) broken_email_look(extracting);
 }
 
 /* Notes what the line just read says about the next ones. A table ends at an empty line, and a list of fingerprints at the first

@@ -13,6 +13,7 @@ enum extract_aside {
     EXTRACT_CITED,       /* it appears only in the references section, or as a Markdown link */
     EXTRACT_CODE,        /* it appears only as a file name, a folder, an identifier or a piece of a concatenated string */
     EXTRACT_FINGERPRINT, /* labelled as a certificate's thumbprint or serial number, a JA3 or the like: not a file hash */
+    EXTRACT_BROKEN,      /* an e-mail address on a line of its own whose top-level domain does not exist */
     EXTRACT_ASIDE_COUNT
 };
 

@@ -169,6 +169,15 @@ static struct bytes digits_at(const uint8_t *at, const uint8_t *end) {
     return bytes_of(at, size);
 }
 
+/* Cisco's ASA logs a request as "192.0.2.1:/path". `rest` is the line from behind the host. */
+static void colon_path_look(struct logline *line, struct bytes host, struct bytes rest) {
+    if (rest.size < 2 || memcmp(rest.data, ":/", 2) != 0 || (rest.size > 2 && rest.data[2] == '/')) return;
+    const struct bytes path = until(bytes_of(rest.data + 1, rest.size - 1), " \t\"<>");
+    for (size_t i = 0; i < SCHEME_COUNT; i++)
+        if (url_look(line, url_make(line, schemes[i], host, bytes_of(NULL, 0), path), byte_before(line, host), LOGSCAN_SURE))
+            return;
+}
+
 void logurl_host(struct logline *line, struct bytes host) {
     char key[VALUESCAN_KEY_BYTES];
     if (!host_held(line, VALUESET_URL_HOST, host)) return;
@@ -176,6 +185,7 @@ void logurl_host(struct logline *line, struct bytes host) {
     (void)valuescan_key(key, line->text, host.data);
     const uint8_t *behind = end_of(host), *end = end_of(line->text);
     if (behind < end && *behind == ']') behind++;
+    colon_path_look(line, host, bytes_of(behind, (size_t)(end - behind)));
     const struct bytes port = behind < end && *behind == ':' ? digits_at(behind + 1, end) : bytes_of(NULL, 0);
     /* The method may be in a different field than the host and its port. */
     const size_t near = (size_t)(host.data - line->text.data) < 256 ? (size_t)(host.data - line->text.data) : 256;

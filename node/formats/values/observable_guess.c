@@ -62,12 +62,22 @@ static void search_key_add(struct guesses *guesses, struct observable value) {
         add(guesses, (struct observable){sought.kind, arena_copy(guesses->arena, sought.value)});
 }
 
+/* "*.name" asks for the name, under which lists store it. */
+static void starred_add(struct guesses *guesses, struct bytes text) {
+    struct reading reading;
+    const char *reason;
+    if (text.size > 2 && memcmp(text.data, "*.", 2) == 0 &&
+        reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, guesses->arena, &reason) == OK)
+        add(guesses, reading.value);
+}
+
 size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena) {
     struct guesses guesses = {out, 0, arena};
     struct reading reading;
     const char *reason;
     while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
     while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    starred_add(&guesses, text);
     if (reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, text, arena, &reason) == OK) {
         struct observable value = reading.value;
         add(&guesses, value);

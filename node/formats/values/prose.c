@@ -12,6 +12,7 @@
 #define WORD_BYTES_MAX     24 /* limit on a line's average word length; above it, the line is encoded data, not prose */
 #define HEADING_BYTES_MAX  100
 #define LABEL_BYTES_MAX    64
+#define TITLE_BYTES_MAX    40 /* of a title that only ends in a fingerprint's name; a longer line may merely mention it */
 #define HEADER_BYTES_MAX   400
 
 struct line {
@@ -80,6 +81,19 @@ static bool has_word(const char *folded, const char *const *words) {
     return *words != NULL;
 }
 
+/* "Legitimate domains" and "Do not block", unlike "Domains that imitate legitimate ones" and "False positives removed". */
+static bool says_harmless(const char *folded) {
+    static const char *const openings[] = {"legitimate",     "benign",          "harmless",      "known good",
+                                           "false positive", "false positives", "allowlist",     "whitelist",
+                                           "allowlisted",    "whitelisted",     "not malicious", NULL};
+    static const char *const others[] = {"compromised", "hacked",  "looking", "removed", "excluded", "filtered",
+                                         "applied",     "contact", "report",  "no",      "none",     NULL};
+    if (fold_find(folded, "do not block")) return true;
+    for (const char *const *opening = openings; *opening; opening++)
+        if (fold_find(folded, *opening) == folded) return !has_word(folded, others) && !isdigit(folded[strlen(folded) - 1]);
+    return false;
+}
+
 enum prose_heading prose_heading(struct bytes line) {
     static const char *const references[] = {
         "references",       "reference",    "further reading", "related reading", "see also", "read more",
@@ -98,6 +112,7 @@ enum prose_heading prose_heading(struct bytes line) {
     for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
     const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
     if (!marked && !brief) return PROSE_NO_HEADING;
+    if (marked && says_harmless(folded)) return PROSE_HARMLESS;
     if (has_word(folded, values)) return PROSE_OTHER;
     if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
     if (has_word(folded, files)) return PROSE_FILES;
@@ -136,6 +151,39 @@ enum tlsprint prose_fingerprint(struct bytes label) {
         *(blank ? blank : folded) = 0;
     }
     return TLSPRINT_NONE;
+}
+
+enum tlsprint prose_fingerprint_title(struct bytes line) {
+    static const char *const names[] = {"fingerprint", "fingerprints", "thumbprint", "thumbprints", NULL};
+    static const char *const others[] = {"and", "with", "by", "not", "no", "see", "signed", "file", "files", "samples", NULL};
+    char folded[2 * HEADING_BYTES_MAX];
+    if (line.size > HEADING_BYTES_MAX || !fold(folded, sizeof folded, line, false)) return TLSPRINT_NONE;
+    const enum tlsprint print = has_word(folded, names) && !has_word(folded, others) ? tlsprint_named(line) : TLSPRINT_NONE;
+    return print == TLSPRINT_NONE && line.size <= TITLE_BYTES_MAX ? prose_fingerprint(line) : print;
+}
+
+enum tlsprint prose_fingerprint_note(struct bytes note) {
+    static const char *const joints[] = {"of", "for", "from", "used", "seen", "on", "in", NULL};
+    char folded[2 * HEADING_BYTES_MAX];
+    if (note.size == 0) return TLSPRINT_NONE;
+    (void)fold(folded, sizeof folded, note, false); /* only the first words count */
+    for (const char *const *joint = joints; *joint; joint++) {
+        const char *at = fold_find(folded, *joint);
+        if (at) folded[at - folded] = 0;
+    }
+    /* "Dropper with a stolen certificate" is a file. */
+    if (tlsprint_named(bytes_of(folded, strcspn(folded, " "))) == TLSPRINT_NONE) return TLSPRINT_NONE;
+    return prose_fingerprint(bytes_of_text(folded));
+}
+
+const char *prose_aside(enum prose_heading section, struct observable value, bool defanged) {
+    if (section == PROSE_HARMLESS) return "its heading says that it is harmless; if it is an indicator, move it";
+    if (section == PROSE_NO_HEADING || defanged) return NULL;
+    if (section == PROSE_REFERENCES && value.kind == OBSERVABLE_URL)
+        return "it stands among the references; if it is an indicator, defang it";
+    if (value.kind == OBSERVABLE_DOMAIN && (section == PROSE_FILES || prose_file_name(value.value)))
+        return "it looks like a file's name; if it is a domain, defang it";
+    return NULL;
 }
 
 uint8_t prose_table_header(struct bytes line) {

@@ -59,7 +59,8 @@ bool reading_top_known(struct bytes name) {
 struct bytes reading_labelled(struct bytes text, enum tlsprint *print) {
     *print = TLSPRINT_NONE;
     const uint8_t *mark = text.size > 32 ? memchr(text.data, ':', LABEL_BYTES_MAX) : NULL;
-    if (!mark && text.size > 32) mark = memchr(text.data, '=', LABEL_BYTES_MAX);
+    const uint8_t *equals = text.size > 32 ? memchr(text.data, '=', LABEL_BYTES_MAX) : NULL;
+    if (equals && (!mark || equals < mark)) mark = equals;
     if (!mark) return text;
     struct bytes label = bytes_of(text.data, (size_t)(mark - text.data)), rest = bytes_of(mark + 1, text.size - label.size - 1);
     if (label.size > 5 && strncasecmp((const char *)mark - 5, " hash", 5) == 0) label.size -= 5;
@@ -73,6 +74,9 @@ struct bytes reading_labelled(struct bytes text, enum tlsprint *print) {
     if (kind == OBSERVABLE_TEXT && !tlsprint_ja4(word)) return text;
     if (kind != OBSERVABLE_TEXT && kind == observable_kind_of_hash(label)) return rest;
     if (!memchr(label.data, '.', label.size)) *print = prose_fingerprint(label);
+    /* OpenSSL prints a certificate's as "SHA1 Fingerprint=4F:09:...". */
+    if (*print == TLSPRINT_OTHER && mark == equals && has(word, ':') && memmem(label.data, label.size, " Fingerprint", 12))
+        *print = TLSPRINT_CERTIFICATE;
     return *print != TLSPRINT_NONE ? rest : text;
 }
 
@@ -163,6 +167,20 @@ static enum err name_take(struct reading *out, const struct look *look, struct b
                   "the columns value and type");
 }
 
+static enum err email_take(struct reading *out, const struct look *look, struct bytes text) {
+    const bool several =
+        memchr(text.data, '@', text.size) != memrchr(text.data, '@', text.size) && !memmem(text.data, text.size, "\"@", 2);
+    if (look->purpose == READING_PUBLISH && several) return refuse(look->reason, "the e-mail address has more than one '@'");
+    const enum err err = take(out, look, OBSERVABLE_EMAIL, text);
+    if (err != OK || look->purpose != READING_PUBLISH || look->kind == OBSERVABLE_EMAIL) return err;
+    const struct bytes address = out->value.value;
+    const uint8_t *at = memrchr(address.data, '@', address.size);
+    const struct bytes domain = at ? bytes_of(at + 1, (size_t)(address.data + address.size - at) - 1) : address;
+    if (has(domain, '[') || (has(domain, '.') && reading_top_known(domain))) return OK;
+    return refuse(look->reason, "the e-mail address does not end in a top-level domain that exists; if it is whole, say so in a "
+                                "table with the columns value and type");
+}
+
 /* An address, a network or a name, with or without a port; with a path it is a URL. */
 static enum err host_take(struct reading *out, const struct look *look, struct bytes text) {
     struct bytes host = port_take(text, &out->port), front = host;
@@ -178,6 +196,8 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     /* Nor is "192.0.2.0/24,198.51.100.0/24" one. */
     const size_t behind = host.size - front.size, length = behind > 2 && digit(slash[2]) ? 2 : 1;
     digits = digits || (behind > length + 2 && digit(slash[1]) && memchr(",;|", slash[1 + length], 3));
+    /* Nor is "192.0.2.0/255.255.255.0", which reading_networks reads. */
+    digits = digits || (slash && address_ipv4(address, bytes_of(slash + 1, behind - 1)) && (address[0] == 255 || address[0] == 0));
     if (number && (!slash || digits)) return network_take(out, look, OBSERVABLE_IPV4, host);
     if (slash && !(digits && has(front, ':'))) {
         struct reading alone = {0};
@@ -193,11 +213,23 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     return name_take(out, look, host);
 }
 
-/* Strips quotes, angle brackets, the stars of bold type, and a trailing comma or semicolon. */
+/* The hash of a Markdown link, "[HASH](https://...)". Any other text of a link may be the name of a source. */
+static struct bytes unlinked(struct bytes text) {
+    uint8_t room[VALUESCAN_HASH_BYTES];
+    const bool bracketed = text.size > 32 && text.data[0] == '[' && text.data[text.size - 1] == ')';
+    const uint8_t *joint = bracketed ? memmem(text.data, text.size, "](", 2) : NULL;
+    if (!joint || has(text, ' ') || joint != (const uint8_t *)memrchr(text.data, ']', text.size)) return text;
+    struct bytes shown = bytes_of(text.data + 1, (size_t)(joint - text.data) - 1);
+    if (shown.size > 2 && shown.data[0] == '`' && joint[-1] == '`') shown = bytes_of(shown.data + 1, shown.size - 2);
+    return valuescan_hash(room, shown).kind != OBSERVABLE_TEXT ? shown : text;
+}
+
+/* Strips a hash's link, quotes, angle brackets, the stars of bold type, and a trailing comma or semicolon. */
 static struct bytes unquoted(struct bytes text) {
     while (text.size > 1 && (text.data[text.size - 1] == ',' || text.data[text.size - 1] == ';')) text.size--;
     if (text.size > 4 && memcmp(text.data, "**", 2) == 0 && memcmp(text.data + text.size - 2, "**", 2) == 0)
         text = bytes_of(text.data + 2, text.size - 4);
+    text = unlinked(text);
     if (text.size < 3) return text;
     uint8_t first = text.data[0], last = text.data[text.size - 1];
     bool pair = (first == '"' && last == '"') || (first == '\'' && last == '\'') || (first == '<' && last == '>') ||
@@ -254,12 +286,7 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
     if (text.size == 0 || text.size > OBSERVABLE_TEXT_BYTES_MAX) return take(out, &look, OBSERVABLE_TEXT, text);
     if (kind > OBSERVABLE_EMAIL && kind != OBSERVABLE_TEXT) return take(out, &look, kind, text);
     if (memmem(text.data, text.size, "://", 3) != NULL) return take(out, &look, OBSERVABLE_URL, text);
-    if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) {
-        bool several =
-            memchr(text.data, '@', text.size) != memrchr(text.data, '@', text.size) && !memmem(text.data, text.size, "\"@", 2);
-        if (purpose == READING_PUBLISH && several) return refuse(reason, "the e-mail address has more than one '@'");
-        return take(out, &look, OBSERVABLE_EMAIL, text);
-    }
+    if (kind == OBSERVABLE_EMAIL || (has(text, '@') && !has(text, '/'))) return email_take(out, &look, text);
     if (hash != OBSERVABLE_TEXT && kind == OBSERVABLE_TEXT) return take(out, &look, hash, text);
     if (hash != OBSERVABLE_TEXT) return refuse(reason, "the value is a hash, and its type says something else");
     if (purpose == READING_PUBLISH && (kind == OBSERVABLE_TEXT || kind == OBSERVABLE_DOMAIN)) text = below_bared(text);

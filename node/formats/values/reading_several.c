@@ -31,25 +31,37 @@ static const uint8_t *separators_skip(const uint8_t *at, const uint8_t *end) {
     return at;
 }
 
-/* A URL may hold separators in its path. There it ends only before the next URL or a blank. */
-static const uint8_t *url_end(const struct valuescan_token *token) {
+/* Is the text from `at` to the next separator a value? */
+static bool value_follows(const struct several *several, const uint8_t *at, const uint8_t *end) {
+    struct reading reading;
+    const char *reason;
+    size_t size = 0;
+    while (at + size < end && !among(at[size], ",;|")) size++;
+    return reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, bytes_of(at, size), several->arena, &reason) == OK;
+}
+
+/* A URL may hold separators in its path. There it ends only before the next URL or a blank. A search tries the whole text first, so
+   there it also ends before any other value, unless that is in its query. */
+static const uint8_t *url_end(const struct several *several, const struct valuescan_token *token) {
     const uint8_t *at = token->host.data + token->host.size, *end = token->text.data + token->text.size;
     const bool scheme = token->host.data != token->text.data;
-    bool path = false;
+    bool path = false, query = false;
     for (; at < end; at++) {
         const size_t left = (size_t)(end - at);
         if (among(*at, ",;|") &&
             (!path || !scheme || left == 1 || memmem(at, left < SCHEME_BYTES_MAX ? left : SCHEME_BYTES_MAX, "://", 3)))
             break;
+        if (among(*at, ",;|") && several->purpose == READING_SEARCH && !query && value_follows(several, at + 1, end)) break;
         path = path || among(*at, "/?");
+        query = query || *at == '?';
     }
     return at;
 }
 
 /* A port or a prefix length belongs to the value before it. */
-static const uint8_t *value_end(const struct valuescan_token *token, const uint8_t *limit) {
-    const uint8_t *end = token->text.data + token->text.size;
-    if (token->kind == VALUESCAN_URL) return url_end(token);
+static const uint8_t *value_end(const struct several *several, const struct valuescan_token *token) {
+    const uint8_t *end = token->text.data + token->text.size, *limit = several->end;
+    if (token->kind == VALUESCAN_URL) return url_end(several, token);
     if (token->kind == VALUESCAN_NAME && end < limit && *end == '.') end++;
     if (limit - end < 2 || !among(*end, ":/") || !isdigit(end[1])) return end;
     while (++end < limit && isdigit(*end)) continue;
@@ -60,7 +72,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
     struct several *several = context;
     const char *reason;
     if (several->other || token->unsure || token->kind == VALUESCAN_PATH || token->text.data < several->done) return;
-    const uint8_t *start = separators_skip(several->done, token->text.data), *end = value_end(token, several->end);
+    const uint8_t *start = separators_skip(several->done, token->text.data), *end = value_end(several, token);
     if (token->text.data > several->done && token->text.data[-1] == '[' && several->end - end > 2 && memcmp(end, "]:", 2) == 0) {
         start -= start == token->text.data;
         for (end += 2; end < several->end && isdigit(*end);) end++;

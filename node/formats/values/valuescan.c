@@ -193,8 +193,16 @@ static bool ipv6_tell(const struct scan *scan, struct bytes text, bool unsure) {
     return true;
 }
 
+/* Does the text begin with the first group of a global, unique local or link-local address? */
+static bool ipv6_begins(struct bytes text) {
+    const char *at = (const char *)text.data;
+    if (text.size < 5 || at[4] != ':' || (classes_of(bytes_of(at, 4)) & ~(DIGIT | HEX))) return false;
+    return at[0] == '2' || at[0] == '3' || strncasecmp(at, "fc", 2) == 0 || strncasecmp(at, "fd", 2) == 0 ||
+           strncasecmp(at, "fe80", 4) == 0;
+}
+
 /* Looks for an IPv6 address in a run of hexadecimal groups. A port may follow behind a dot or a colon, and the first group may be a
-   word such as "add". */
+   word such as "add", or the end of an interface's name such as "vlan-42" or "Gi0/1". */
 static void ipv6_run_look(const struct scan *scan, struct bytes run) {
     while (run.size > 2 && run.data[run.size - 1] == '.') run.size--;
     if (run.size > 2 && run.data[run.size - 1] == ':' && (run.data[run.size - 2] != ':' || run.data[run.size - 3] == ':'))
@@ -203,15 +211,20 @@ static void ipv6_run_look(const struct scan *scan, struct bytes run) {
         run = bytes_of(run.data + 1, run.size - 1);
     if (run.size < 3) return;
     const uint8_t *port = end_of(run), *colon = memchr(run.data, ':', run.size);
+    const bool interface = colon && colon > run.data && run.data > scan->start && run.data[-1] && strchr("-_/", run.data[-1]) &&
+                           ipv6_begins(between(colon + 1, end_of(run)));
+    if (interface && !ipv6_begins(run)) {
+        ipv6_run_look(scan, between(colon + 1, end_of(run)));
+        return;
+    }
     while (port > run.data && classes[port[-1]] == DIGIT) port--;
     const size_t digits = (size_t)(end_of(run) - port);
     const bool whole = ipv6_tell(scan, run, false);
     const bool bracketed = end_of(run) + 1 < scan->end && memcmp(end_of(run), "]:", 2) == 0;
-    if (port > run.data && digits >= 2 && digits <= 5 && !(whole && (bracketed || port[-1] == '.')) &&
-        ipv6_tell(scan, between(run.data, port - 1), whole))
-        return;
-    if (colon && colon > run.data && !(classes_of(between(run.data, colon)) & DIGIT))
-        (void)ipv6_tell(scan, between(colon + 1, end_of(run)), whole);
+    const bool ported = port > run.data && digits >= 2 && digits <= 5 && !(whole && (bracketed || port[-1] == '.')) &&
+                        ipv6_tell(scan, between(run.data, port - 1), whole);
+    const bool worded = !ported && colon && colon > run.data && !(classes_of(between(run.data, colon)) & DIGIT);
+    if (worded || (interface && run.data[-1] != '/')) (void)ipv6_tell(scan, between(colon + 1, end_of(run)), whole || ported);
 }
 
 /* Looks for IPv6 addresses in a word such as "outside:2001:db8::7": in each run of colon-separated parts that may be hexadecimal

@@ -1,5 +1,6 @@
 #include "node/formats/values/within.h"
 
+#include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/valueset.h"
 
@@ -26,6 +27,19 @@ bool within(struct observable inner, struct observable outer) {
 bool within_item(const struct item *item, struct observable outer) {
     for (size_t i = 0; i < item->observable_count; i++)
         if (within(item->observables[i], outer)) return true;
+    return false;
+}
+
+bool within_url_host(const struct item *item, struct observable network) {
+    uint8_t address[ADDRESS_IPV6_BYTES] = {0};
+    const struct observable inner = {network.kind, bytes_of(address, network.value.size)};
+    for (size_t i = 0; is_address(network) && i < item->observable_count; i++) {
+        if (item->observables[i].kind != OBSERVABLE_URL) continue;
+        struct bytes host = valueset_url_host(item->observables[i].value);
+        if (host.size > 2 && host.data[0] == '[') host = bytes_of(host.data + 1, host.size - 2);
+        const bool read = network.kind == OBSERVABLE_IPV4 ? address_ipv4(address, host) : address_ipv6(address, host);
+        if (read && within(inner, network)) return true;
+    }
     return false;
 }
 

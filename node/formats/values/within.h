@@ -14,6 +14,9 @@ bool within(struct observable inner, struct observable outer);
 /* Has the item such a value? */
 bool within_item(const struct item *item, struct observable outer);
 
+/* Has the item a URL whose host is an address inside this network? */
+bool within_url_host(const struct item *item, struct observable network);
+
 /* Appends a filter (node/formats/filter/filter.h) that passes at least those items. */
 void within_filter(struct buf *out, struct observable outer);
 

@@ -85,6 +85,10 @@ static void test_formats(void **state) {
         {"mail to x@sub.bad.example", "bad.example "},
         {"md5=0CC175B9C0F1B6A831C399E269772661 sha256:" SHA256, MD5 " " SHA256 " "},
         {"bücher.example and xn--bcher-kva.example", "xn--bcher-kva.example xn--bcher-kva.example "},
+        /* Cisco's ASA puts an interface's name before an address, and a colon before a path. */
+        {"for vlan-42:2001:db8:7::7/80 to dmz_1:2001:db8:7:1:2:3:4:5/443", "2001:db8:7::7 2001:db8:7:1:2:3:4:5 "},
+        {"Gi0/1:2001:db8:7::7 vlan-2001:2001:db8:7::8", "2001:db8:7::7 2001:db8:7::8(ambiguous) "},
+        {"10.0.0.1 Accessed URL cdn.example:/drop/x.exe?id=7", "http://cdn.example/drop/x.exe?id=7 "},
         /* URLs that a client spells differently from the indicator, or whose port is in a separate column. */
         {"GET http://panel.example:8080/L%c3%b6g?a=1&b=2 200", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
         {"1733000000.1\tCx1\t10.0.0.1\t50000\t10.0.0.2\t8080\t1\tGET\tPanel.example\t/L%C3%B6g?a=1&b=2\t-",
