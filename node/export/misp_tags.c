@@ -8,7 +8,8 @@
 #include <string.h>
 #include <strings.h>
 
-void misp_tag(struct json_out *json, struct bytes name) { json_out_map(json, KEY("name", name)); }
+/* MISP gives every tag the key "local", and misp2sentinel fails without it. */
+void misp_tag(struct json_out *json, struct bytes name) { json_out_map(json, KEY("name", name), KEY("local", (bool)false)); }
 
 const char *misp_label_tag(enum tlp tlp) {
     static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
-#define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or load everything again regularly.\n"
+#define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
 
 /* In a text, $U stands for the node's address, $N for the token's name, $T for the token, $S for whether it may report sightings
    (true or false), and $! for a line that says so if it may not. */
@@ -44,7 +44,9 @@ static const struct token_tool {
                       "misp_event_filters = {'published': 1, 'publish_timestamp': '14d', 'includeEventTags': True}\n" COPIES},
     {"zeek", "# In local.zeek, with the package zeekjs-misp:\n"
              "redef MISP::url = \"$U\";\n"
-             "redef MISP::api_key = \"$T\";\n$!" COPIES},
+             "redef MISP::api_key = \"$T\";\n"
+             "# The default of 90 days goes by an event's own date, and so misses old events that have just arrived.\n"
+             "redef MISP::attributes_search_interval = 0secs;\n$!" COPIES},
     {"pymisp", "from pymisp import PyMISP\n"
                "misp = PyMISP('$U', '$T', ssl='web.crt')\n$!"},
     {"misp", "# Sync Actions, Feeds, Add Feed:\n"
@@ -60,6 +62,7 @@ static const struct token_tool {
                 "Authentication type: Bearer token\n"
                 "Token:               $T\n" COPIES},
     {"crowdsec", "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
+                 "# crowdsec-firewall-bouncer 0.0.25 with nftables blocks only the first address of a network.\n"
                  "api_url: $U/\n"
                  "api_key: $T\n"},
     {"firewall",

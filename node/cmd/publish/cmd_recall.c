@@ -119,6 +119,21 @@ static void sums_tell(const uint64_t *sums, bool dry) {
     buf_free(&out);
 }
 
+/* A recall is an entry of this node's log, so it waits while the node may not write one, as after a start without any peer. */
+static void waiting_tell(struct recalling *recalling) {
+    struct buf status = {0};
+    if (client_document(&recalling->client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
+        document_flag(bytes_of_buf(&status), "publishing")) {
+        const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
+        if (why.size > 0)
+            command_fail(
+                recalling->client.invocation, OUTCOME_SUCCESS,
+                "note: the recall waits, and the objects stay shown until it is written: %.*s. `comity peers` shows the links",
+                (int)why.size, (const char *)why.data);
+    }
+    buf_free(&status);
+}
+
 /* In requests of RECALL_IDS_MAX ids. */
 static enum outcome recall(struct recalling *recalling, const char *reason) {
     const struct invocation *invocation = recalling->client.invocation;
@@ -127,6 +142,7 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     uint64_t sums[3] = {0};
     struct buf document = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
+    if (!dry) waiting_tell(recalling);
     for (uint32_t left = recalling->id_count; left > 0 && outcome == OUTCOME_SUCCESS;) {
         uint32_t count = left < RECALL_IDS_MAX ? left : RECALL_IDS_MAX;
         left -= count;

@@ -51,6 +51,19 @@ static enum err text_find(struct search *search, struct bytes text, struct bytes
     return err;
 }
 
+/* The index has a URL with its spaces escaped. */
+static enum err spaced_find(struct search *search, struct bytes text) {
+    uint8_t *escaped = arena_take(&search->arena, 3 * text.size);
+    size_t size = 0;
+    if (!escaped) return ERR_MEMORY;
+    for (size_t i = 0; i < text.size; i++) {
+        const struct bytes part = text.data[i] == ' ' ? bytes_of_text("%20") : bytes_of(text.data + i, 1);
+        memcpy(escaped + size, part.data, part.size);
+        size += part.size;
+    }
+    return text_find(search, bytes_of(escaped, size), text);
+}
+
 /* The index has the halves of a composite value such as "domain|ip", so that is looked for by its first half too. */
 static enum err holders_find(struct search *search) {
     const struct misp_query *query = search->query;
@@ -59,6 +72,7 @@ static enum err holders_find(struct search *search) {
         if (term->filter != MISP_FILTER_VALUE || term->use == MISP_TERM_NOT) continue;
         const uint8_t *bar = memchr(term->text.data, '|', term->text.size);
         err = text_find(search, term->text, term->text);
+        if (err == OK && memchr(term->text.data, ' ', term->text.size)) err = spaced_find(search, term->text);
         if (err == OK && bar)
             err = text_find(search, bytes_of(term->text.data, (size_t)(bar - term->text.data)), (struct bytes){0});
     }

@@ -4,6 +4,7 @@
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/values/scoid.h"
 
+#include <ctype.h>
 #include <string.h>
 
 /* Observables whose id is derived from exactly these properties, which are therefore in the order of canonical JSON. $1 and $2 are
@@ -27,23 +28,23 @@ static void put_start(struct json_out *json, const char *type, const char *id) {
     json_out_keys(json, KEY("type", type), KEY("id", id));
 }
 
-/* STIX requires the full name of a registry hive. */
+/* STIX requires the full name of a registry hive, wherever it stands, as in "(HKLM|HKCU)\Software". */
 static void hive_put(struct buf *out, struct bytes key) {
     static const struct {
         const char *usual, *full;
-    } hives[] = {{"HKLM\\", "HKEY_LOCAL_MACHINE\\"},
-                 {"HKCU\\", "HKEY_CURRENT_USER\\"},
-                 {"HKCR\\", "HKEY_CLASSES_ROOT\\"},
-                 {"HKU\\", "HKEY_USERS\\"},
-                 {"HKCC\\", "HKEY_CURRENT_CONFIG\\"}};
-    for (size_t i = 0; i < sizeof hives / sizeof *hives; i++) {
-        size_t usual = strlen(hives[i].usual);
-        if (key.size < usual || memcmp(key.data, hives[i].usual, usual) != 0) continue;
-        buf_put_text(out, hives[i].full);
-        key = bytes_of(key.data + usual, key.size - usual);
-        break;
+    } hives[] = {{"HKLM", "HKEY_LOCAL_MACHINE"},
+                 {"HKCU", "HKEY_CURRENT_USER"},
+                 {"HKCR", "HKEY_CLASSES_ROOT"},
+                 {"HKU", "HKEY_USERS"},
+                 {"HKCC", "HKEY_CURRENT_CONFIG"}};
+    for (size_t at = 0, end; at < key.size; at = end) {
+        for (end = at; end < key.size && isalnum(key.data[end]);) end++;
+        end += end == at;
+        struct bytes word = bytes_of(key.data + at, end - at);
+        for (size_t i = 0; i < sizeof hives / sizeof *hives; i++)
+            if (bytes_equal_text(word, hives[i].usual)) word = bytes_of_text(hives[i].full);
+        buf_put(out, word);
     }
-    buf_put(out, key);
 }
 
 static void properties_put(struct buf *out, const char *form, const struct misp_value *value) {

@@ -226,20 +226,21 @@ static bool has_wildcard(struct bytes text) {
     return false;
 }
 
-static enum err term_add(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
+static enum err term_add(const struct reading *reading, struct misp_term term) {
     struct misp_query *query = reading->query;
     const bool literal = query->kind == MISP_QUERY_SIGHTING;
-    if (!has_text(node) || node->text.size == 0)
-        return refuse(reading, "give a text, a list of texts, or lists under OR, AND and NOT");
+    if (term.text.size == 0) return refuse(reading, "give a text, a list of texts, or lists under OR, AND and NOT");
     if (query->term_count == MISP_QUERY_TERMS_MAX) {
         snprintf(query->why, sizeof query->why, "at most %d terms fit into one request; split it", MISP_QUERY_TERMS_MAX);
         return ERR_LIMIT;
     }
-    term.text = node->text;
     if (!literal && term.text.size > 1 && term.text.data[0] == '!') {
         term.use = MISP_TERM_NOT;
         term.text = bytes_of(term.text.data + 1, term.text.size - 1);
     }
+    /* The node writes TLP 2.0's name of this label. */
+    const bool tag = term.filter == MISP_FILTER_TAGS || term.filter == MISP_FILTER_EVENT_TAGS;
+    if (tag && is_word(term.text, "tlp:white")) term.text = bytes_of_text("tlp:clear");
     term.wildcard = !literal && has_wildcard(term.text);
     size_t wildcards = term.wildcard;
     for (size_t i = 0; term.wildcard && i < query->term_count; i++) wildcards += query->terms[i].wildcard;
@@ -248,11 +249,25 @@ static enum err term_add(const struct reading *reading, const struct jsontree_no
     return OK;
 }
 
+/* MISP reads "a&&b" as a list, and zeekjs-misp joins types by commas. A value is never split: a URL may contain either. */
+static enum err joined_read(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
+    struct bytes rest = has_text(node) ? node->text : bytes_of(NULL, 0);
+    const char *joint = term.filter == MISP_FILTER_TYPE && rest.size > 0 && memchr(rest.data, ',', rest.size) ? "," : "&&";
+    for (;;) {
+        const uint8_t *end =
+            term.filter != MISP_FILTER_VALUE && rest.size > 0 ? memmem(rest.data, rest.size, joint, strlen(joint)) : NULL;
+        term.text = end ? bytes_of(rest.data, (size_t)(end - rest.data)) : rest;
+        const enum err err = term_add(reading, term);
+        if (err != OK || !end) return err;
+        rest = bytes_of(end + strlen(joint), rest.size - term.text.size - strlen(joint));
+    }
+}
+
 static enum err list_read(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
     enum err err = OK;
-    if (node->kind != JSONTREE_ARRAY) return term_add(reading, node, term);
+    if (node->kind != JSONTREE_ARRAY) return joined_read(reading, node, term);
     for (uint32_t each = node->child; each && err == OK; each = node_at(reading, each)->next)
-        err = term_add(reading, node_at(reading, each), term);
+        err = joined_read(reading, node_at(reading, each), term);
     return err;
 }
 

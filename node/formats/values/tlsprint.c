@@ -47,7 +47,8 @@ static bool hexadecimal(const uint8_t *at, size_t size) {
     return true;
 }
 
-/* FoxIO's definition: transport, version, whether there is a server name, two counts, two characters of ALPN, and two cut hashes. */
+/* FoxIO's definition: transport, version, whether there is a server name, two counts, two characters of ALPN, and two cut
+   hashes. */
 bool tlsprint_ja4(struct bytes text) {
     const uint8_t *at = text.data;
     if (text.size != TLSPRINT_JA4_CHARS || at[10] != '_' || at[23] != '_') return false;

@@ -80,6 +80,8 @@ def searches(place):
              ({"value": "unknown.example"}, []), ({"value": "%.com"}, ["google.com"]), ({"value": "example"}, []),
              ({"value": [HASH.upper(), "0" * 32], "type": ["md5", "sha1"], "to_ids": 1}, [HASH]),
              ({"value": HASH, "type": "sha1"}, []), ({"category": "Payload delivery"}, [HASH]),
+             ({"type": "md5&&url"}, [HASH, url]), ({"type": "md5,url"}, [HASH, url]), ({"tags": "!tlp:amber&&!tlp:green"}, []),
+             ({"value": "http://drop.example/a b/c"}, [url]),
              ({"to_ids": 0}, [pair, "google.com", "seen.example"]), ({"to_ids": [0, 1]}, everything),
              ({"type": "domain", "enforceWarninglist": True}, ["amber.example", "listed.example", "seen.example"]),
              ({"tags": "campaign:%"}, event), ({"tags": ["tlp:amber"]}, ["amber.example"]),
@@ -109,6 +111,7 @@ def searches(place):
     check(all(re.fullmatch(r"[1-9]\d*", each) for each in numbers), "ids and times are numbers written as text", found)
     check(abs(int(found["timestamp"]) - time.time()) < 3600, "the time is that of the arrival", found)
     check("campaign:nightfall" in [tag["name"] for tag in found["Tag"]], "the event's tags are included on request", found)
+    check_equal({tag["local"] for tag in found["Tag"] + found["Event"]["Tag"]}, {False}, "no tag is local")
     check_equal(tool.values(eventid=found["event_id"]), event, "an event is found by its id")
     whole = tool.events(value=HASH)
     check_equal([(each["id"], each["info"], each["published"], len(each["Attribute"]), each["Object"][0]["id"]) for each in whole],
