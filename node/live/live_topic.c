@@ -16,7 +16,7 @@ struct live_topics {
     struct export *work;
     void (*publish)(void *context, struct bytes message);
     void *context;
-    struct buf file; /* of the export under way: an event, or what a folder has beside them */
+    struct buf file; /* the MISP export that is being written */
 };
 
 static void message(struct live_topics *topics, const char *topic, struct bytes before, struct bytes json, const char *after) {
@@ -82,18 +82,21 @@ void live_topics_event(struct live_topics *topics, struct bytes json) {
     }
 }
 
-/* --- the export's files --- */
+/* --- the export --- */
 
-static void file_over(struct live_topics *topics) {
-    static const char event[] = "{\"Event\":";
-    struct bytes json = bytes_of_buf(&topics->file);
-    if (json.size > sizeof event && memcmp(json.data, event, sizeof event - 1) == 0) live_topics_event(topics, json);
+static void events_publish(struct live_topics *topics) {
+    const struct bytes json = bytes_of_buf(&topics->file);
+    for (size_t at = strlen("{\"response\":["); at < json.size && json.data[at] == '{';) {
+        const size_t end = value_end(json, at);
+        live_topics_event(topics, bytes_of(json.data + at, end - at));
+        for (at = end; at < json.size && (json.data[at] == ',' || json.data[at] == '\n');) at++;
+    }
     buf_clear(&topics->file);
 }
 
 static enum err on_open(void *context, const char *name) {
+    (void)context;
     (void)name;
-    file_over(context);
     return OK;
 }
 
@@ -105,7 +108,7 @@ static enum err on_write(void *context, struct bytes text) {
 
 struct live_topics *live_topics_new(void (*publish)(void *context, struct bytes message), void *context) {
     struct live_topics *topics = calloc(1, sizeof *topics);
-    const struct export_options options = {.format = export_format_find("misp-feed"),
+    const struct export_options options = {.format = export_format_find("misp"),
                                            .sink = {.context = topics, .open = on_open, .write = on_write}};
     if (!topics) return NULL;
     topics->publish = publish, topics->context = context;
@@ -126,6 +129,6 @@ enum err live_topics_add(struct live_topics *topics, const struct answer *answer
 
 enum err live_topics_finish(struct live_topics *topics) {
     enum err err = export_finish(topics->work);
-    if (err == OK) file_over(topics);
+    if (err == OK) events_publish(topics);
     return err;
 }

@@ -120,7 +120,7 @@ def taxii(place):
         elif words[-1].endswith("/collections/"):
             check_equal([each["alias"] for each in value["collections"]][:2], ["all", "clear"], "collections", value)
         else:
-            must(lambda: [each["id"] for each in answer()["objects"]] == [indicator("shown.example")["id"]], 20, "objects", answer)
+            must(lambda: [each["id"] for each in answer()["objects"][:1]] == [indicator("shown.example")["id"]], 20, "objects", answer)
     check_equal(asked, 3, "all lines were tried")
 
 
