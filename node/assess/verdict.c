@@ -69,7 +69,7 @@ enum verdict_reason verdict_of_text(const struct blockable *blockable) {
 }
 
 enum verdict_reason verdict_in_time(enum verdict_reason said, uint64_t from_ms, uint64_t until_ms, uint64_t now_ms) {
-    if (!verdict_alarms(said)) return said;
+    if (!verdict_alarms(said) && said != VERDICT_BENIGN) return said;
     if (now_ms < from_ms) return VERDICT_NOT_YET_VALID;
     return until_ms != 0 && now_ms >= until_ms ? VERDICT_EXPIRED : said;
 }

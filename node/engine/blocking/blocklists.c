@@ -17,7 +17,9 @@
 
 #define STEP_SPANS       4
 #define STEP_VALUES      64
-#define LONG_CURSORS     20000 /* so many claims are weighed only once the node knows which ids occur once */
+#define STEP_WORK        (128 * 1024) /* see verdict_witness */
+#define CLAIM_WORK       16           /* the cost of one claim in a pass, in the same unit */
+#define LONG_CURSORS     20000        /* so many claims are weighed only once the node knows which ids occur once */
 #define DOUBTS_BYTES_MIN (64 * 1024)
 #define UNUSED_MS        (48ull * 3600 * 1000) /* after which a list's memory is freed */
 #define TURNS_MAX        5
@@ -70,12 +72,23 @@ static void doubts_hand_out(struct engine *engine) {
 static enum err doubts_decide(struct verdict_reader *reader, struct blocklist *list) {
     struct doubts *doubts = &list->doubts;
     struct cursor in = cursor_of(bytes_of_buf(&doubts->values));
+    size_t work = STEP_WORK;
     cursor_take(&in, doubts->done);
-    for (int i = 0; i < STEP_VALUES && in.left > 0; i++) {
+    for (int i = 0; i < STEP_VALUES && in.left > 0 && work > STEP_WORK / 2; i++) {
         struct observable value = {.kind = (enum observable_kind)cursor_u8(&in)};
         value.value = cursor_take(&in, cursor_u16(&in));
-        const uint64_t key = claim_key(reader->engine, value), witness = verdict_witness(reader, value);
+        const uint64_t key = claim_key(reader->engine, value);
+        uint64_t witness;
+        doubts->work += work;
+        const bool known = verdict_witness(reader, value, &work, &witness);
+        doubts->work -= work;
         if (store_find_result(reader->engine->store) != OK) return store_find_result(reader->engine->store);
+        /* Values that many objects have cost less in a pass, which reads each object once. */
+        if (!known || doubts->work > STEP_WORK + CLAIM_WORK * claims_end(reader->engine)) {
+            doubts_clear(doubts);
+            doubts->all = true;
+            return OK;
+        }
         if (witness == 0) blockset_remove(&list->set, key);
         if (witness != 0 && !blockset_put(&list->set, key, value.kind, witness)) return ERR_MEMORY;
         doubts->done = doubts->values.size - in.left;

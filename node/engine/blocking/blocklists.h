@@ -18,6 +18,7 @@
 struct doubts {
     struct buf values; /* for each: kind 1, length 2, the value */
     size_t done;       /* bytes of `values` that were decided */
+    size_t work;       /* what deciding them has cost (verdict_witness) */
     bool all;          /* too many to keep, or unknown ones: all claims have to be weighed */
 };
 

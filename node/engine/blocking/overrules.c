@@ -9,77 +9,84 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_SPANS   4
-#define IDLE_MS      250 /* without arrivals: publishing comes first */
-#define VERSIONS_MAX 16  /* the newest other versions of an object whose values count as touched */
-#define HITS_MAX     4096
-#define HOLDERS_MAX  8
-#define SAME_KEY_MAX 256 /* most overruling indicators of one value: the newest are kept */
+#define STEP_SPANS     4
+#define IDLE_MS        250 /* without arrivals: publishing comes first */
+#define HOLDERS_MAX    8
+#define HOLDERS_FEW    16 /* asking the index again for so few costs less than remembering the value */
+#define TURNS_APART_MS 1000
 
-/* --- the table --- */
+enum taken { TAKEN_NOT, TAKEN_OTHER, TAKEN_CANCEL };
 
 static bool is_address(struct observable value) { return value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6; }
 
-static void slot_put(struct overrules *all, struct overrule entry) {
-    struct overrule *oldest = NULL;
-    size_t at = entry.key & (all->capacity - 1), same = 0;
-    for (; all->slots[at].key != 0; at = (at + 1) & (all->capacity - 1)) {
-        if (all->slots[at].key != entry.key) continue;
-        same++;
-        if (!oldest || all->slots[at].cursor < oldest->cursor) oldest = &all->slots[at];
-    }
-    all->count += same < SAME_KEY_MAX;
-    *(same < SAME_KEY_MAX ? &all->slots[at] : oldest) = entry;
+/* --- filling the table --- */
+
+static enum taken taken_at(const struct overrules *all, uint64_t cursor) {
+    return cursor < all->taken.size ? (enum taken)all->taken.data[cursor] : TAKEN_NOT;
 }
 
-static bool table_room(struct overrules *all) {
-    if (2 * all->count < all->capacity) return true;
-    struct overrule *old = all->slots;
-    const size_t old_capacity = all->capacity, capacity = old_capacity ? 2 * old_capacity : 64;
-    struct overrule *slots = calloc(capacity, sizeof *slots);
-    if (!slots) return false;
-    all->slots = slots;
-    all->capacity = capacity;
-    all->count = 0;
-    for (size_t i = 0; i < old_capacity; i++)
-        if (old[i].key != 0) slot_put(all, old[i]);
-    free(old);
-    return true;
-}
-
-static void table_add(struct engine *engine, struct observable value, uint64_t cursor) {
-    struct overrules *all = overrules_of(engine);
-    if (!table_room(all)) {
+static void taken_set(struct engine *engine, uint64_t cursor, enum taken taken) {
+    static const uint8_t none[4096];
+    struct buf *marks = &overrules_of(engine)->taken;
+    while (marks->size <= cursor && !marks->failed) buf_put(marks, bytes_of(none, sizeof none));
+    if (marks->failed)
         engine_fail(engine, "out of memory for the values that are called benign");
-        return;
-    }
-    slot_put(all, (struct overrule){claim_key(engine, value), cursor});
-    if (is_address(value)) all->prefixes[value.kind == OBSERVABLE_IPV6][value.value.data[value.value.size - 1]] = true;
+    else
+        marks->data[cursor] = (uint8_t)taken;
 }
 
-static size_t key_find(const struct overrules *all, uint64_t key, uint64_t *cursors, size_t max) {
-    size_t count = 0;
-    for (size_t at = key & (all->capacity - 1); all->slots[at].key != 0 && count < max; at = (at + 1) & (all->capacity - 1))
-        if (all->slots[at].key == key) cursors[count++] = all->slots[at].cursor;
-    return count;
+/* The first start or end of the indicator that consumers do not know of; 0: none. */
+static uint64_t turn_next_ms(const struct cancel *cancel) {
+    if (cancel->from_ms > cancel->told_ms) return cancel->from_ms;
+    return cancel->until_ms > cancel->told_ms ? cancel->until_ms : 0;
 }
 
-size_t overrules_find(const struct engine *engine, struct observable value, uint64_t *cursors, size_t max) {
-    const struct overrules *all = overrules_of(engine);
-    uint8_t network[17];
-    size_t count = 0;
-    if (all->count == 0) return 0;
-    if (!is_address(value)) return key_find(all, claim_key(engine, value), cursors, max);
-    const size_t size = value.value.size;
-    memcpy(network, value.value.data, size);
-    for (unsigned bits = network[size - 1];; bits--) {
-        network[size - 1] = (uint8_t)bits;
-        const struct observable around = {value.kind, bytes_of(network, size)};
-        if (all->prefixes[value.kind == OBSERVABLE_IPV6][bits])
-            count += key_find(all, claim_key(engine, around), cursors + count, max - count);
-        if (bits == 0) return count;
-        network[(bits - 1) / 8] &= (uint8_t) ~(0x80u >> (bits - 1) % 8);
+static void turn_note(struct overrules *all, const struct cancel *cancel) {
+    const uint64_t next_ms = turn_next_ms(cancel);
+    if (next_ms != 0 && (all->turn_ms == 0 || next_ms < all->turn_ms)) all->turn_ms = next_ms;
+}
+
+static void table_add(struct engine *engine, const struct object_view *view, const struct claim *claim, const uint8_t *author) {
+    struct overrules *all = overrules_of(engine);
+    struct cancel *cancel = taken_at(all, view->cursor) ? NULL : cancels_add(&all->table, engine, view, claim, author);
+    if (!cancel) return;
+    taken_set(engine, view->cursor, TAKEN_CANCEL);
+    cancel->told_ms = view->cursor <= all->told ? all->told_ms : engine_wall_ms(engine);
+    turn_note(all, cancel);
+}
+
+enum err overrules_holders(struct engine *engine, struct observable value, uint64_t **cursors, size_t *count) {
+    /* An object takes room once for each network around the address that it has, but is counted once. */
+    const size_t times = is_address(value) ? 8 * value.value.size : 1;
+    *cursors = NULL;
+    for (size_t room = 64 * times;; room = 4 * *count * times) {
+        free(*cursors);
+        *cursors = malloc(room * sizeof **cursors);
+        *count = *cursors ? store_find_value(engine->store, value, *cursors, room) : 0;
+        if (*cursors && *count * times < room) return store_find_result(engine->store);
+        if (*cursors) continue;
+        engine_fail(engine, "out of memory for the objects that have a value");
+        return ERR_MEMORY;
     }
+}
+
+void overrules_take_value(struct engine *engine, struct observable value) {
+    struct overrules *all = overrules_of(engine);
+    struct object_view view;
+    struct claim claim;
+    uint64_t *cursors, *taken_to = cancels_note(&all->table, engine, value, false);
+    size_t count;
+    if (taken_to && *taken_to == claims_end(engine)) return;
+    const enum err err = overrules_holders(engine, value, &cursors, &count);
+    for (size_t i = count; i-- > 0 && cursors[i] > all->at;) {
+        if (taken_at(all, cursors[i]) || object_view_at(engine, &view, cursors[i]) != OK) continue;
+        claim_read(&claim, &view.item);
+        table_add(engine, &view, &claim, view.author);
+        if (!taken_at(all, cursors[i])) taken_set(engine, cursors[i], TAKEN_OTHER);
+    }
+    free(cursors);
+    taken_to = err == OK && count > HOLDERS_FEW ? cancels_note(&all->table, engine, value, true) : NULL;
+    if (taken_to) *taken_to = claims_end(engine);
 }
 
 /* --- who has to hear of a change --- */
@@ -113,44 +120,97 @@ static void item_touch(struct engine *engine, const struct item *item, const str
     }
 }
 
-/* A version that comes hides the one before, and a version that goes may uncover one. */
-static void versions_touch(struct engine *engine, const struct item *item, uint64_t cursor) {
-    static uint64_t cursors[HITS_MAX];
+static uint64_t values_digest(const struct engine *engine, const struct item *item) {
+    uint64_t digest = 0;
+    for (size_t i = 0; i < item->observable_count; i++) digest += claim_key(engine, item->observables[i]);
+    return digest;
+}
+
+/* Touches the values of the author's other versions. Reports that repeat the values of the version before are left out. */
+static void others_touch(struct engine *engine, const struct withdrawn *object, const uint64_t *cursors, size_t count) {
+    static const struct claim cancels_nothing;
     static struct buf copy;
     struct object_view other;
     struct claim claim;
-    const struct overrules *all = overrules_of(engine);
-    if ((!all->touched && all->count == 0) || versions_single(engine, item)) return;
-    size_t count = store_find_id(engine->store, item->id, cursors, HITS_MAX);
-    while (count > 0 && cursors[count - 1] > cursor + VERSIONS_MAX && count > VERSIONS_MAX) count--;
-    for (size_t i = count > VERSIONS_MAX ? count - VERSIONS_MAX : 0; i < count; i++) {
-        if (cursors[i] == cursor || object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
-        claim_read(&claim, &other.item);
-        item_touch(engine, &other.item, &claim, true, other.author);
+    uint64_t last_digest = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (cursors[i] == object->cursor || object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
+        if (memcmp(other.author, object->author, AGENCY_ID_BYTES) != 0 || !bytes_equal(other.item.id, object->item->id)) continue;
+        const bool cancels = taken_at(overrules_of(engine), cursors[i]) == TAKEN_CANCEL || cursors[i] > overrules_of(engine)->at;
+        const uint64_t digest = values_digest(engine, &other.item);
+        if (cancels) claim_read(&claim, &other.item);
+        if (cancels || digest != last_digest)
+            item_touch(engine, &other.item, cancels ? &claim : &cancels_nothing, true, other.author);
+        last_digest = digest;
     }
+}
+
+/* The author's newest version hides the others when it comes, and uncovers one when it goes. Any other version changes nothing. */
+static void versions_touch(struct engine *engine, const struct withdrawn *object, bool comes) {
+    static struct buf copy;
+    struct object_view view;
+    uint64_t *cursors;
+    size_t count;
+    const struct overrules *all = overrules_of(engine);
+    if ((!all->touched && all->table.count == 0) || versions_single(engine, object->item)) return;
+    const enum err err = store_find_id_all(engine->store, object->item->id, &cursors, &count);
+    if (err == ERR_MEMORY) engine_fail(engine, "out of memory for the versions of an indicator");
+    if (count > 1 && (object_copy_at(engine, &view, &copy, object->cursor) == OK ? !versions_superseded(engine, &view) : !comes))
+        others_touch(engine, object, cursors, count);
+    free(cursors);
 }
 
 void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct claim claim;
     const struct overrules *all = overrules_of(engine);
     (void)batch;
-    if (!claim_possible(object->item) || (!all->touched && all->count == 0 && all->at >= object->cursor)) return;
+    if (!claim_possible(object->item) || (!all->touched && all->table.count == 0 && all->at >= object->cursor)) return;
     claim_read(&claim, object->item);
     item_touch(engine, object->item, &claim, true, object->author);
-    versions_touch(engine, object->item, object->cursor);
+    versions_touch(engine, object, false);
+}
+
+/* Tells of the indicators that have started or ended. */
+static void turns_take(struct engine *engine, uint64_t now_ms) {
+    static struct buf copy;
+    struct overrules *all = overrules_of(engine);
+    struct object_view view;
+    struct claim claim;
+    all->turn_ms = 0;
+    for (struct cancel *cancel = all->table.list; cancel < all->table.list + all->table.count; cancel++) {
+        const bool due = turn_next_ms(cancel) != 0 && turn_next_ms(cancel) <= now_ms;
+        /* Blocklists watch the clock themselves, so one reason for a reset is enough. */
+        if (due && !all->fence && object_copy_at(engine, &view, &copy, cancel->cursor) == OK) {
+            claim_read(&claim, &view.item);
+            item_touch(engine, &view.item, &claim, false, view.author);
+        }
+        if (due) cancel->told_ms = now_ms;
+        turn_note(all, cancel);
+    }
+    if (all->turn_ms != 0 && all->turn_ms < now_ms + TURNS_APART_MS) all->turn_ms = now_ms + TURNS_APART_MS;
 }
 
 /* --- following the claims --- */
 
+/* The author that a re-shared indicator names. Its proof is checked whenever it would count. */
+static void author_named(struct engine *engine, uint64_t cursor, uint8_t author[static AGENCY_ID_BYTES]) {
+    struct page_head head;
+    struct item outer, original;
+    struct share_facts facts;
+    struct bytes encoded;
+    if (store_item(engine->store, cursor, &head, &outer, &encoded) == OK && share_read(&facts, &original, outer.text) == OK)
+        memcpy(author, facts.object.entry.agency_id, AGENCY_ID_BYTES);
+}
+
 static void claim_take(struct engine *engine, const struct claims *claims) {
-    const struct overrules *all = overrules_of(engine);
     const struct object_view *view = &claims->view;
-    const bool own = !claims->passed_on && is_own(engine, view->author);
-    for (size_t i = 0; i < view->item.observable_count; i++)
-        if (claim_overrules(&claims->claim, i, own)) table_add(engine, view->item.observables[i], view->cursor);
-    if (view->cursor <= all->told) return;
-    item_touch(engine, &view->item, &claims->claim, false, view->author);
-    versions_touch(engine, &view->item, view->cursor);
+    uint8_t author[AGENCY_ID_BYTES];
+    memcpy(author, view->author, AGENCY_ID_BYTES);
+    if (claims->passed_on) author_named(engine, view->cursor, author);
+    table_add(engine, view, &claims->claim, author);
+    if (view->cursor <= overrules_of(engine)->told) return;
+    item_touch(engine, &view->item, &claims->claim, false, author);
+    versions_touch(engine, &(struct withdrawn){&view->head, author, view->cursor, &view->item}, true);
 }
 
 bool overrules_reach(struct engine *engine, uint64_t goal) {
@@ -165,6 +225,7 @@ bool overrules_reach(struct engine *engine, uint64_t goal) {
         while (claims_next(&all->claims)) claim_take(engine, &all->claims);
         all->at = all->claims.last;
     }
+    if (all->turn_ms != 0 && all->turn_ms <= engine_wall_ms(engine)) turns_take(engine, engine_wall_ms(engine));
     if (all->fence) engine_wake_at(engine, 0);
     return all->at >= goal || all->at >= claims_end(engine);
 }
@@ -183,7 +244,8 @@ static void consumers_reset(struct engine *engine) {
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
     all->own_fence = tombstones_of(engine)->fences[POLICY_BLOCKING];
     if (all->at > all->told) all->told = all->at;
-    meta_numbers_put(batch, META_OVERRULED_AT, &all->told, 1);
+    all->told_ms = engine_wall_ms(engine); /* a consumer that is reset learns of every start and end so far */
+    meta_numbers_put(batch, META_OVERRULED_AT, (const uint64_t[]){all->told, all->told_ms}, 2);
     withdraw_commit(engine, batch);
 }
 
@@ -193,16 +255,23 @@ void overrules_work(struct engine *engine) {
     if (end != all->seen_end) all->idle_ms = now_ms + IDLE_MS;
     all->seen_end = end;
     if (all->at < end && (now_ms < all->idle_ms || !overrules_reach(engine, end))) engine_wake_at(engine, all->idle_ms);
+    const uint64_t wall_ms = engine_wall_ms(engine);
+    if (all->turn_ms != 0 && all->turn_ms <= wall_ms) turns_take(engine, wall_ms);
+    if (all->turn_ms != 0) engine_wake_at(engine, now_ms + (all->turn_ms - wall_ms));
     if (all->fence) consumers_reset(engine);
 }
 
 enum err overrules_load(struct engine *engine) {
-    const enum err err = meta_numbers(engine->store, META_OVERRULED_AT, &overrules_of(engine)->told, 1);
+    uint64_t numbers[2] = {0};
+    const enum err err = meta_numbers(engine->store, META_OVERRULED_AT, numbers, 2);
+    overrules_of(engine)->told = numbers[0];
+    overrules_of(engine)->told_ms = numbers[1];
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
 void overrules_free(struct engine *engine) {
-    free(overrules_of(engine)->slots);
+    cancels_free(&overrules_of(engine)->table);
+    buf_free(&overrules_of(engine)->taken);
     claims_free(&overrules_of(engine)->claims);
     claims_free(&overrules_of(engine)->attached);
 }

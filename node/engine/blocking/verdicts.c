@@ -12,15 +12,14 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-#define HITS_MAX          65536 /* cursors fetched for one value, to find the newest among them */
-#define OVERRULING_MAX    4096
-#define OVERRULING_WORDS  128
-#define OVERRULING_CACHED 16
-#define FOLLOW_AT_ONCE    (2 * STORE_SPAN_CURSORS) /* so few new objects are read before any verdict, instead of asking the index */
+#define FOLLOW_AT_ONCE (2 * STORE_SPAN_CURSORS) /* so few new objects are read before any verdict, instead of asking the index */
 /* Other objects that are read for the verdict that travels with one indicator: a feed has millions. */
 #define ATTACHED_READS 64
+#define REASONS_READS  4096 /* so many of the newest objects add their reasons to a verdict that is already "block" */
+#define READ_WORK      16   /* reading an object costs as much as reading so many of its values */
 
 /* --- readers --- */
 
@@ -71,81 +70,34 @@ static bool sees(struct verdict_reader *reader, const struct object_view *view, 
 
 /* --- benign verdicts and revocations --- */
 
-/* What may overrule the reports of one value, as one reader sees it: the newest word of each kind by each agency. */
-struct overruling {
-    uint64_t reader, key; /* the serial of the reader's facts, and claim_key of the value */
-    size_t count;
-    struct overruling_word {
-        uint8_t author[AGENCY_ID_BYTES];
-        enum verdict_reason reason; /* VERDICT_BENIGN, VERDICT_OWN_BENIGN or VERDICT_OWN_REVOKED */
-        uint64_t modified_ms;
-    } words[OVERRULING_WORDS];
-};
-
-static void word_add(struct overruling *out, const struct object_view *view, enum verdict_reason reason) {
-    size_t at = 0;
-    while (at < out->count &&
-           (out->words[at].reason != reason || memcmp(out->words[at].author, view->author, AGENCY_ID_BYTES) != 0))
-        at++;
-    if (at == OVERRULING_WORDS && reason == VERDICT_BENIGN) return;
-    if (at == OVERRULING_WORDS) at = reason == VERDICT_OWN_BENIGN ? 0 : 1; /* this agency's word always has a place */
-    if (at < out->count && out->words[at].reason == reason && out->words[at].modified_ms > view->item.modified_ms) return;
-    out->count += at == out->count;
-    out->words[at] = (struct overruling_word){.reason = reason, .modified_ms = view->item.modified_ms};
-    memcpy(out->words[at].author, view->author, AGENCY_ID_BYTES);
-}
-
-static void words_add(struct verdict_reader *reader, struct overruling *out, const struct object_view *view,
-                      struct observable value) {
-    struct claim claim;
-    const char *rule;
-    const bool own = is_own(reader, view);
-    claim_read(&claim, &view->item);
-    for (size_t i = 0; i < view->item.observable_count; i++) {
-        if (!claim_overrules(&claim, i, own) || !verdict_covers(view->item.observables[i], value)) continue;
-        if (!sees(reader, view, &rule) || versions_superseded(reader->engine, view)) return;
-        word_add(out, view,
-                 !own                                      ? VERDICT_BENIGN
-                 : claim_says(&claim, i) == VERDICT_BENIGN ? VERDICT_OWN_BENIGN
-                                                           : VERDICT_OWN_REVOKED);
-        return;
-    }
-}
-
-/* Null: nothing overrules reports of the value. The result is cached, because a value may have thousands of reports. */
-static const struct overruling *overruling_of(struct verdict_reader *reader, struct observable value) {
-    static struct overruling cache[OVERRULING_CACHED];
+static bool cancel_stands(void *context, uint64_t cursor) {
     static struct buf copy;
+    struct verdict_reader *reader = context;
     struct object_view view;
-    uint64_t cursors[OVERRULING_MAX];
-    if (reader->followed && overrules_find(reader->engine, value, cursors, 1) == 0) return NULL;
-    const uint64_t key = claim_key(reader->engine, value);
-    struct overruling *out = &cache[key % OVERRULING_CACHED];
-    if (out->reader == reader->seen.serial && out->key == key) return out;
-    out->reader = reader->seen.serial;
-    out->key = key;
-    out->count = 0;
-    const size_t count = reader->followed ? overrules_find(reader->engine, value, cursors, OVERRULING_MAX)
-                                          : store_find_value(reader->engine->store, value, cursors, OVERRULING_MAX);
-    for (size_t i = 0; i < count; i++)
-        if (object_copy_at(reader->engine, &view, &copy, cursors[i]) == OK) words_add(reader, out, &view, value);
-    return out;
+    const char *rule;
+    return object_copy_at(reader->engine, &view, &copy, cursor) == OK && sees(reader, &view, &rule) &&
+           !versions_superseded(reader->engine, &view);
+}
+
+/* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */
+static bool cancelled(struct verdict_reader *reader, struct observable value, const uint8_t *author, enum verdict_reason kind,
+                      uint64_t since_ms) {
+    const struct cancel_question question = {value,         author, kind, reader->seen.context.now_ms, reader->seen.serial,
+                                             cancel_stands, reader};
+    const struct cancel *newest = cancels_newest(&overrules_of(reader->engine)->table, reader->engine, &question);
+    return newest && newest->modified_ms >= since_ms;
 }
 
 /* The reason by which the report of this value is overruled; VERDICT_UNREPORTED: it is not. */
 static enum verdict_reason overruled(struct verdict_reader *reader, const struct object_view *report, struct observable value) {
-    const struct overruling *all = overruling_of(reader, value);
-    enum verdict_reason strongest = VERDICT_UNREPORTED;
-    for (size_t i = 0; all && i < all->count; i++) {
-        const struct overruling_word *word = &all->words[i];
-        const bool same = memcmp(word->author, report->author, AGENCY_ID_BYTES) == 0;
-        const bool older = word->modified_ms < report->item.modified_ms;
-        const bool counts = word->reason == VERDICT_OWN_REVOKED ? !same && !older
-                            : same                              ? !older
-                                                                : word->reason == VERDICT_OWN_BENIGN;
-        if (counts && word->reason > strongest) strongest = word->reason;
-    }
-    return strongest;
+    const uint8_t *us = reader->engine->agency_id;
+    const uint64_t modified_ms = report->item.modified_ms;
+    const bool own = is_own(reader, report);
+    if (!reader->followed) overrules_take_value(reader->engine, value);
+    if (cancelled(reader, value, us, VERDICT_BENIGN, own ? modified_ms : 0)) return VERDICT_OWN_BENIGN;
+    if (own) return VERDICT_UNREPORTED;
+    if (cancelled(reader, value, report->author, VERDICT_BENIGN, modified_ms)) return VERDICT_BENIGN;
+    return cancelled(reader, value, us, VERDICT_REVOKED, modified_ms) ? VERDICT_OWN_REVOKED : VERDICT_UNREPORTED;
 }
 
 /* --- one report --- */
@@ -248,7 +200,8 @@ struct question {
     struct observable value;
     bool exact;     /* only this spelling counts, and the search ends with the first report that blocks */
     uint64_t known; /* the cursor of an object that is already in the verdict; 0: none */
-    size_t reads;   /* how many more objects may be read */
+    size_t reads;   /* how many more objects may be read; SIZE_MAX: all */
+    size_t work;    /* how much more work may be done (verdict_witness) */
     uint64_t witness;
     struct value_verdict *verdict;
 };
@@ -278,33 +231,46 @@ static void holder_add(struct verdict_reader *reader, struct question *question,
     }
 }
 
-static void holders_add(struct verdict_reader *reader, struct question *question) {
-    static uint64_t cursors[HITS_MAX];
+/* Adds the objects with the value, the newest first. False: one that was not read could make the verdict stronger. */
+static bool holders_add(struct verdict_reader *reader, struct question *question) {
     static struct query_newest newest;
     static struct buf copy;
     struct object_view view;
-    size_t count = store_find_value(reader->engine->store, question->value, cursors, HITS_MAX);
+    uint64_t *cursors;
+    size_t count;
+    const enum err err = overrules_holders(reader->engine, question->value, &cursors, &count);
     const bool many = count > ATTACHED_READS && question->reads > ATTACHED_READS;
+    size_t left = count;
     if (many) query_newest_begin(&newest);
-    while (count-- > 0 && question->reads > 0 && !(question->exact && question->witness)) {
-        if (cursors[count] == question->known) continue;
-        question->reads--;
-        if (object_copy_at(reader->engine, &view, &copy, cursors[count]) != OK) continue;
+    for (; err == OK && left > 0; left--) {
+        if (cursors[left - 1] == question->known) continue;
+        if (question->verdict->reason == VERDICT_REPORTED &&
+            (question->reads != SIZE_MAX || question->exact || count - left >= REASONS_READS))
+            break;
+        if (question->reads == 0 || question->work == 0) break;
+        question->reads -= question->reads != SIZE_MAX;
+        if (object_copy_at(reader->engine, &view, &copy, cursors[left - 1]) != OK) continue;
+        const size_t work = READ_WORK + view.item.observable_count;
+        question->work -= work < question->work ? work : question->work;
         if (question->exact && !claim_possible(&view.item)) continue;
         if (many ? query_newest_other(&newest, reader->engine, &view) : versions_superseded(reader->engine, &view)) continue;
         holder_add(reader, question, &view);
     }
+    free(cursors);
+    return err == OK && (left == 0 || question->verdict->reason == VERDICT_REPORTED);
 }
 
 void verdict_of_value(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
-    holders_add(reader, &(struct question){.value = value, .reads = VERDICT_HOLDERS_MAX, .verdict = verdict});
+    (void)holders_add(reader, &(struct question){.value = value, .reads = SIZE_MAX, .work = SIZE_MAX, .verdict = verdict});
 }
 
-uint64_t verdict_witness(struct verdict_reader *reader, struct observable value) {
+bool verdict_witness(struct verdict_reader *reader, struct observable value, size_t *work, uint64_t *witness) {
     struct value_verdict verdict = {0};
-    struct question question = {.value = value, .exact = true, .reads = HITS_MAX, .verdict = &verdict};
-    holders_add(reader, &question);
-    return question.witness;
+    struct question question = {.value = value, .exact = true, .reads = SIZE_MAX, .work = *work, .verdict = &verdict};
+    const bool known = holders_add(reader, &question);
+    *work = question.work;
+    *witness = question.witness;
+    return known;
 }
 
 /* --- objects that leave --- */
@@ -331,6 +297,7 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
     struct claim claim;
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     size_t reads = ATTACHED_READS;
+    enum verdict_reason open = VERDICT_UNREPORTED; /* the weakest verdict that unread objects could make stronger */
     if (!claim_possible(&view->item)) return out;
     const struct claim *stored = claim_stored(reader, view);
     if (!stored) claim_read(&claim, &view->item);
@@ -338,12 +305,14 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
     for (size_t i = 0; i < view->item.observable_count; i++) {
         if (reasons[i] == VERDICT_MENTIONED || observable_doubles(&view->item, i)) continue;
         struct value_verdict verdict = {.reason = (enum verdict_reason)reasons[i]};
-        struct question question = {view->item.observables[i], .known = view->cursor, .reads = reads, .verdict = &verdict};
-        if (verdict.reason != VERDICT_REPORTED) holders_add(reader, &question);
+        struct question question = {view->item.observables[i], .known = view->cursor, .reads = reads, .work = SIZE_MAX,
+                                    .verdict = &verdict};
+        const bool known = verdict.reason == VERDICT_REPORTED || holders_add(reader, &question);
         reads = question.reads;
         weakest(&out.own, (enum verdict_reason)reasons[i]);
-        weakest(&out.value, verdict.reason);
+        weakest(known ? &out.value : &open, verdict.reason);
     }
+    if (open != VERDICT_UNREPORTED && open < out.value) out.value = VERDICT_UNREPORTED;
     if (out.own != VERDICT_UNREPORTED) return out;
     if (stored) claim_read(&claim, &view->item); /* a summary tells only of values */
     const enum verdict_reason whole = said_now(reader, &claim, claim.text == VERDICT_REPORTED ? VERDICT_PATTERN : claim.text);

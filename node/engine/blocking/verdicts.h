@@ -6,6 +6,7 @@
 
    A report is overruled by a benign verdict of its own author that is not older. A partner's report is also overruled by any benign
    verdict of this agency, and by a revocation of this agency that is not older. A verdict on a network covers its addresses.
+   A benign verdict counts only in its period of validity.
 
    All functions here may read pages. The views given to them must point into the caller's memory. */
 #ifndef NODE_VERDICTS_H
@@ -15,8 +16,6 @@
 #include "node/engine/blocking/claims.h"
 #include "node/engine/policy/facts.h"
 #include "node/neverblock/stops.h"
-
-#define VERDICT_HOLDERS_MAX 4096 /* the newest objects with a value that count for its verdict */
 
 struct principal;
 
@@ -51,8 +50,9 @@ bool verdict_reader_turn(struct verdict_reader *out, struct engine *engine, cons
 
 /* Adds to `verdict` the reports of this value, of its other spellings (search_key.h), and of the networks around it. */
 void verdict_of_value(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict);
-/* Returns the cursor of an indicator by which exactly this value is in the reader's blocking exports; 0: it is not in them. */
-uint64_t verdict_witness(struct verdict_reader *reader, struct observable value);
+/* Finds the cursor of an indicator by which exactly this value is in the reader's blocking exports; 0: it is not in them. Takes
+   from *work about one for each value in the objects that it reads. False: unknown, as the work ran out or the index failed. */
+bool verdict_witness(struct verdict_reader *reader, struct observable value, size_t *work, uint64_t *witness) MUST_USE;
 
 /* Weighs one object, which must be its author's newest version. Writes an enum verdict_reason for each of its values. False: the
    reader may not see it. */
@@ -64,7 +64,8 @@ bool verdict_weigh_here(struct engine *engine, const struct object_view *view, u
 
 /* Prepares an object that has passed egress_allowed for the output channel `exit`. For a blocking export, view->encoded loses the
    values that are overruled, on a never-block list or in the quarantine, and is valid until the next call; view->verdict.own says
-   why if one was overruled. For other channels, sets view->verdict. `stops` counts never-block values, and may be null. */
+   why if one was overruled. For other channels, sets view->verdict, without `value` if too many other objects
+   would have to be read. `stops` counts never-block values, and may be null. */
 void verdict_attach(struct verdict_reader *reader, enum policy_exit exit, struct object_view *view, struct stops *stops);
 /* Like object_view_at followed by verdict_attach for the reader's own channel. The view is valid until the next call. */
 enum err verdict_view_at(struct verdict_reader *reader, struct object_view *out, uint64_t cursor) MUST_USE;

@@ -43,7 +43,8 @@ bool query_newest_other(struct query_newest *newest, struct engine *engine, cons
     if (best->mark != 0) return best->cursor != view->cursor;
     if (newest->count == QUERY_NEWEST_MAX) return versions_superseded(engine, view);
     size_t id_bytes = view->item.id.size, count = store_find_id(engine->store, view->item.id, cursors, HITS_MAX);
-    memcpy(id, view->item.id.data, id_bytes); /* copy the id, because its page may leave the cache */
+    if (count == HITS_MAX) return versions_superseded(engine, view); /* the newest may be missing */
+    memcpy(id, view->item.id.data, id_bytes);                        /* copy the id, because its page may leave the cache */
     best->mark = mark;
     memcpy(best->author, view->author, AGENCY_ID_BYTES);
     take(best, view);

@@ -11,6 +11,7 @@
 #include "node/engine/objects/valueids.h"
 #include "node/engine/policy/secrecy_of.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define VERSIONS_MAX 4096 /* cursors examined for one id */
@@ -125,21 +126,30 @@ unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_h
     return (versions ? versions : CONTROL_VERSION_BETWEEN) | copied;
 }
 
-/* Is there a later version of this object by the same agency? (One cursor under the id means: only this one.) */
-bool versions_superseded(struct engine *engine, const struct object_view *view) {
+static bool superseded_by(struct engine *engine, const struct object_view *view, struct bytes id, const uint8_t *author,
+                          uint64_t cursor) {
     struct object_view other;
-    static uint64_t cursors[VERSIONS_MAX];
+    return cursor != view->cursor && object_view_at(engine, &other, cursor) == OK &&
+           memcmp(other.author, author, AGENCY_ID_BYTES) == 0 && bytes_equal(other.item.id, id) &&
+           object_view_superseded(view, &other);
+}
+
+/* Looks at the nearest cursors first. Asking for each of n versions then reads n log n objects, in whatever order they came. */
+bool versions_superseded(struct engine *engine, const struct object_view *view) {
     uint8_t id_copy[ITEM_ID_BYTES_MAX], author[AGENCY_ID_BYTES];
+    uint64_t *cursors;
+    size_t count, at = 0;
+    bool superseded = false;
     if (versions_single(engine, &view->item)) return false;
-    size_t id_bytes = view->item.id.size, count = store_find_id(engine->store, view->item.id, cursors, VERSIONS_MAX);
-    if (count <= 1) return false;
-    memcpy(id_copy, view->item.id.data, id_bytes); /* the page that holds it may leave the cache */
+    const struct bytes id = bytes_of(id_copy, view->item.id.size);
+    memcpy(id_copy, view->item.id.data, id.size); /* the page that holds it may leave the cache */
     memcpy(author, view->author, AGENCY_ID_BYTES);
-    for (size_t i = 0; i < count; i++) {
-        if (cursors[i] == view->cursor || object_view_at(engine, &other, cursors[i]) != OK) continue;
-        if (memcmp(other.author, author, AGENCY_ID_BYTES) != 0 || !bytes_equal(other.item.id, bytes_of(id_copy, id_bytes)))
-            continue;
-        if (object_view_superseded(view, &other)) return true;
-    }
-    return false;
+    if (store_find_id_all(engine->store, id, &cursors, &count) == ERR_MEMORY)
+        engine_fail(engine, "out of memory for the versions of an object");
+    while (at < count && cursors[at] < view->cursor) at++;
+    for (size_t away = 0; count > 1 && away < count && !superseded; away++)
+        superseded = (at + away < count && superseded_by(engine, view, id, author, cursors[at + away])) ||
+                     (away < at && superseded_by(engine, view, id, author, cursors[at - away - 1]));
+    free(cursors);
+    return superseded;
 }
