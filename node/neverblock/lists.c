@@ -2,8 +2,10 @@
 #include "node/neverblock/lists.h"
 
 #include "node/formats/values/address.h"
+#include "node/formats/values/valueset.h"
 #include "node/base/moment.h"
 #include "node/neverblock/ranges.h"
+#include "node/neverblock/suffixes.h"
 
 #include <regex.h>
 #include <stdio.h>
@@ -16,6 +18,7 @@
 #define ENDING_BITS 1024
 #define GRAM_BYTES  4 /* a substring entry is indexed by this many leading bytes */
 #define GRAM_SLOTS  32768
+#define PARENTS_OF  "parents-of-"
 
 /* --- hash tables of names and of exceptions; they hold offsets into the encoded lists --- */
 
@@ -40,7 +43,9 @@ struct lists {
     struct table suffixes;
     /* below: names whose subdomains are only flagged. trees: names whose subdomains get the name's own verdict. */
     struct table below, trees;
-    struct table own; /* this agency's own names; its networks follow */
+    struct table parents;                            /* the parent domains of the names in `stopped` */
+    char (*parents_names)[LISTS_NAME_BYTES_MAX + 1]; /* for each list, the name under which it stops them */
+    struct table own;                                /* this agency's own names; its networks follow */
     struct ranges stopped_ranges, flagged_ranges, own_ranges;
     struct place *parts, *regexes;
     size_t part_count, regex_count;
@@ -183,6 +188,17 @@ static struct lists_verdict name_judge(const struct lists *lists, struct bytes n
     return found ? verdict_of(lists, LISTS_FLAGGED, found->list) : verdict;
 }
 
+/* Resolvers and sensors block a name with everything below it. Public suffixes are left to the export formats. */
+static struct lists_verdict domain_judge(const struct lists *lists, struct bytes name) {
+    char text[TEXT_MAX + 1];
+    const struct lists_verdict verdict = name_judge(lists, name);
+    const struct place *parent = verdict.word == LISTS_STOPPED ? NULL : table_find(lists, &lists->parents, OBSERVABLE_DOMAIN, name);
+    if (!parent) return verdict;
+    snprintf(text, sizeof text, "%.*s", (int)name.size, (const char *)name.data);
+    if (suffixes() && psl_is_public_suffix(suffixes(), text)) return verdict;
+    return (struct lists_verdict){LISTS_STOPPED, lists->parents_names[parent->list]};
+}
+
 static struct lists_verdict address_judge(const struct lists *lists, struct bytes network) {
     struct range asked;
     char text[ADDRESS_TEXT_BYTES];
@@ -196,13 +212,41 @@ static struct lists_verdict address_judge(const struct lists *lists, struct byte
     return text_judge(lists, bytes_of_text(text));
 }
 
+/* True if nothing but a slash and a fragment follows the host. */
+static bool is_front_page(struct bytes url, struct bytes host) {
+    const uint8_t *at = host.data + host.size, *end = url.data + url.size;
+    at += at < end && *at == ']';
+    at += at < end && *at == '/';
+    return at == end || *at == '#';
+}
+
+/* A front page stands for its host. Other URLs can be blocked, unless their host is never public. */
+static struct lists_verdict url_judge(const struct lists *lists, struct bytes url) {
+    const struct lists_verdict unlisted = {LISTS_FREE, ""};
+    uint8_t address[ADDRESS_IPV6_BYTES];
+    const struct bytes text = valueset_url_host(url);
+    struct observable host = {OBSERVABLE_DOMAIN, text};
+    if (text.size == 0) return unlisted;
+    if (address_ipv4(address, text))
+        host = (struct observable){OBSERVABLE_IPV4, bytes_of(address, ADDRESS_IPV4_BYTES)};
+    else if (address_ipv6(address, text))
+        host = (struct observable){OBSERVABLE_IPV6, bytes_of(address, ADDRESS_IPV6_BYTES)};
+    const bool named = host.kind == OBSERVABLE_DOMAIN, front = is_front_page(url, text);
+    if (!front && (!named || (!above_find(lists, &lists->trees, text) && !table_find(lists, &lists->trees, host.kind, text))))
+        return unlisted;
+    if (table_find(lists, &lists->anyway, host.kind, host.value)) return unlisted;
+    const struct lists_verdict verdict = named ? name_judge(lists, text) : address_judge(lists, host.value);
+    return verdict.word == LISTS_STOPPED && (front || strcmp(verdict.list, "never-public") == 0) ? verdict : unlisted;
+}
+
 struct lists_verdict lists_judge(const struct lists *lists, struct observable value) {
     bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
+    if (lists && value.kind == OBSERVABLE_URL) return url_judge(lists, value.value);
     if (!lists || value.value.size == 0 || (!address && value.kind != OBSERVABLE_DOMAIN))
         return (struct lists_verdict){LISTS_FREE, ""};
     const struct place *anyway = table_find(lists, &lists->anyway, value.kind, value.value);
     if (anyway) return (struct lists_verdict){LISTS_FREE, lists->about[anyway->list].name};
-    return address ? address_judge(lists, value.value) : name_judge(lists, value.value);
+    return address ? address_judge(lists, value.value) : domain_judge(lists, value.value);
 }
 
 struct lists_verdict lists_explain(const struct lists *lists, struct observable value) {
@@ -479,6 +523,30 @@ static bool room_make(struct lists *lists, const struct counts *counts, size_t l
            table_make(&lists->trees, counts->of[LISTS_TREE]) && table_make(&lists->suffixes, counts->of[LISTS_SUFFIX]);
 }
 
+/* Cuts the first label off. False: at most one label would be left. */
+static bool place_up(const struct lists *lists, struct place *place) {
+    const struct bytes name = place_value(lists, place);
+    const uint8_t *dot = memchr(name.data, '.', name.size);
+    if (!dot) return false;
+    place->at += (uint32_t)(dot + 1 - name.data);
+    place->size = (uint8_t)(name.data + name.size - dot - 1);
+    return memchr(dot + 1, '.', place->size) != NULL;
+}
+
+static bool parents_make(struct lists *lists) {
+    size_t count = 0;
+    for (size_t i = 0; i < lists->stopped.count; i++)
+        for (struct place place = lists->stopped.places[i]; place_up(lists, &place);) count++;
+    lists->parents_names = calloc(lists->count + 1, sizeof *lists->parents_names);
+    if (!lists->parents_names || !table_make(&lists->parents, count)) return false;
+    for (size_t i = 0; i < lists->count; i++)
+        snprintf(lists->parents_names[i], LISTS_NAME_BYTES_MAX + 1, PARENTS_OF "%.*s",
+                 (int)(LISTS_NAME_BYTES_MAX - strlen(PARENTS_OF)), lists->about[i].name);
+    for (size_t i = 0; count > 0 && i < lists->stopped.count; i++)
+        for (struct place place = lists->stopped.places[i]; place_up(lists, &place);) table_add(lists, &lists->parents, &place);
+    return true;
+}
+
 enum err lists_read(struct lists **out, struct bytes compact) {
     struct lists *lists = calloc(1, sizeof *lists);
     struct counts counts = {0};
@@ -489,6 +557,7 @@ enum err lists_read(struct lists **out, struct bytes compact) {
     if (err == OK) err = walk(lists, &lists->count, entry_count, &counts);
     if (err == OK && !room_make(lists, &counts, lists->count)) err = ERR_MEMORY;
     if (err == OK) err = walk(lists, &lists->count, entry_add, NULL);
+    if (err == OK && !parents_make(lists)) err = ERR_MEMORY;
     if (err != OK) {
         lists_free(lists);
         return err;
@@ -514,6 +583,8 @@ void lists_free(struct lists *lists) {
     table_free(&lists->trees);
     table_free(&lists->suffixes);
     table_free(&lists->own);
+    table_free(&lists->parents);
+    free(lists->parents_names);
     free(lists->stopped_ranges.rows);
     free(lists->flagged_ranges.rows);
     free(lists->own_ranges.rows);

@@ -61,17 +61,34 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- check --- */
 
-static void verdict_put(struct buf *out, bool json, const char *text, struct lists_verdict verdict) {
+/* A parent domain that "block anyway" exempts, so that it may be blocked with all names below it. Empty: there is none. */
+static struct bytes exempt_parent(const struct lists *lists, struct observable value) {
+    const uint8_t *dot;
+    while (value.kind == OBSERVABLE_DOMAIN && (dot = memchr(value.value.data, '.', value.value.size))) {
+        value.value = bytes_of(dot + 1, (size_t)(value.value.data + value.value.size - dot - 1));
+        const struct lists_verdict verdict = lists_judge(lists, value);
+        if (verdict.word == LISTS_FREE && verdict.list[0]) return value.value;
+    }
+    return bytes_of(NULL, 0);
+}
+
+static void verdict_put(struct buf *out, bool json, const char *text, struct lists_verdict verdict, struct bytes parent) {
     static const char *const words[] = {"free", "flagged", "stopped"};
     if (json) {
         struct json_out row = json_out_of(out);
-        json_out_map(&row, KEY("value", text), KEY("verdict", words[verdict.word]),
-                     verdict.list[0] ? KEY("list", verdict.list) : KEY_NIL("list"));
+        json_out_object(&row);
+        json_out_keys(&row, KEY("value", text), KEY("verdict", words[verdict.word]),
+                      verdict.list[0] ? KEY("list", verdict.list) : KEY_NIL("list"));
+        if (parent.size > 0) json_out_keys(&row, KEY("exempt_parent", parent));
+        json_out_object_end(&row);
         json_out_line(&row);
     } else if (verdict.word == LISTS_FREE) {
         buf_put_format(out, "%s: free%s%s\n", text, verdict.list[0] ? ", \"block anyway\" in " : "", verdict.list);
     } else {
         buf_put_format(out, "%s: %s by %s\n", text, words[verdict.word], verdict.list);
+        if (parent.size > 0)
+            buf_put_format(out, "  but \"block anyway\" lets %.*s be blocked with all names below it\n", (int)parent.size,
+                           (const char *)parent.data);
     }
 }
 
@@ -90,7 +107,8 @@ static enum outcome check(const struct invocation *invocation) {
         }
         struct lists_verdict verdict = lists_explain(lists, value);
         stopped = stopped || verdict.word == LISTS_STOPPED;
-        verdict_put(&out, invocation->json, text, verdict);
+        verdict_put(&out, invocation->json, text, verdict,
+                    verdict.word == LISTS_STOPPED ? exempt_parent(lists, value) : bytes_of(NULL, 0));
     }
     command_print_buf(&out);
     buf_free(&out);

@@ -8,13 +8,14 @@
 #include <stdlib.h>
 
 struct hit {
+    const char *list; /* null: this place is free */
     uint64_t count;
     char value[128]; /* the first value that hit this list */
 };
 
 struct neverblock_warning {
     struct lists *lists;
-    struct hit hits[LISTS_MAX]; /* the matches on each never-block list, by the list's index */
+    struct hit hits[2 * LISTS_MAX]; /* the matches on each never-block list, and on the parents of its names */
 };
 
 struct neverblock_warning *neverblock_warning_new(const char *dir) {
@@ -42,15 +43,16 @@ void neverblock_warning_item(struct neverblock_warning *neverblock_warning, cons
     for (size_t i = 0; i < item->observable_count; i++) {
         struct lists_verdict verdict = lists_explain(neverblock_warning->lists, item->observables[i]);
         if (verdict.word != LISTS_STOPPED) continue;
-        for (size_t j = 0; j < lists_count(neverblock_warning->lists); j++)
-            if (lists_about(neverblock_warning->lists, j)->name == verdict.list)
-                hit_note(&neverblock_warning->hits[j], item->observables[i]);
+        struct hit *hit = neverblock_warning->hits;
+        while (hit->list && hit->list != verdict.list) hit++;
+        hit->list = verdict.list;
+        hit_note(hit, item->observables[i]);
     }
 }
 
 void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const struct invocation *invocation) {
     if (!neverblock_warning) return;
-    for (size_t i = 0; i < lists_count(neverblock_warning->lists); i++) {
+    for (size_t i = 0; i < 2 * lists_count(neverblock_warning->lists); i++) {
         const struct hit *hit = &neverblock_warning->hits[i];
         if (hit->count == 0) continue;
         char more[64] = "";
@@ -58,7 +60,7 @@ void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const
         (void)command_fail(
             invocation, OUTCOME_SUCCESS,
             "warning: %s%s: on the never-block list %s, so no blocking export will contain %s (`comity never-block`)", hit->value,
-            more, lists_about(neverblock_warning->lists, i)->name, hit->count > 1 ? "them" : "it");
+            more, hit->list, hit->count > 1 ? "them" : "it");
     }
     lists_free(neverblock_warning->lists);
     free(neverblock_warning);

@@ -45,6 +45,8 @@ static enum outcome run(const struct invocation *invocation) {
         if (listing.found == 0)
             buf_put_text(&out, listing.name.size > 0 ? "Nothing is known of that source yet.\n"
                                                      : "No source has reported a value yet.\n");
+        if (!document_flag(bytes_of_buf(&document), "current"))
+            buf_put_text(&out, "The newest objects and sightings are not counted yet: the node rates sources in the background.\n");
         command_print_buf(&out);
         if (listing.found == 0 && listing.name.size > 0) outcome = OUTCOME_NOT_FOUND;
     }

@@ -87,15 +87,37 @@ static enum err file_read(struct lists **out, const struct engine *engine, const
     return err;
 }
 
-/* True if any stored object has this value. */
-static bool held(struct engine *engine, struct observable value) {
+/* True if any stored object has this name or address, or its front page. */
+static bool host_held(struct engine *engine, struct observable value) {
     uint64_t cursor;
+    struct buf url = {0};
+    const bool six = value.kind == OBSERVABLE_IPV6;
+    bool found = store_find_value(engine->store, value, &cursor, 1) > 0 || store_find_result(engine->store) != OK;
+    for (int secure = 0; secure < 2 && !found; secure++) {
+        buf_clear(&url);
+        buf_put_format(&url, "%s://%s", secure ? "https" : "http", six ? "[" : "");
+        observable_text(&url, value);
+        buf_put_text(&url, six ? "]/" : "/");
+        found =
+            url.failed || store_find_value(engine->store, (struct observable){OBSERVABLE_URL, bytes_of_buf(&url)}, &cursor, 1) > 0;
+    }
+    buf_free(&url);
+    return found;
+}
+
+/* True if any stored object has a value that an entry for this one stops. */
+static bool held(struct engine *engine, struct observable value) {
     uint8_t www[4 + PARTNERS_VALUE_BYTES] = "www.";
-    if (store_find_value(engine->store, value, &cursor, 1) > 0 || store_find_result(engine->store) != OK) return true;
+    if (host_held(engine, value)) return true;
+    for (size_t at = 0; value.kind == OBSERVABLE_DOMAIN && at < value.value.size; at++) {
+        const struct observable parent = {value.kind, bytes_of(value.value.data + at + 1, value.value.size - at - 1)};
+        if (value.value.data[at] == '.' && memchr(parent.value.data, '.', parent.value.size) && host_held(engine, parent))
+            return true;
+    }
     if (value.kind != OBSERVABLE_DOMAIN || value.value.size > PARTNERS_VALUE_BYTES - 4) return false;
     memcpy(www + 4, value.value.data, value.value.size);
     value.value = bytes_of(www, 4 + value.value.size);
-    return store_find_value(engine->store, value, &cursor, 1) > 0;
+    return host_held(engine, value);
 }
 
 struct look {

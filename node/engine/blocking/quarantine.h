@@ -86,6 +86,8 @@ struct quarantine {
     bool changed; /* there are entries for the next quarantine_stored to write */
     /* Called when a person at this node has decided on this entry. Null: there is nobody to notify. */
     void (*decided)(struct engine *engine, const struct quarantine_entry *entry);
+    /* True if the report is part of a list that its author merely passes on. Reads no pages. Null: none is known to be. */
+    bool (*passed_on)(const struct engine *engine, const struct object_view *view);
 };
 MODULE_STATE(quarantine);
 
@@ -147,7 +149,8 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
 /* --- quarantine_sources.c --- */
 /* The number of agencies that must assert a value before it blocks; 1: any one agency. */
 unsigned quarantine_min_sources(const struct engine *engine);
-/* True if as many agencies assert the value as the policy requires, counting `author`. Reads other pages. */
+/* True if as many agencies assert the value as the policy requires, counting `author`, but no lists that are passed on. Reads other
+   pages. */
 bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value);
 /* call when an item is removed: its values may no longer have enough sources to block */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item);

@@ -46,6 +46,26 @@ static void terms_put(struct buf *out, const struct policy_settings *policy) {
     }
 }
 
+/* Begins the count of waiting objects again. Without min_sources nothing waits, so the entries are deleted. */
+static enum err survey_reset(struct engine *engine) {
+    struct quarantine *all = quarantine_of(engine);
+    struct store_batch *batch = NULL;
+    all->survey = (struct quarantine_survey){0};
+    for (size_t i = 0; i < all->count; i++) {
+        struct quarantine_source *source = all->sources[i];
+        source->waiting = 0;
+        for (size_t j = source->count; j > 0 && quarantine_min_sources(engine) < 2; j--) {
+            const struct quarantine_entry *entry = &source->entries[j - 1];
+            if (entry->reason != QUARANTINE_SOURCES || entry->state != QUARANTINE_WAITS) continue;
+            if (!batch) batch = store_batch_new(engine->store);
+            if (!batch) return ERR_MEMORY;
+            quarantine_drop(source, batch, entry);
+        }
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+    return OK;
+}
+
 enum err quarantine_terms(struct engine *engine) {
     struct buf told = {0}, now = {0};
     enum err err = store_meta(engine->store, META_QUARANTINE_TERMS, &told);
@@ -63,7 +83,7 @@ enum err quarantine_terms(struct engine *engine) {
     }
     buf_free(&told);
     buf_free(&now);
-    return err;
+    return err == OK ? survey_reset(engine) : err;
 }
 
 /* A mention, a benign verdict or a replaced version is no second source. */
@@ -83,10 +103,10 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
     struct object_view other;
     uint8_t seen[POLICY_SOURCES_MAX + 1][AGENCY_ID_BYTES];
     uint64_t cursors[HITS_MAX];
-    size_t count = 1;
-    unsigned selection = quarantine_min_sources(engine), sum = weight_of(engine, author);
-    if (sum >= selection) return true;
-    memcpy(seen[0], author, AGENCY_ID_BYTES);
+    size_t count = 0;
+    const unsigned selection = quarantine_min_sources(engine);
+    unsigned sum = 0, presumed = weight_of(engine, author); /* the author counts, unless its report is met below */
+    if (presumed >= selection) return true;
     size_t hits = store_find_value(engine->store, value, cursors, HITS_MAX);
     for (size_t i = hits; i > 0 && hits > 1 && sum < selection; i--) {
         bool before = false;
@@ -94,10 +114,12 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
         for (size_t j = 0; j < count && !before; j++) before = memcmp(seen[j], other.author, AGENCY_ID_BYTES) == 0;
         const struct quarantine_object object = {&other.head, other.author, other.cursor, &other.item};
         if (before || count > POLICY_SOURCES_MAX || quarantine_range(engine, &object).reason) continue;
+        if (memcmp(other.author, author, AGENCY_ID_BYTES) == 0) presumed = 0;
+        if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, &other)) continue;
         memcpy(seen[count++], other.author, AGENCY_ID_BYTES);
         sum += weight_of(engine, other.author);
     }
-    return sum >= selection;
+    return sum + presumed >= selection;
 }
 
 /* If other objects share a value with the removed item, the value may now have too few sources: schedules a reset of consumers. */

@@ -41,6 +41,7 @@
 #define OBSERVED_WAITING_MAX   16 /* most batches of values that can wait for the writer thread */
 #define OBSERVED_JOINED        8  /* files of similar size are merged when there are this many */
 #define OBSERVED_SEEN_MAX      4096
+#define OBSERVED_DORMANT_MAX   1024 /* most indicators that are looked at again; the oldest makes room */
 /* a client's batch may contain values that it found up to this long before the batch arrived */
 #define OBSERVED_LATE_MS 120000
 
@@ -137,6 +138,10 @@ struct retro {
        be saved (both monotonic) */
     uint64_t late[2], late_ms, note_due_ms;
     uint64_t look_due_ms; /* earliest time of the next lookup of new indicators (monotonic) */
+    /* The cursors of indicators whose value was seen here, and may deserve an alarm later. `dormant_at`: the next to be looked at
+       again, at `dormant_due_ms` (monotonic). */
+    uint64_t dormant[OBSERVED_DORMANT_MAX], dormant_due_ms;
+    size_t dormant_count, dormant_at;
     uint64_t swept_day;
     struct buf page; /* the page whose indicators are being looked up */
 };

@@ -6,6 +6,7 @@
 #include "gossip/statements/share.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/values/address.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/store/keys.h"
@@ -13,11 +14,16 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <time.h>
 
 #define TURN_MS  3    /* time spent on lookups in one step */
 #define PAUSE_MS 5    /* pause between two steps of lookups */
 #define NOTE_MS  5000 /* interval at which the progress is stored */
+
+#define DORMANT_MS   1000 /* interval at which dormant indicators are looked at again */
+#define DORMANT_STEP 8    /* and how many of them */
+#define CLEARED_MAX  64   /* a network with more cleared addresses in the logs counts as seen */
 
 #define SEEN_FIELDS_BEFORE_UNMARKED 12
 
@@ -136,24 +142,104 @@ static void seen_add(struct looking *looking, const struct object_view *view, st
     buf_free(&row);
 }
 
-/* Finds the indicator's most frequently seen value among those that deserve an alarm. */
-static void indicator_look(struct looking *looking, const struct object_view *view) {
+/* Finds the lowest IPv4 address from `from` on that was seen in the network. False: there is none. */
+static bool address_next(const struct engine *engine, struct bytes network, uint64_t from, uint8_t out[static ADDRESS_IPV4_BYTES]) {
+    struct retro_sum sum;
+    const uint64_t end = get_be32(network.data) + (UINT64_C(1) << (32 - network.data[4]));
+    uint8_t shortest = network.data[4];
+    while (from < end) {
+        uint8_t bits = shortest;
+        while (from % (UINT64_C(1) << (32 - bits)) != 0) bits++;
+        put_be32(out, (uint32_t)from);
+        out[4] = bits;
+        const bool seen =
+            retro_look(engine, (struct observable){OBSERVABLE_IPV4, bytes_of(out, ADDRESS_IPV4_BYTES)}, &sum) == OK && sum.days > 0;
+        if (seen && bits == 32) return true;
+        if (seen)
+            shortest = bits + 1;
+        else
+            from += UINT64_C(1) << (32 - bits);
+    }
+    return false;
+}
+
+/* True for an IPv4 network of which only addresses were seen that deserve no alarm, such as those that this agency calls benign. */
+static bool only_cleared_seen(struct engine *engine, struct observable network) {
+    struct verdict_reader reader;
+    uint8_t address[ADDRESS_IPV4_BYTES];
+    if (network.kind != OBSERVABLE_IPV4 || network.value.data[4] == 32) return false;
+    verdict_reader_at(&reader, engine, POLICY_LOCAL, ~0u, NULL);
+    uint64_t from = get_be32(network.value.data);
+    for (int i = 0; i < CLEARED_MAX; i++) {
+        struct value_verdict verdict = {0};
+        if (!address_next(engine, network.value, from, address)) return i > 0;
+        verdict_of_value(&reader, (struct observable){OBSERVABLE_IPV4, bytes_of(address, sizeof address)}, &verdict);
+        if (verdict_alarms(verdict.reason)) return false;
+        from = (uint64_t)get_be32(address) + 1;
+    }
+    return false;
+}
+
+/* True for the reasons that can end while the indicator stays as it is. */
+static bool may_end(enum verdict_reason reason) {
+    return reason == VERDICT_NOT_YET_VALID || reason == VERDICT_NEVER_BLOCK || reason == VERDICT_OWN_REVOKED ||
+           verdict_word_of(reason) == VERDICT_HARMLESS;
+}
+
+/* Finds the indicator's most frequently seen value among those that deserve an alarm. True: the indicator is dormant, because a
+   value was seen that may deserve one later. */
+static bool indicator_look(struct looking *looking, const struct object_view *view) {
     struct engine *engine = looking->engine;
     struct retro_sum best = {0}, sum;
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     size_t which = 0;
     bool weighed = false; /* only once a value was seen, which is rare */
-    if (!claim_possible(&view->item)) return;
+    bool dormant = false;
+    if (!claim_possible(&view->item)) return false;
     for (size_t i = 0; i < view->item.observable_count; i++) {
         if (retro_look(engine, view->item.observables[i], &sum) != OK || sum.times <= best.times) continue;
-        if (!weighed && !verdict_weigh_here(engine, view, reasons)) return;
+        if (!weighed && !verdict_weigh_here(engine, view, reasons)) return false;
         weighed = true;
-        if (!verdict_alarms((enum verdict_reason)reasons[i])) continue;
+        const enum verdict_reason reason = (enum verdict_reason)reasons[i];
+        const bool cleared = verdict_alarms(reason) && only_cleared_seen(engine, view->item.observables[i]);
+        dormant |= cleared || may_end(reason);
+        if (cleared || !verdict_alarms(reason)) continue;
         best = sum;
         which = i;
     }
-    if (best.days == 0 || known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id)) return;
-    seen_add(looking, view, view->item.observables[which], &best);
+    if (best.days == 0) return dormant;
+    if (!known(retro_of(engine), store_id_mark(engine->store, view->item.id), view->item.id))
+        seen_add(looking, view, view->item.observables[which], &best);
+    return false;
+}
+
+static void dormant_drop(struct retro *retro, size_t at) {
+    memmove(&retro->dormant[at], &retro->dormant[at + 1], (--retro->dormant_count - at) * sizeof *retro->dormant);
+}
+
+static void dormant_add(struct retro *retro, uint64_t cursor) {
+    for (size_t i = 0; i < retro->dormant_count; i++)
+        if (retro->dormant[i] == cursor) return;
+    if (retro->dormant_count == OBSERVED_DORMANT_MAX) dormant_drop(retro, 0);
+    retro->dormant[retro->dormant_count++] = cursor;
+}
+
+/* Looks at the next few dormant indicators again. */
+static void dormant_look(struct looking *looking, uint64_t now_ms) {
+    struct retro *retro = retro_of(looking->engine);
+    struct object_view view;
+    struct buf copy = {0};
+    if (now_ms < retro->dormant_due_ms) return;
+    retro->dormant_due_ms = now_ms + DORMANT_MS;
+    if (retro->dormant_at >= retro->dormant_count) retro->dormant_at = 0;
+    for (int i = 0; i < DORMANT_STEP && retro->dormant_at < retro->dormant_count; i++) {
+        if (object_copy_at(looking->engine, &view, &copy, retro->dormant[retro->dormant_at]) == OK &&
+            indicator_look(looking, &view))
+            retro->dormant_at++;
+        else
+            dormant_drop(retro, retro->dormant_at);
+    }
+    buf_free(&copy);
 }
 
 /* Looks up the indicators of the current page in the observed values. False: it stopped early, at `end_ms`. */
@@ -166,7 +252,8 @@ static bool page_look(struct looking *looking, const struct page_head *head, uin
     for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
         const char *why;
         if (cursor <= retro->at || encoded.size == 0) continue;
-        if (object_view_of(engine, &view, head, cursor, encoded, &why) == OK) indicator_look(looking, &view);
+        if (object_view_of(engine, &view, head, cursor, encoded, &why) == OK && indicator_look(looking, &view))
+            dormant_add(retro, cursor);
         retro->at = cursor;
         if (engine_monotonic_ms(engine) >= end_ms) return false;
     }
@@ -201,6 +288,7 @@ void retro_look_work(struct engine *engine) {
         engine_wake_at(engine, retro->look_due_ms);
         return;
     }
+    dormant_look(&looking, now_ms);
     while (more) {
         struct page page;
         enum err err = store_page_from(engine->store, retro->at + 1, &page);

@@ -1,19 +1,23 @@
 #include "node/engine/sources/misreports.h"
 
+#include "node/engine/objects/versions.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/sighting_word.h"
+#include "node/engine/sharing/topic.h"
 #include "node/assess/conduct.h"
+#include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/blocking/neverblock.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define DAY_MS    (24 * 3600 * 1000ull)
-#define VOTES_MAX (64 * 1024)
-#define HITS_MAX  64 /* objects checked for one value */
-#define NOBODY    UINT32_MAX
+#define DAY_MS      (24 * 3600 * 1000ull)
+#define VOTES_MAX   (64 * 1024)
+#define HITS_MAX    64 /* objects checked for one value */
+#define BENIGN_BITS (1024 * 1024)
+#define NOBODY      UINT32_MAX
 
 /* The reports from one source on one day. */
 struct day {
@@ -33,7 +37,7 @@ struct source {
     bool known;
 };
 
-/* A report that readers call false, with all votes on its value. The votes' `claim` is the dispute's index. */
+/* A report that others call false or benign, with all votes on its value. The votes' `claim` is the dispute's index. */
 struct dispute {
     uint32_t day; /* index in `days` of the source and day that the report belongs to */
     uint64_t cursor, before;
@@ -51,6 +55,8 @@ struct misreports {
     struct vote votes[VOTES_MAX];
     size_t vote_count;
     uint32_t own; /* this agency's source number, if it has voted */
+    /* A bit for the hash of each value that an indicator calls benign. Kept between scans, because reports usually come first. */
+    uint8_t benign[BENIGN_BITS / 8];
 };
 
 struct misreports *misreports_new(void) {
@@ -106,13 +112,28 @@ const char *misreports_popular(const struct engine *engine, const struct item *i
     return found;
 }
 
+/* --- benign indicators --- */
+
+static bool maybe_benign(const struct misreports *misreports, struct observable value) {
+    const uint64_t bit = topic_mark(value.value) % BENIGN_BITS;
+    return misreports->benign[bit / 8] >> bit % 8 & 1;
+}
+
+/* A value that is new here needs another scan, which finds its earlier reports. */
+static void benign_note(struct engine *engine, struct misreports *misreports, const struct item *item) {
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const uint64_t bit = topic_mark(item->observables[i].value) % BENIGN_BITS;
+        if (!maybe_benign(misreports, item->observables[i])) sources_outdated(engine);
+        misreports->benign[bit / 8] |= (uint8_t)(1u << bit % 8);
+    }
+}
+
 /* --- votes --- */
 
 struct hearing {
     struct engine *engine;
     struct misreports *misreports;
     size_t from; /* index of the first vote on the disputed report */
-    unsigned doubts;
 };
 
 /* Each source has one vote; if it says both yes and no, its vote is no. */
@@ -132,35 +153,49 @@ static void said(void *context, const uint8_t *agency_id, bool yes) {
 
 static void doubt_count(void *context, const uint8_t *agency_id, bool yes) {
     (void)agency_id;
-    ((struct hearing *)context)->doubts += !yes;
+    *(unsigned *)context += !yes;
+}
+
+static bool doubted(struct engine *engine, const struct object_view *view) {
+    unsigned doubts = 0;
+    sighting_each(engine, view, doubt_count, &doubts);
+    return doubts > 0;
 }
 
 /* Collects the votes of all agencies that report the value, and of their readers. */
 static void value_hear(struct hearing *hearing, struct observable value) {
     struct object_view other;
+    struct buf copy = {0};
     uint64_t cursors[HITS_MAX];
     size_t count = store_find_value(hearing->engine->store, value, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++) {
-        if (object_view_at(hearing->engine, &other, cursors[i]) != OK || !bytes_equal_text(other.item.type, "indicator")) continue;
-        if (!other.item.revoked) said(hearing, other.author, !sources_harmless(&other.item));
+        if (object_copy_at(hearing->engine, &other, &copy, cursors[i]) != OK || !bytes_equal_text(other.item.type, "indicator"))
+            continue;
+        if (!other.item.revoked && !versions_superseded(hearing->engine, &other))
+            said(hearing, other.author, !sources_harmless(&other.item));
         sighting_each(hearing->engine, &other, said, hearing);
     }
+    buf_free(&copy);
 }
 
 static void dispute_add(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t day) {
     uint8_t bytes[ITEM_VALUE_BYTES_MAX];
-    struct hearing hearing = {engine, misreports, misreports->vote_count, 0};
+    struct hearing hearing = {engine, misreports, misreports->vote_count};
     struct observable value = view->item.observables[0];
     struct dispute dispute = {.day = day, .cursor = view->cursor, .from = misreports->vote_count};
     if (misreports->dispute_count == MISREPORTS_DISPUTES_MAX) return;
-    sighting_each(engine, view, doubt_count, &hearing);
-    if (hearing.doubts == 0) return;
     dispute.before = misreports->sources[misreports->days[day].source].objects;
     memcpy(bytes, value.value.data, value.value.size); /* a copy, because loading other objects moves the page */
     value.value.data = bytes;
     value_hear(&hearing, value);
     dispute.to = misreports->vote_count;
-    misreports->disputes[misreports->dispute_count++] = dispute;
+    bool denied = false;
+    for (size_t i = dispute.from; i < dispute.to; i++)
+        denied |= !misreports->votes[i].yes && misreports->votes[i].source != misreports->days[day].source;
+    if (denied)
+        misreports->disputes[misreports->dispute_count++] = dispute;
+    else
+        misreports->vote_count = dispute.from;
 }
 
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
@@ -168,6 +203,9 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
     const struct item *item = &view->item;
     bool own = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0,
          passed_on = memcmp(view->author, view->head.agency_id, AGENCY_ID_BYTES) != 0;
+    const bool indicator = bytes_equal_text(item->type, "indicator") && !item->revoked,
+               benign = indicator && sources_harmless(item);
+    if (benign) benign_note(engine, misreports, item);
     if (own || passed_on || source == NOBODY || item->observable_count == 0 || view->head.arrived_ms < misreports->since_ms) return;
     struct source *known = &misreports->sources[source];
     if (!known->known) {
@@ -176,13 +214,13 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
     }
     if (view->cursor <= known->decided || misreports->bounds.reports == 0) return;
     struct day *day = day_of(misreports, source, (uint32_t)(view->head.arrived_ms / DAY_MS));
-    if (day && bytes_equal_text(item->type, "indicator") && !item->revoked && !sources_harmless(item)) {
+    if (day && indicator && !benign) {
         const char *list = misreports_popular(engine, item);
         day->reports++;
         if (list) {
             day->list = list;
             error_add(day, view->cursor, known->objects);
-        } else if (sighted)
+        } else if (maybe_benign(misreports, item->observables[0]) || (sighted && doubted(engine, view)))
             dispute_add(engine, misreports, view, (uint32_t)(day - misreports->days));
     }
     known->objects++;

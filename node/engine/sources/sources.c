@@ -1,6 +1,7 @@
 #include "node/engine/sources/sources.h"
 
 #include "gossip/codec/pack.h"
+#include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
@@ -119,16 +120,25 @@ const struct source_record *sources_record(const struct engine *engine, const ui
     return NULL;
 }
 
+static bool passed_on_at(const struct engine *engine, const struct object_view *view, unsigned level) {
+    const struct sources *sources = sources_of(engine);
+    const struct source_record *record = sources_record(engine, view->author, level);
+    return record && copies_have(&sources->last.copies[level_estimated(sources, level)],
+                                 (uint32_t)(record - records_of(sources, level)), view->cursor);
+}
+
+static bool passed_on(const struct engine *engine, const struct object_view *view) {
+    return passed_on_at(engine, view, SOURCES_ALL);
+}
+
 void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
                       struct buf *names) {
     const struct sources *sources = sources_of(engine);
-    const struct source_record *record = sources_record(engine, view->author, level);
     *out = (struct evidence_told){.own = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0};
     if (!sources || !bytes_equal_text(view->item.type, "indicator")) return;
     out->well_known = misreports_popular(engine, &view->item) != NULL;
     out->renewed_ms = renewals_last_ms(engine, view);
-    out->passed_on = record && copies_have(&sources->last.copies[level_estimated(sources, level)],
-                                           (uint32_t)(record - records_of(sources, level)), view->cursor);
+    out->passed_on = passed_on_at(engine, view, level);
     size_t count;
     const struct reaction *reactions = reactions_find(engine, &sources->last.reactions, view->item.id, &count), *named = NULL;
     for (size_t i = 0; i < count; i++) {
@@ -418,12 +428,31 @@ static void estimate_end(struct sources *sources) {
     sources->next = (struct levels){0};
 }
 
+/* A number that changes with the reports that count as passed on. */
+static uint64_t copies_stamp(const struct sources *sources) {
+    const struct copies *copies = &sources->last.copies[level_estimated(sources, SOURCES_ALL)];
+    uint64_t stamp = 0;
+    for (size_t i = 0; i < copies->count; i++) stamp += (copies->spans[i].first * 1099511628211u) ^ copies->spans[i].last;
+    return stamp;
+}
+
+/* Puts the finished estimate in force. Under min_sources, a list that turns out to be a copy changes what is blocked. */
+static void estimate_take(struct engine *engine, struct sources *sources) {
+    const uint64_t before = copies_stamp(sources);
+    estimate_end(sources);
+    misreports_tell(engine, sources->misreports, (const uint8_t(*)[AGENCY_ID_BYTES])sources->agencies);
+    if (quarantine_min_sources(engine) < 2 || copies_stamp(sources) == before) return;
+    quarantine_of(engine)->fence = true;
+    quarantine_of(engine)->survey.stale = true;
+}
+
 /* --- the module --- */
 
 enum err sources_load(struct engine *engine) {
     struct sources *sources = calloc(1, sizeof *sources);
     if (!sources) return ERR_MEMORY;
     sources_set(engine, sources);
+    quarantine_of(engine)->passed_on = passed_on;
     sources->key = random_u64(&engine->random);
     sources->words = malloc(VOTES_MAX * sizeof *sources->words);
     sources->votes = malloc(VOTES_MAX * sizeof *sources->votes);
@@ -470,18 +499,22 @@ static bool gives_way(const struct engine *engine, struct sources *sources, uint
     return false;
 }
 
+/* True if objects or sightings have come or gone since the last scan began. */
+static bool has_news(const struct engine *engine, const struct sources *sources) {
+    return last_cursor(engine) != sources->seen_cursor || sighting_rows_of(engine)->next != sources->seen_sightings ||
+           sources->withdrawn_ms != 0;
+}
+
 /* Runs one step of the scan or the estimate. Returns the time of the next step; UINT64_MAX: not until new data arrives. */
 static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     if (sources->estimating && !atomic_load(&sources->done)) return now_ms + THREAD_MS;
     if (sources->estimating) {
-        estimate_end(sources);
-        misreports_tell(engine, sources->misreports, (const uint8_t(*)[AGENCY_ID_BYTES])sources->agencies);
+        estimate_take(engine, sources);
         return now_ms + REST_MS + 100 * (now_ms - sources->began_ms);
     }
     if (gives_way(engine, sources, now_ms)) return now_ms + PAUSE_MS;
     if (sources->end == 0) {
-        bool news = last_cursor(engine) != sources->seen_cursor || sighting_rows_of(engine)->next != sources->seen_sightings;
-        if (!news && sources->withdrawn_ms == 0) return UINT64_MAX;
+        if (!has_news(engine, sources)) return UINT64_MAX;
         walk_begin(engine, sources, now_ms);
     }
     if (!walk_on(engine, sources, now_ms)) return now_ms + TURN_MS + PAUSE_MS;
@@ -529,7 +562,9 @@ enum err sources_ask(struct engine *engine, struct client *client, const struct 
                      KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * record->weight)));
         buf_free(&others.values);
     }
-    document_map(&document, KEY("sources", &rows));
+    const struct sources *sources = sources_of(engine);
+    const bool current = !sources->estimating && sources->end == 0 && !has_news(engine, sources);
+    document_map(&document, KEY("current", current), KEY("sources", &rows));
     buf_free(&rows.values);
     return server_document(client, frame->tag, &document);
 }

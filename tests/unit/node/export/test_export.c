@@ -44,6 +44,10 @@ static void test_values(void **state) {
         {OBSERVABLE_DOMAIN, "localhost", EXPORT_SUFFIX},
         {OBSERVABLE_URL, "http://evil.example.org/a b", EXPORT_CHARACTERS},
         {OBSERVABLE_URL, "http://evil.example.org/a%20b", EXPORT_FITS},
+        {OBSERVABLE_URL, "http://10.1.2.3:81/x", EXPORT_LOCAL},
+        {OBSERVABLE_URL, "http://[::ffff:10.1.2.3]/x", EXPORT_LOCAL},
+        {OBSERVABLE_URL, "http://[::ffff:198.51.100.7]/x", EXPORT_FITS},
+        {OBSERVABLE_URL, "http://10.1.2.3@evil.example.org/x", EXPORT_FITS},
     };
     struct arena arena = {0};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

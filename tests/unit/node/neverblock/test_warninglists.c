@@ -164,7 +164,8 @@ static void partner_addresses(void **state) {
     assert_int_equal(judge(partners.lists, "mesh.partner.test").word, LISTS_STOPPED);
     assert_int_equal(judge(partners.lists, "2001:db8::/48").word, LISTS_STOPPED);
     assert_int_equal(judge(partners.lists, "203.0.113.8").word, LISTS_STOPPED);
-    assert_int_equal(judge(partners.lists, "partner.test").word, LISTS_FREE);
+    assert_int_equal(judge(partners.lists, "partner.test").word, LISTS_STOPPED);
+    assert_int_equal(judge(partners.lists, "other.partner.test").word, LISTS_FREE);
     partners_write(&kept, &partners);
     assert_int_equal(partners_read(&again, bytes_of_buf(&kept)), OK);
     partners_expire(&again, now_ms + 8 * day_ms, NULL, NULL);
