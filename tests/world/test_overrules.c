@@ -168,10 +168,49 @@ static void benign_for_a_time(void **state) {
     world_close(world);
 }
 
+static void pattern_publish(struct world *world, size_t node, unsigned id, const char *pattern, const char *more, const char *how) {
+    char text[1024], start[MOMENT_TEXT_BYTES], now[MOMENT_TEXT_BYTES];
+    moment_text(start, world->start_ms - HOUR);
+    moment_text(now, world_now_ms(world));
+    snprintf(text, sizeof text,
+             "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"%s\",\"modified\":\"%s\","
+             "\"valid_from\":\"%s\",\"pattern_type\":\"stix\",\"pattern\":\"[%s]\"%s}",
+             said_id(id), start, now, start, pattern, more);
+    world_must(world, node, "publish %s --tlp green --to-all --own-source 'our own sensors' %s",
+               world_file(world, "one.json", text), how);
+    world_run(world, 10 * SECOND);
+}
+
+/* Neither another spelling, nor a PAP label on our verdict, nor a partner's edit brings a value back. */
+static void own_word_holds(void **state) {
+    (void)state;
+    struct world *world = story_open(2);
+    pattern_publish(world, B, 1, "email-addr:value = 'Boss@spelled.example'", "", "");
+    pattern_publish(world, B, 2, "domain-name:value = 'edited.example'", "", "");
+    pattern_publish(world, B, 3, "domain-name:value = 'passive.example'", "", "");
+    assert_true(blocked(world, "Boss@spelled.example") && blocked(world, "edited.example"));
+    pattern_publish(world, A, 4, "email-addr:value = 'boss@spelled.example'", SAID_BENIGN, "");
+    assert_false(blocked(world, "Boss@spelled.example"));
+    pattern_publish(world, A, 5, "domain-name:value = 'edited.example'", SAID_REVOKED, "");
+    world_run(world, HOUR);
+    pattern_publish(world, B, 2, "domain-name:value = 'edited.example'", ",\"description\":\"edited\"", "");
+    assert_false(blocked(world, "edited.example"));
+    said_publish(world, B, (struct said){6, "edited.example", .starts_ms = SECOND});
+    world_run(world, MINUTE);
+    assert_true(blocked(world, "edited.example"));
+    pattern_publish(world, A, 7, "domain-name:value = 'passive.example'", SAID_BENIGN, "--pap red");
+    struct verdict_reader firewall;
+    struct value_verdict verdict = {0};
+    verdict_reader_at(&firewall, world->nodes[A].engine, POLICY_BLOCKING, ~0u, NULL);
+    verdict_of_value(&firewall, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("passive.example")}, &verdict);
+    assert_int_equal(verdict.reason, VERDICT_OWN_BENIGN);
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(own_verdict_stays), world_test(many_values_called_benign),
-                                       world_test(among_thousands), world_test(versions_of_another_author),
-                                       world_test(benign_for_a_time)};
+                                       world_test(among_thousands),   world_test(versions_of_another_author),
+                                       world_test(benign_for_a_time), world_test(own_word_holds)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

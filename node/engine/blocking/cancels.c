@@ -1,6 +1,7 @@
 #include "node/engine/blocking/cancels.h"
 
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/values/search_key.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +9,10 @@
 static bool is_address(struct observable value) { return value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6; }
 
 static uint64_t chain_key(const struct engine *engine, struct observable value, const uint8_t *author, enum verdict_reason kind) {
-    const uint64_t key = claim_key(engine, value) ^ (store_id_mark(engine->store, bytes_of(author, AGENCY_ID_BYTES)) + kind);
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    /* All spellings of a value share a chain. */
+    const uint64_t key =
+        claim_key(engine, search_key_of(value, room)) ^ (store_id_mark(engine->store, bytes_of(author, AGENCY_ID_BYTES)) + kind);
     return key != 0 ? key : 1;
 }
 

@@ -4,16 +4,18 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/values/search_key.h"
 #include "node/store/keys.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_SPANS     4
-#define IDLE_MS        250 /* without arrivals: publishing comes first */
-#define HOLDERS_MAX    8
-#define HOLDERS_FEW    16 /* asking the index again for so few costs less than remembering the value */
-#define TURNS_APART_MS 1000
+#define STEP_SPANS      4
+#define IDLE_MS         250 /* without arrivals: publishing comes first */
+#define HOLDERS_MAX     8
+#define HOLDERS_FEW     16 /* asking the index again for so few costs less than remembering the value */
+#define SPELLINGS_READS 64 /* objects with a value that are searched for its other spellings */
+#define TURNS_APART_MS  1000
 
 enum taken { TAKEN_NOT, TAKEN_OTHER, TAKEN_CANCEL };
 
@@ -76,8 +78,9 @@ void overrules_take_value(struct engine *engine, struct observable value) {
     struct claim claim;
     uint64_t *cursors, *taken_to = cancels_note(&all->table, engine, value, false);
     size_t count;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (taken_to && *taken_to == claims_end(engine)) return;
-    const enum err err = overrules_holders(engine, value, &cursors, &count);
+    const enum err err = overrules_holders(engine, search_key_of(value, room), &cursors, &count);
     for (size_t i = count; i-- > 0 && cursors[i] > all->at;) {
         if (taken_at(all, cursors[i]) || object_view_at(engine, &view, cursors[i]) != OK) continue;
         claim_read(&claim, &view.item);
@@ -108,6 +111,24 @@ static bool is_own(const struct engine *engine, const uint8_t *author) {
     return memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
+/* Tells of the other spellings in which stored objects have a value that is overruled. Reads pages. */
+static void spellings_touch(struct engine *engine, struct observable value) {
+    static struct buf copy;
+    struct object_view other;
+    uint64_t *cursors;
+    size_t count;
+    if (value.kind != OBSERVABLE_URL && value.kind != OBSERVABLE_EMAIL && value.kind != OBSERVABLE_TEXT) return;
+    const enum err err = overrules_holders(engine, value, &cursors, &count);
+    for (size_t i = 0; err == OK && i < count && i < SPELLINGS_READS; i++) {
+        if (object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
+        for (const struct observable *held = other.item.observables; held < other.item.observables + other.item.observable_count;
+             held++)
+            if (search_key_matches(*held, value) && !bytes_equal(held->value, value.value))
+                overrules_of(engine)->touched(engine, *held, false);
+    }
+    free(cursors);
+}
+
 /* `item` and `author` point into the caller's memory. `all_values`: also tell of values that it merely reports. */
 static void item_touch(struct engine *engine, const struct item *item, const struct claim *claim, bool all_values,
                        const uint8_t *author) {
@@ -116,7 +137,11 @@ static void item_touch(struct engine *engine, const struct item *item, const str
     for (size_t i = 0; i < item->observable_count; i++) {
         const bool overrules = claim_overrules(claim, i, own);
         if (all->touched && (overrules || all_values)) all->touched(engine, item->observables[i], overrules);
-        if (overrules && !all->fence) all->fence = others_have(engine, item->observables[i], item->id, author);
+        if (!overrules) continue;
+        uint8_t room[ITEM_VALUE_BYTES_MAX];
+        const struct observable key = search_key_of(item->observables[i], room);
+        if (all->touched) spellings_touch(engine, key);
+        if (!all->fence) all->fence = others_have(engine, key, item->id, author);
     }
 }
 

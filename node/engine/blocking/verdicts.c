@@ -70,13 +70,30 @@ static bool sees(struct verdict_reader *reader, const struct object_view *view, 
 
 /* --- benign verdicts and revocations --- */
 
+/* PAP limits what may be done with a value, and not blocking it does nothing. So this agency's own benign verdict or revocation
+   counts for a reader whom only its PAP label keeps from seeing it. */
+static bool sees_without_pap(struct verdict_reader *reader, struct object_view *view) {
+    struct marks marks;
+    struct buf others = {0};
+    const char *rule;
+    const struct bytes given = view->item.marks;
+    if (!is_own(reader, view) || given.size == 0 || marks_decode(&marks, given) != OK || marks.pap == PAP_NONE) return false;
+    marks.pap = PAP_NONE;
+    bool seen = marks_empty(&marks) || marks_write(&others, &marks) == OK;
+    view->item.marks = bytes_of_buf(&others);
+    seen = seen && sees(reader, view, &rule);
+    view->item.marks = given;
+    buf_free(&others);
+    return seen;
+}
+
 static bool cancel_stands(void *context, uint64_t cursor) {
     static struct buf copy;
     struct verdict_reader *reader = context;
     struct object_view view;
     const char *rule;
-    return object_copy_at(reader->engine, &view, &copy, cursor) == OK && sees(reader, &view, &rule) &&
-           !versions_superseded(reader->engine, &view);
+    return object_copy_at(reader->engine, &view, &copy, cursor) == OK &&
+           (sees(reader, &view, &rule) || sees_without_pap(reader, &view)) && !versions_superseded(reader->engine, &view);
 }
 
 /* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */
@@ -88,8 +105,10 @@ static bool cancelled(struct verdict_reader *reader, struct observable value, co
     return newest && newest->modified_ms >= since_ms;
 }
 
-/* The reason by which the report of this value is overruled; VERDICT_UNREPORTED: it is not. */
-static enum verdict_reason overruled(struct verdict_reader *reader, const struct object_view *report, struct observable value) {
+/* The reason by which the report of this value is overruled; VERDICT_UNREPORTED: it is not. `claim`: the report's; null: it is
+   read if needed. */
+static enum verdict_reason overruled(struct verdict_reader *reader, const struct object_view *report, const struct claim *claim,
+                                     struct observable value) {
     const uint8_t *us = reader->engine->agency_id;
     const uint64_t modified_ms = report->item.modified_ms;
     const bool own = is_own(reader, report);
@@ -97,7 +116,12 @@ static enum verdict_reason overruled(struct verdict_reader *reader, const struct
     if (cancelled(reader, value, us, VERDICT_BENIGN, own ? modified_ms : 0)) return VERDICT_OWN_BENIGN;
     if (own) return VERDICT_UNREPORTED;
     if (cancelled(reader, value, report->author, VERDICT_BENIGN, modified_ms)) return VERDICT_BENIGN;
-    return cancelled(reader, value, us, VERDICT_REVOKED, modified_ms) ? VERDICT_OWN_REVOKED : VERDICT_UNREPORTED;
+    if (!cancelled(reader, value, us, VERDICT_REVOKED, 0)) return VERDICT_UNREPORTED;
+    /* A report is new from the start of its validity, which an edit does not move. */
+    struct claim read;
+    if (!claim) claim_read(&read, &report->item);
+    const uint64_t from_ms = claim ? claim->from_ms : read.from_ms;
+    return cancelled(reader, value, us, VERDICT_REVOKED, from_ms) ? VERDICT_OWN_REVOKED : VERDICT_UNREPORTED;
 }
 
 /* --- one report --- */
@@ -105,9 +129,10 @@ static enum verdict_reason overruled(struct verdict_reader *reader, const struct
 /* An object whose values are being weighed. */
 struct report {
     const struct object_view *view;
-    const char *rule;   /* as set by `sees` */
-    const char *detail; /* of the last reason; may be null */
-    bool held_known;    /* the next three members are set */
+    const struct claim *claim; /* of the object; null: it has not been read */
+    const char *rule;          /* as set by `sees` */
+    const char *detail;        /* of the last reason; may be null */
+    bool held_known;           /* the next three members are set */
     enum quarantine_reason held;
     size_t held_values; /* how many values wait, although the object as a whole does not */
     struct item free;   /* if some do: the item without them */
@@ -115,6 +140,7 @@ struct report {
 
 static void report_begin(struct report *report, const struct object_view *view) {
     report->view = view;
+    report->claim = NULL;
     report->rule = NULL;
     report->detail = NULL;
     report->held_known = false;
@@ -162,7 +188,7 @@ static enum verdict_reason weigh(struct verdict_reader *reader, struct report *r
     report->detail = NULL;
     if (said == VERDICT_BENIGN && is_own(reader, report->view)) return VERDICT_OWN_BENIGN;
     if (!verdict_alarms(said)) return said;
-    enum verdict_reason reason = overruled(reader, report->view, value);
+    enum verdict_reason reason = overruled(reader, report->view, report->claim, value);
     if (reason == VERDICT_UNREPORTED) reason = value_obstacle(reader, report, value);
     if (reason != VERDICT_REPORTED) return reason;
     if (said != VERDICT_REPORTED) return said;
@@ -180,6 +206,7 @@ bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view
     struct report report;
     report_begin(&report, view);
     if (!sees(reader, view, &report.rule)) return false;
+    report.claim = claim;
     for (size_t i = 0; i < view->item.observable_count; i++)
         reasons[i] = (uint8_t)weigh(reader, &report, view->item.observables[i], said_now(reader, claim, claim_says(claim, i)));
     return true;
@@ -219,13 +246,14 @@ static void holder_add(struct verdict_reader *reader, struct question *question,
     report_begin(&report, view);
     if (!sees(reader, view, &report.rule)) return;
     claim_read(&claim, &view->item);
+    report.claim = &claim;
     for (size_t i = 0; i < view->item.observable_count; i++) {
         if (!asked_for(question, &view->item, i)) continue;
         const struct observable held = view->item.observables[i];
         enum verdict_reason reason = weigh(reader, &report, held, said_now(reader, &claim, claim_says(&claim, i)));
         /* An address may be called benign although the network around it is not. */
         const bool inside = verdict_alarms(reason) && !bytes_equal(held.value, question->value.value);
-        const enum verdict_reason excepted = inside ? overruled(reader, view, question->value) : VERDICT_UNREPORTED;
+        const enum verdict_reason excepted = inside ? overruled(reader, view, &claim, question->value) : VERDICT_UNREPORTED;
         verdict_add(question->verdict, excepted ? excepted : reason, excepted ? NULL : report.detail);
         if (reason == VERDICT_REPORTED) question->witness = view->cursor;
     }

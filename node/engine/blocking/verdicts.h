@@ -4,9 +4,9 @@
    Only objects that the reader may see count. Each report is weighed in this order: what its text says, its period of validity,
    whether it is overruled, special values and never-block lists, the policy for blocking exports, the quarantine.
 
-   A report is overruled by a benign verdict of its own author that is not older. A partner's report is also overruled by any benign
-   verdict of this agency, and by a revocation of this agency that is not older. A verdict on a network covers its addresses.
-   A benign verdict counts only in its period of validity.
+   A report is overruled by a benign verdict of its own author that is not older. A partner's report is also overruled by any
+   benign verdict of this agency, and by a revocation of this agency from after the start of its validity. A verdict on a network
+   covers its addresses. A benign verdict counts only in its period of validity.
 
    All functions here may read pages. The views given to them must point into the caller's memory. */
 #ifndef NODE_VERDICTS_H
