@@ -1,11 +1,7 @@
 #include "node/base/fields.h"
 
-#include "node/base/moment.h"
-
 #include <string.h>
 
-#define HOUR_MS       (3600ull * 1000)
-#define UNTIL_MOST    36500
 #define NUMBER_DIGITS 18
 
 struct bytes fields_split(struct bytes *text, char end) {
@@ -42,15 +38,5 @@ bool fields_name_valid(struct bytes name) {
     if (name.size == 0 || name.size > FIELDS_NAME_BYTES_MAX) return false;
     for (size_t i = 0; i < name.size; i++)
         if (!name.data[i] || !strchr(known, name.data[i])) return false;
-    return true;
-}
-
-bool fields_until(uint64_t *out_ms, const char *text, uint64_t now_ms) {
-    size_t size = strlen(text);
-    uint64_t number;
-    if (moment_parse(out_ms, bytes_of_text(text))) return *out_ms > now_ms;
-    if (size < 2 || (text[size - 1] != 'd' && text[size - 1] != 'h')) return false;
-    if (!fields_number(&number, bytes_of(text, size - 1), UNTIL_MOST) || number == 0) return false;
-    *out_ms = now_ms + number * HOUR_MS * (text[size - 1] == 'd' ? 24 : 1);
     return true;
 }

@@ -14,7 +14,5 @@ bool fields_line(struct bytes *line, struct bytes *text, size_t *number);
 bool fields_number(uint64_t *out, struct bytes text, uint64_t most);
 /* 1 to 64 of [A-Za-z0-9._-]. */
 bool fields_name_valid(struct bytes name);
-/* "30d", "12h", or a coming date (RFC 3339); false: none of them. */
-bool fields_until(uint64_t *out_ms, const char *text, uint64_t now_ms);
 
 #endif

@@ -26,19 +26,14 @@
 struct work {
     const struct collect_source *source;
     struct lists_writer *writer;
-    struct buf *problems;
+    struct collect_problems *problems;
     struct arena arena;
 };
 
-static void problem(struct work *work, const char *text) {
-    buf_put_text(work->problems, text);
-    buf_put_u8(work->problems, '\n');
-}
+static struct buf *problems_of(struct work *work, bool fault) { return fault ? &work->problems->faults : &work->problems->notes; }
 
-static void problem_of(struct work *work, const char *path, enum err err) {
-    char text[DIR_PATH_MAX + 256];
-    snprintf(text, sizeof text, "%s: %s; this list is not in force, all others are", path, err_text(err));
-    problem(work, text);
+static void unread(struct work *work, bool fault, const char *path, enum err err) {
+    buf_put_format(problems_of(work, fault), "%s: %s; this list cannot be used\n", path, err_text(err));
 }
 
 /* The date of a file's last modification. */
@@ -116,16 +111,15 @@ static void own_take(struct work *work) {
 
 /* --- files --- */
 
-/* Reads a list from the node's directory. False if the file does not exist. */
-static bool text_take(struct work *work, const char *name, const struct textlist_options *given, size_t bytes_max) {
-    char path[DIR_PATH_MAX], date[LISTS_DATE_BYTES_MAX + 1];
+/* Reads a list in text form. False if the file does not exist or cannot be read. */
+static bool text_take(struct work *work, const char *path, const struct textlist_options *given, size_t bytes_max) {
+    char date[LISTS_DATE_BYTES_MAX + 1];
     struct textlist_options options = *given;
     struct textlist_result result = {0};
     struct buf text = {0};
-    enum err err = dir_path(path, work->source->dir, name);
-    if (err == OK) err = dir_read_path(&text, path, bytes_max);
+    enum err err = dir_read_path(&text, path, bytes_max);
     bool found = err != ERR_NOT_FOUND;
-    if (found && err != OK) problem_of(work, path, err);
+    if (found && err != OK) unread(work, true, path, err);
     if (err == OK) {
         date_of(date, path);
         options.file = path;
@@ -133,8 +127,8 @@ static bool text_take(struct work *work, const char *name, const struct textlist
         textlist_write(work->writer, bytes_of_buf(&text), &options, &result);
         if (result.refused > 0) {
             char more[64] = "";
-            if (result.refused > 1) snprintf(more, sizeof more, " (and %u more lines)", result.refused - 1);
-            buf_put_format(work->problems, "%s%s; the other lines are in force\n", result.problem, more);
+            if (result.refused > 1) snprintf(more, sizeof more, " (and %u more)", result.refused - 1);
+            buf_put_format(problems_of(work, options.own), "%s%s\n", result.problem, more);
         }
     }
     buf_free(&text);
@@ -146,13 +140,13 @@ static void suffixes_take(struct work *work) {
     char date[LISTS_DATE_BYTES_MAX + 1];
     struct buf text = {0};
     if (!path) {
-        problem(work, "no public suffix list is installed: install the package publicsuffix");
+        buf_put_text(&work->problems->notes, "no public suffix list is installed: install the package publicsuffix\n");
         return;
     }
     enum err err = dir_read_path(&text, path, SUFFIXES_BYTES_MAX);
     date_of(date, path);
     if (err == OK) err = suffixes_write(work->writer, bytes_of_buf(&text), date);
-    if (err != OK) problem_of(work, path, err);
+    if (err != OK) unread(work, false, path, err);
     buf_free(&text);
 }
 
@@ -171,10 +165,10 @@ static void warninglist_take(struct work *work, const char *name, bool refuses, 
         if (err != ERR_NOT_FOUND) memcpy(path, other, sizeof path);
     }
     if (err == OK) err = misplist_write(work->writer, bytes_of_buf(&json), path, name, refuses, &result);
-    if (err != OK && err != ERR_SYNTAX) problem_of(work, path, err);
-    if (err == ERR_SYNTAX || result.refused > 0) problem(work, result.problem);
+    if (err != OK && err != ERR_SYNTAX) unread(work, named, path, err);
+    if (err == ERR_SYNTAX || result.refused > 0) buf_put_format(problems_of(work, named && err != OK), "%s\n", result.problem);
     if (result.silent && named)
-        buf_put_format(work->problems, "%s: contains neither names nor addresses, so it has no effect\n", path);
+        buf_put_format(&work->problems->notes, "%s: contains neither names nor addresses, so it has no effect\n", path);
     buf_free(&json);
 }
 
@@ -191,7 +185,7 @@ static void folder_take(struct work *work) {
     char *names[LISTS_MAX];
     size_t count = 0;
     DIR *folder = opendir(warninglists->folder);
-    if (!folder) problem_of(work, warninglists->folder, ERR_NOT_FOUND);
+    if (!folder) unread(work, true, warninglists->folder, ERR_NOT_FOUND);
     for (struct dirent *entry; folder && count < LISTS_MAX / 2 && (entry = readdir(folder));) {
         size_t size = strlen(entry->d_name);
         if (entry->d_name[0] == '.' || size > LISTS_NAME_BYTES_MAX) continue;
@@ -216,15 +210,17 @@ static void warninglists_take(struct work *work) {
     if (warninglists->all) folder_take(work);
 }
 
-enum err collect(struct buf *compact, const struct collect_source *source, struct buf *problems) {
+enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems) {
+    char popular_path[DIR_PATH_MAX];
+    if (dir_path(popular_path, source->dir, COLLECT_POPULAR) != OK) return ERR_TOO_BIG;
     struct lists_writer writer = {0};
     struct work work = {.source = source, .writer = &writer, .problems = problems};
     const struct textlist_options own = {.list = "never-block.txt", .exceptions = true, .own = true};
-    const struct textlist_options popular = {.list = "popular-names", .entries_max = COLLECT_POPULAR_NAMES};
+    const struct textlist_options popular = {.list = "popular-names", .entries_max = COLLECT_POPULAR_NAMES, .rows = true};
     suffixes_open();
     own_take(&work);
-    text_take(&work, COLLECT_OWN, &own, OWN_BYTES_MAX);
-    shipped_write(&writer, !text_take(&work, COLLECT_POPULAR, &popular, POPULAR_BYTES_MAX));
+    text_take(&work, source->own_path, &own, OWN_BYTES_MAX);
+    shipped_write(&writer, !text_take(&work, popular_path, &popular, POPULAR_BYTES_MAX));
     suffixes_take(&work);
     warninglists_take(&work);
     arena_free(&work.arena);

@@ -2,7 +2,7 @@
    engine reads. `comity run` does this before it starts the engine, and so does `comity never-block reload`, because the engine's
    sandbox cannot open files outside the node's folder.
 
-   Input that cannot be read or is not understood is reported and left out; all other lists are in force. */
+   Input that cannot be read or is not understood is reported and left out. */
 #ifndef NODE_NEVERBLOCK_COLLECT_H
 #define NODE_NEVERBLOCK_COLLECT_H
 
@@ -11,19 +11,28 @@
 #include "node/neverblock/lists.h"
 #include "node/config/config.h"
 
-#define COLLECT_MADE          "never-block.made"  /* the file that the engine reads; rebuilt at each start */
-#define COLLECT_OWN           "never-block.txt"   /* the operator's own entries (deploy/examples/never-block.txt.example) */
-#define COLLECT_POPULAR       "popular-names.txt" /* if this file exists, it replaces the built-in list of popular names */
+#define COLLECT_MADE          "never-block.made"    /* the file that the engine reads; rebuilt at each start */
+#define COLLECT_SKIPPED       "never-block.skipped" /* the first fault of the lists in force; absent if they have none */
+#define COLLECT_OWN           "never-block.txt"     /* the operator's own entries (deploy/examples/never-block.txt.example) */
+#define COLLECT_POPULAR       "popular-names.txt"   /* if this file exists, it replaces the built-in list of popular names */
 #define COLLECT_POPULAR_NAMES 1000
+#define COLLECT_SKIPPED_BYTES 1024
 
 struct collect_source {
     const char *dir;
+    const char *own_path;        /* of COLLECT_OWN */
     const struct config *config; /* this node's own names and addresses */
     const struct agency *own;    /* this agency, for the addresses of its other nodes */
     const struct policy_warninglists *warninglists;
 };
 
-/* Gathers all never-block lists and appends them to `compact`, in the form that the engine reads. Appends to `problems` a line for
-   each thing that was left out. Fails with ERR_MEMORY or ERR_TOO_BIG. */
-enum err collect(struct buf *compact, const struct collect_source *source, struct buf *problems) MUST_USE;
+/* What was left out, a line for each. */
+struct collect_problems {
+    struct buf faults; /* protection that the operator asked for: a line of COLLECT_OWN, or a whole list */
+    struct buf notes;  /* the rest, such as odd entries in others' lists */
+};
+
+/* Gathers all never-block lists and appends them to `compact`, in the form that the engine reads.
+   Fails with ERR_MEMORY or ERR_TOO_BIG. */
+enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems) MUST_USE;
 #endif

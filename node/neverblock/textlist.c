@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/neverblock/textlist.h"
 
+#include "node/base/fields.h"
 #include "node/formats/values/observable.h"
 
 #include <stdio.h>
@@ -92,20 +93,9 @@ enum err textlist_value(struct observable *out, struct bytes text, struct arena 
     return ERR_SYNTAX;
 }
 
-static void value_take(struct reading *reading, struct bytes text) {
+static void value_take(struct reading *reading, struct bytes text, enum lists_match match) {
     struct observable value;
     const char *why = "not a name, address or network";
-    enum lists_match match = LISTS_EXACT;
-    struct bytes rest;
-    if (begins(text, "block anyway", &rest) || begins(text, "block-anyway", &rest)) {
-        if (!reading->options->exceptions)
-            return refuse(reading, text, "this list cannot exempt a value; write it into never-block.txt");
-        match = LISTS_ANYWAY;
-        text = rest.size > 0 && rest.data[0] == ':' ? trim(bytes_of(rest.data + 1, rest.size - 1)) : rest;
-    } else {
-        text = field_of(text);
-        if (text.size == 0) return;
-    }
     if (text.size > 2 && text.data[0] == '*' && text.data[1] == '.') {
         if (match == LISTS_ANYWAY) return refuse(reading, text, "\"block anyway\" takes single values, not all names below one");
         match = LISTS_TREE;
@@ -114,6 +104,35 @@ static void value_take(struct reading *reading, struct bytes text) {
     arena_reset(&reading->arena);
     if (textlist_value(&value, text, &reading->arena, &why) != OK) return refuse(reading, text, why);
     put(reading, match, value);
+}
+
+static bool is_rank(struct bytes field) {
+    for (size_t i = 0; i < field.size; i++)
+        if (field.data[i] < '0' || field.data[i] > '9') return false;
+    return true;
+}
+
+/* Each field between commas is a value, but for a leading rank. */
+static void fields_take(struct reading *reading, struct bytes line) {
+    for (bool first = true; line.size > 0; first = false) {
+        struct bytes field = trim(fields_split(&line, ','));
+        if (field.size > 2 && field.data[0] == '"' && field.data[field.size - 1] == '"')
+            field = bytes_of(field.data + 1, field.size - 2);
+        if (field.size > 0 && !(first && line.size > 0 && is_rank(field))) value_take(reading, field, LISTS_EXACT);
+    }
+}
+
+static void entry_take(struct reading *reading, struct bytes text) {
+    struct bytes rest;
+    if (begins(text, "block anyway", &rest) || begins(text, "block-anyway", &rest)) {
+        if (!reading->options->exceptions)
+            return refuse(reading, text, "this list cannot exempt a value; write it into never-block.txt");
+        if (rest.size > 0 && rest.data[0] == ':') rest = trim(bytes_of(rest.data + 1, rest.size - 1));
+        return value_take(reading, rest, LISTS_ANYWAY);
+    }
+    if (!reading->options->rows) return fields_take(reading, text);
+    text = field_of(text);
+    if (text.size > 0) value_take(reading, text, LISTS_EXACT);
 }
 
 static void line_take(struct reading *reading, struct bytes line) {
@@ -128,7 +147,7 @@ static void line_take(struct reading *reading, struct bytes line) {
     if (line.size > LINE_BYTES_MAX)
         refuse(reading, line, "the line is too long");
     else if (line.size > 0)
-        value_take(reading, line);
+        entry_take(reading, line);
 }
 
 void textlist_write(struct lists_writer *writer, struct bytes text, const struct textlist_options *options,

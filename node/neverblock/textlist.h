@@ -1,9 +1,9 @@
 /* textlist: converts text lists of names and addresses, one per line, to the compact form of lists.h. Three files have this form:
    well-known.txt, a list of popular names, and the operator's own (deploy/examples/never-block.txt.example). Pure.
 
-   A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; "rank,name" as lists of
-   popular sites have it; "block anyway VALUE" frees a value. Everything after # is a comment; "# list: NAME" begins a new list and
-   "# date: DATE" gives its date. */
+   A line holds a name, an address or a network, also defanged; "*.name" covers all names below it too; commas separate
+   several values, after a rank if there is one; "block anyway VALUE" frees a value. Everything after # is a comment;
+   "# list: NAME" begins a new list and "# date: DATE" gives its date. */
 #ifndef NODE_NEVERBLOCK_TEXTLIST_H
 #define NODE_NEVERBLOCK_TEXTLIST_H
 
@@ -21,6 +21,7 @@ struct textlist_options {
     const char *date;     /* the list's date if the file gives none; may be null */
     uint32_t entries_max; /* the most entries to read; further ones are ignored. 0: only LISTS_ENTRIES_MAX applies */
     bool exceptions;      /* the file may contain exceptions: lines "block anyway VALUE" */
+    bool rows;            /* a line is a row of a table, of which only the first name counts */
     bool own;             /* the entries belong to this agency */
 };
 

@@ -46,6 +46,12 @@ ASKED = {
     "take a node out of service": "node revoke",
     "restore backup": "restore",
     "forgotten passphrase": "root rotate",
+    "root keys": "root rotate --key",
+    "stop": "status --alive",
+    "proxy": "check-config",
+    "upgrade": "backup",
+    "liveness": "status --alive",
+    "docker": "run --config",
 }
 
 
@@ -86,6 +92,7 @@ def own_words(place):
     near = comity("help", "missing", "zebra").text
     check(near.startswith("No step has all of these words.") and "comity alert send" in near,
           "the nearest steps where none has all words", near)
+    check(b"`comity help restart`" in comity("restart").err, "a word of the guide is no typing error", comity("restart"))
     refused = comity("help", "xyzzy")
     check_equal(refused.code, 2, "an unknown word")
     check(b"there is no command 'xyzzy'" in refused.err, "says so", refused.err)

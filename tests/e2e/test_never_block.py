@@ -50,12 +50,20 @@ def spared(place):
     why = b("why", b("search", "149.112.112.112", "--json").values[0]["object"]["id"], "export-blocking")
     check("never-block" in why.text and "public-resolvers" in why.text, "why names the list", why)
 
+    matters = lambda: b("matter", "list", "--json").text
+    check("problem-never-block" in matters() and "never-block.txt:3" in matters(), "the skipped line is a matter", matters)
     write(b, "never-block.txt", "# list: house\nbad.example.org\nblock anyway 149.112.112.112\n")
     check_equal(b("never-block", "reload").code, OK, "the operator's file changes")
     now = sorted(BAD[1:] + ["149.112.112.112", "payroll.example.net"])
     check_equal(sorted(b("export", "list", "--quiet").out.decode().split()), now, "an export is exact at once")
     must(lambda: read() == now, 20, "the hook's file follows", read, b.log_tail)
     check_equal(b("never-block", "check", "bad.example.org").code, REFUSED, "a value can be asked for")
+    must(lambda: "problem-never-block" not in matters(), 20, "the matter ends with the bad line", matters)
+    check_equal(b("status", "--json").value["web"], True, "the web process is on")
+    check(b"restart" not in b("reload").err, "unchanged settings need no restart")
+    with open(os.path.join(b.dir, "comity.yaml"), "a", encoding="utf-8") as file:
+        file.write("# changed\n")
+    check(b"restart" in b("reload").err, "changed ones do")
     names = {row["name"]: row for row in b("status", "--json").value["never_block"]}
     check({"house", "popular-names", "public-suffixes", "linked-partners"} <= set(names), "status tells of each list", names)
     check(names["public-suffixes"]["date"] > "2020", "with its date", names)

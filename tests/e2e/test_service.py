@@ -205,6 +205,7 @@ def reload(place):
     check_equal(a(*command).code, OK, "the never-block list is reloaded too")
     must(lambda: blocked(out) == [], 30, "and takes effect", lambda: blocked(out))
     check_equal([a.pid_of(role) for role in ("engine", "net", "key")], processes, "nothing was restarted")
+    check_equal(a.status()["web"], False, "the hook process is not taken for a web process")
 
 
 @story

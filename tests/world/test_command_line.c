@@ -131,7 +131,48 @@ static void earlier_names(void **state) {
         assert_true(says(world, A, lines[i][1], "2099-01-01T") && strstr(world_said(world), "TLP:GREEN"));
         world_must(world, A, "%s", lines[i][2]);
     }
-    assert_int_equal(world_ask(world, A, "publish nothing --tlp green --to a --to b"), 2);
+    world_must(world, A, "token add t2 --until 2099-01-01"); /* the end of that day, as for a group */
+    assert_true(says(world, A, "token list --json", "2099-01-02T00:00:00"));
+    assert_int_equal(world_ask(world, A, "status -dir A"), 2);
+    assert_non_null(strstr(world_blamed(world), "'-dir' (did you mean '--dir'?)"));
+    world_close(world);
+}
+
+/* A limit is never dropped because its option comes again. */
+static void repeated_options(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    static const char *const refused[] = {"publish nothing --tlp green --to a --to b",
+                                          "publish nothing --tlp red --tlp green --to b",
+                                          "publish nothing --tlp green --pap red --pap green --to b",
+                                          "publish nothing --tlp green --handling H1 --handling H0 --to b",
+                                          "token add t --tlp-max green --max-label amber",
+                                          "token add t --collections green --collections all",
+                                          "token add t --until 1d --expires 30d",
+                                          "user add u --role analyst --role officer"};
+    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
+        assert_int_equal(world_ask(world, A, "%s", refused[i]), 2);
+        assert_non_null(strstr(world_blamed(world), "given twice"));
+    }
+    world_must(world, A, "token add t --tlp-max green --max-label TLP:GREEN --rate 5 --rate 7 --sightings --sightings");
+    assert_true(says(world, A, "token list --json", "\"rate\":7"));
+    world_close(world);
+}
+
+/* A recalled object is not stored, so only its whole id names it. Each command that gets less says so. */
+static void ids_of_recalled_objects(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    publish(world, A, ONE, "domain-name:value = 'evil.example'", "--tlp green --to b");
+    assert_true(says(world, A, "get 3F1C9A52-7B", ONE));
+    assert_true(says(world, A, "recall evil.example --reason wrong", "recall status " ONE));
+    world_run(world, 5 * SECOND);
+    assert_int_equal(world_ask(world, A, "recall status evil.example"), 1);
+    assert_non_null(strstr(world_blamed(world), "whole id"));
+    world_must(world, A, "recall status " ONE);
+    assert_int_equal(
+        world_ask(world, A, "publish %s --tlp green --to b --again 3f1c9a52", world_file(world, "list", "a.example\n")), 2);
+    assert_non_null(strstr(world_blamed(world), "whole id"));
     world_close(world);
 }
 
@@ -155,7 +196,12 @@ static void dry_run(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(objects_by_less_than_their_ids), world_test(withheld_objects_stay_unnamed),
-                                       world_test(ids_of_matters), world_test(earlier_names), world_test(dry_run)};
+    const struct CMUnitTest tests[] = {world_test(objects_by_less_than_their_ids),
+                                       world_test(withheld_objects_stay_unnamed),
+                                       world_test(ids_of_matters),
+                                       world_test(earlier_names),
+                                       world_test(repeated_options),
+                                       world_test(ids_of_recalled_objects),
+                                       world_test(dry_run)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

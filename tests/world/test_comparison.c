@@ -380,6 +380,9 @@ static void story_run(struct story story, struct buf *answers) {
     world_run(world, 30 * SECOND);
     assert_int_equal(strstr(world_must(world, A, "matter --json"), "problem-recalls") != NULL, story.secrets);
     everything_ask(&story, answers);
+    /* Each world has a temporary directory of its own, which the matter about root keys names. */
+    const char *dir = world_dir(world, A);
+    for (char *at = (char *)answers->data; (at = strstr(at, dir));) memset(at, '_', strlen(dir));
     world_close(world);
 }
 

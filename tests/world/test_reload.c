@@ -1,5 +1,6 @@
 /* `comity reload` does for a changed policy all that a restart does, and a bad file changes nothing. */
 #include "node/base/dir.h"
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
 
@@ -155,9 +156,74 @@ static void test_origin_of_a_reload(void **state) {
     world_close(world);
 }
 
+static void file_write(const char *dir, const char *name, const char *text) {
+    assert_int_equal(dir_write(dir, name, bytes_of_text(text), 0600), OK);
+}
+
+static bool is_protected(struct world *world, const char *name) {
+    world_run(world, 2 * SECOND);
+    return neverblock_judge(world->nodes[A].engine, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(name)}).word ==
+           LISTS_STOPPED;
+}
+
+/* A typing error in the never-block list costs no protection, and keeps the other files out too. */
+static void test_never_block(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    file_write(world_dir(world, A), "never-block.txt", "one.example.net, two.example.net\n3,three.example.net\n");
+    assert_int_equal(world_ask(world, A, "never-block check two.example.net --json"), 3);
+    assert_non_null(strstr(world_said(world), "\"reload_needed\":true"));
+    world_must(world, A, "reload");
+    assert_true(is_protected(world, "one.example.net") && is_protected(world, "two.example.net") &&
+                is_protected(world, "three.example.net"));
+    assert_int_equal(world_ask(world, A, "never-block check two.example.net --json"), 3);
+    assert_non_null(strstr(world_said(world), "\"reload_needed\":false"));
+    assert_true(says(world, A, "status", "never-block.txt of 2"));
+    policy_write(world, A, GREEN_AT_MOST);
+    static const char *const bad[] = {"one.example.net!\n", "two.example.net one.example.net\n",
+                                      "two.example.net, one.example.net!\n", "block anyway two.example.net, three.example.net\n"};
+    for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+        file_write(world_dir(world, A), "never-block.txt", bad[i]);
+        world_refused(world, A, "never-block.txt:1", "reload");
+        world_refused(world, A, "never-block.txt:1", "never-block reload");
+        assert_true(is_protected(world, "one.example.net") && amber_may_go(world, A));
+    }
+    world_close(world);
+}
+
+/* Checks and reloads read the originals of `run --config`, and of a folder with a bad file nothing is copied. */
+static void test_settings_apart(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 8);
+    char folder[DIR_PATH_MAX], note[DIR_PATH_MAX + 8];
+    (void)snprintf(folder, sizeof folder, "%s.settings", world_dir(world, A));
+    (void)snprintf(note, sizeof note, "1000 %s", folder);
+    assert_int_equal(dir_make(folder), OK);
+    policy_reload(world, A, "version: 1\n");
+    file_write(world_dir(world, A), DIR_SOURCE, note);
+    world_must(world, A, "policy check"); /* the folder has none, so the directory's counts */
+    static const char *const checks[][2] = {{DIR_CONFIG, "check-config"}, {DIR_POLICY, "policy check"}, {DIR_HOOKS, "hook check"}};
+    for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+        file_write(folder, checks[i][0], "nonsense: 1\n");
+        world_refused(world, A, folder, "%s", checks[i][1]);
+    }
+    world_refused(world, B, folder, "check-config --config %s", folder);
+    assert_int_equal(dir_remove(folder, DIR_HOOKS), OK);
+    file_write(folder, DIR_CONFIG, "agency: a\n");
+    file_write(folder, DIR_POLICY, GREEN_AT_MOST);
+    file_write(folder, "never-block.txt", "one.example.net!\n");
+    world_refused(world, A, "never-block.txt:1", "reload");
+    assert_true(says(world, A, "status --json", "\"policy_changed\":false") && amber_may_go(world, A));
+    file_write(folder, "never-block.txt", "one.example.net\n");
+    world_must(world, A, "reload");
+    assert_true(is_protected(world, "one.example.net") && !amber_may_go(world, A));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_in_force_at_once), world_test(test_retention_of_stored_objects),
                                        world_test(test_new_nodes_wait),   world_test(test_waiting_introduction),
-                                       world_test(test_two_persons_stay), world_test(test_origin_of_a_reload)};
+                                       world_test(test_two_persons_stay), world_test(test_origin_of_a_reload),
+                                       world_test(test_never_block),      world_test(test_settings_apart)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

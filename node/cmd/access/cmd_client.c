@@ -2,6 +2,7 @@
 #include "crypto/secret.h"
 #include "gossip/codec/pack.h"
 #include "node/cmd/access/access_change.h"
+#include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/json/document_map.h"
@@ -71,7 +72,7 @@ static void client_json(struct json_out *json, const struct live_client *client)
 /* --- add --- */
 
 static enum outcome client_read(const struct invocation *invocation, struct live_client *client) {
-    const char *label = command_value(invocation, "tlp-max"), *expires = command_value(invocation, "until");
+    const char *label = command_value(invocation, "tlp-max");
     const char *subscriptions = command_value(invocation, "subscription");
     client->name = bytes_of_text(invocation->arguments[1]);
     client->label_max = TLP_AMBER;
@@ -89,9 +90,7 @@ static enum outcome client_read(const struct invocation *invocation, struct live
     if (!live_subscriptions_valid(client->subscriptions))
         return command_usage(invocation, "--subscription %s: give at most %d names of subscriptions with commas between",
                              subscriptions, LIVE_SUBSCRIPTIONS_MAX);
-    if (expires && !fields_until(&client->expires_ms, expires, clock_wall_ms()))
-        return command_usage(invocation, "--until %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
-                             expires);
+    if (dealing_moment(invocation, "until", true, &client->expires_ms) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     return OUTCOME_SUCCESS;
 }
 

@@ -1,6 +1,7 @@
 /* comity token: who may use the web process. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/access/access_change.h"
+#include "node/cmd/cli/dealing.h"
 #include "node/cmd/access/token_settings.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
@@ -89,7 +90,7 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
 
 static enum outcome token_options(const struct invocation *invocation, struct token *token) {
     const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
-    const char *expires = command_value(invocation, "until"), *rate = command_value(invocation, "rate");
+    const char *rate = command_value(invocation, "rate");
     const char *certificate = command_value(invocation, "certificate");
     uint64_t number = TOKENS_RATE_DEFAULT;
     token->label_max = TLP_AMBER;
@@ -110,9 +111,7 @@ static enum outcome token_options(const struct invocation *invocation, struct to
             "--certificate %s: give the SHA-256 fingerprint of the client's certificate, 64 hexadecimal digits, as "
             "`openssl x509 -noout -fingerprint -sha256 -in client.crt` prints it",
             certificate);
-    if (expires && !fields_until(&token->expires_ms, expires, clock_wall_ms()))
-        return command_usage(invocation, "--until %s: give days (30d), hours (12h) or a coming date (2027-01-31T00:00:00Z)",
-                             expires);
+    if (dealing_moment(invocation, "until", true, &token->expires_ms) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (rate && (!fields_number(&number, bytes_of_text(rate), TOKENS_RATE_MAX) || number == 0))
         return command_usage(invocation, "--rate %s: give requests a second, 1 to %d", rate, TOKENS_RATE_MAX);
     token->rate = (unsigned)number;

@@ -21,6 +21,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define PREFIX_CHARS_MIN 4
 
@@ -84,7 +85,7 @@ static enum outcome node_named(const struct invocation *invocation, const struct
     }
     for (size_t i = 0; size >= PREFIX_CHARS_MIN && i < agency->node_count; i++) {
         hex_encode(hex, bytes_of(agency->nodes[i].id, NODE_ID_BYTES));
-        if (strncmp(hex, text, size) != 0) continue;
+        if (strncasecmp(hex, text, size) != 0) continue;
         *out = &agency->nodes[i];
         found++;
     }

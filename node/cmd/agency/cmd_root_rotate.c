@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 /* The path of the file with the next root key: --key, or the directory's. Released versions kept it in the root key's own file. */
@@ -139,7 +140,7 @@ size_t root_naming(const struct invocation *invocation, const char *option, cons
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     for (size_t i = 0; command_value_at(invocation, option, i); i++) {
         const char *text = command_value_at(invocation, option, i);
-        count += strlen(text) >= PREFIX_CHARS_MIN && strncmp(hex, text, strlen(text)) == 0;
+        count += strlen(text) >= PREFIX_CHARS_MIN && strncasecmp(hex, text, strlen(text)) == 0;
     }
     return count;
 }

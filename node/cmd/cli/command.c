@@ -6,6 +6,7 @@
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/manual.h"
 #include "node/cmd/cli/overview.h"
+#include "node/cmd/cli/repeats.h"
 #include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/suggestion.h"
 #include "node/cmd/cli/synopsis.h"
@@ -85,7 +86,11 @@ static enum outcome command_unknown(const struct command *const *table, const ch
     char safe[128];
     for (; *table; table++) suggestion_offer(&meant, "", (*table)->name);
     log_escape(safe, sizeof safe, bytes_of_text(name));
-    fprintf(stderr, "comity: there is no command '%s'%s; `comity help` lists them\n", safe, meant.text);
+    /* A real word, such as "restart", is no typing error for "restore". */
+    if (meant.distance != 1 && guide_knows(name))
+        fprintf(stderr, "comity: there is no command '%s'; `comity help %s` says how it is done\n", safe, safe);
+    else
+        fprintf(stderr, "comity: there is no command '%s'%s; `comity help` lists them\n", safe, meant.text);
     return OUTCOME_USAGE;
 }
 
@@ -148,7 +153,23 @@ static enum outcome option_unknown(const struct invocation *invocation, const st
     struct suggestion meant = {.typed = bytes_of(name, strcspn(name, "="))};
     for (; options->name; options++) suggestion_offer(&meant, "--", options->name);
     return command_usage(invocation, "unknown or ambiguous option '%s'%s, or a value it does not take", given,
-                         meant.distance > 0 ? meant.text : "");
+                         meant.distance > 0 || name == given + 1 ? meant.text : "");
+}
+
+/* getopt reads "-dir" as three letters, and reports the first before it has passed the word. */
+static bool in_cluster(int argc, char **argv) {
+    const char *word = optind < argc ? argv[optind] : "";
+    return optopt != 0 && word[0] == '-' && word[1] != '-' && word[1] == (char)optopt && word[2] != 0;
+}
+
+static enum outcome option_repeated(const struct invocation *invocation, const struct command_option *option, const char *earlier,
+                                    const char *later) {
+    const char *alias = spelling_earlier(invocation->command, option);
+    if (strcmp(option->name, "to") == 0 || strstr(option->argument, "[,"))
+        return command_usage(invocation, "--%s is given twice, and nothing was done. Where it takes several, write --%s %s,%s",
+                             option->name, option->name, earlier, later);
+    return command_usage(invocation, "--%s%s%s is given twice, as '%s' and as '%s', and nothing was done. Give it once",
+                         option->name, alias ? " or --" : "", alias ? alias : "", earlier, later);
 }
 
 /* `*done` is set when nothing is left to run. */
@@ -161,16 +182,15 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
     opterr = 0;
     while ((found = getopt_long(argc, argv, ":", options, NULL)) != -1) {
         const char *given = optind > 0 ? argv[optind - 1] : "";
-        if (found == '?') return option_unknown(invocation, options, given);
+        if (found == '?') return option_unknown(invocation, options, in_cluster(argc, argv) ? argv[optind] : given);
         if (found == ':') return command_usage(invocation, "option '%s' needs a value", given);
         if (found == OPTION_HELP) {
             usage_command(stdout, invocation->command);
             return OUTCOME_SUCCESS;
         }
         const char *earlier = found < OPTION_DIR ? invocation->values[found] : NULL;
-        if (earlier && strcmp(invocation->command->options[found].name, "to") == 0 && strcmp(earlier, optarg) != 0)
-            return command_usage(invocation, "--to is given twice, and nothing was done. Where it takes several, write --to %s,%s",
-                                 earlier, optarg);
+        if (earlier && optarg && repeats_conflict(&invocation->command->options[found], earlier, optarg))
+            return option_repeated(invocation, &invocation->command->options[found], earlier, optarg);
         if (found == OPTION_DIR)
             dir = optarg;
         else if (found == OPTION_JSON)

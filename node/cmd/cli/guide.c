@@ -103,8 +103,24 @@ static const struct step {
     {"prove that the records are intact", "audit inspection tamper ledger", "comity ledger verify"},
     {"give a colleague a login for the console", "user account password passphrase browser", "comity user add anna --role officer"},
     {"seal the node's keys with another passphrase", "change password", "comity node passphrase"},
-    {"go on when the passphrase of the only node is forgotten: `man comity-operations`, 11", "lost key password recover",
+    {"go on when the passphrase of the only node is forgotten: `man comity-incidents` has the steps", "lost key password recover",
      "comity root rotate --new-ops --key root-next.key --dir FOLDER"},
+    {"replace the root keys, which belong off the node in two places: `man comity-keys`", "rotate stolen safe",
+     "comity root rotate --key root-next.key"},
+    {"start the node; as a service: `systemctl start comity`", "start launch daemon systemd", "comity run --background"},
+    {"stop the node with `systemctl stop comity`, or SIGTERM to the process in DIR/lock; this then exits 4",
+     "stop halt shutdown kill", "comity status --alive"},
+    {"restart the node after a change of comity.yaml: check the file, then `systemctl restart comity`", "restart settings",
+     "comity check-config"},
+    {"put a changed policy, hooks or never-block list in force without a restart", "settings sighup apply", "comity reload"},
+    {"dial partners through a SOCKS5 proxy: set proxy.socks5 in comity.yaml (`man comity-install`), check it, and restart",
+     "proxy socks outbound", "comity check-config"},
+    {"upgrade: read UPGRADES in /usr/share/doc/comity, make a backup, then install the new package", "upgrade release downgrade",
+     "comity backup /var/backups/comity/before-upgrade"},
+    {"probe whether the node is alive; without --alive, whether it accepts publications",
+     "liveness readiness health healthz readyz monitor", "comity status --alive"},
+    {"run in a container, with the settings apart from the state: `man comity-install`",
+     "docker podman kubernetes compose container", "comity run --config /etc/comity"},
     {"keep a copy of this node", "backup save restore disk", "comity backup /var/backups/comity/today"},
     {"make a node from a backup", "restore recover lost broken disk", "comity restore /var/backups/comity/today --dir NEW"},
     {"take a node of this agency out of service for good", "revoke remove retire decommission lost stolen",
@@ -147,6 +163,17 @@ static bool has(const struct step *step, const char *word) {
     char begin[STEM_BYTES];
     stem(begin, word);
     return begins_word(step->what, begin) || begins_word(step->words, begin) || begins_word(step->command, begin);
+}
+
+bool guide_knows(const char *word) {
+    const size_t size = strlen(word);
+    for (size_t i = 0; size > 0 && i < sizeof STEPS / sizeof *STEPS; i++)
+        for (const char *at = STEPS[i].words; *at; at += strspn(at, " ")) {
+            const size_t length = strcspn(at, " ");
+            if (length == size && strncasecmp(at, word, size) == 0) return true;
+            at += length;
+        }
+    return false;
 }
 
 /* Counts the query's words, without stop words, that a step contains. *asked: the number of such words in the query. */

@@ -10,4 +10,7 @@
    step has even half of them. Without words, prints all steps. */
 bool guide_print(FILE *out, int count, char **words);
 
+/* Is this whole word one of the search terms of a step? */
+bool guide_knows(const char *word);
+
 #endif

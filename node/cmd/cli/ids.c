@@ -10,12 +10,14 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define DIGITS_MIN     8  /* with fewer, a typing error would often name another object */
 #define CANDIDATES_MAX 10 /* that are listed */
-#define HEX            "0123456789abcdef"
+#define HEX            "0123456789abcdefABCDEF"
 
 /* What belongs at one place of a command line. */
 struct wanted {
@@ -87,7 +89,7 @@ static bool matter_begins(struct bytes id, const char *typed) {
     const char *digits = strrchr(typed, '-') + 1;
     const size_t size = strlen(typed);
     return strlen(digits) >= DIGITS_MIN && id.size >= (size_t)(digits - typed) + 2 * (size_t)DIGITS_MIN && id.size >= size &&
-           memcmp(id.data, typed, size) == 0;
+           strncasecmp((const char *)id.data, typed, size) == 0;
 }
 
 struct matter_look {
@@ -157,6 +159,14 @@ static bool may_begin_id(const char *text) {
     return strspn(uuid, HEX) == DIGITS_MIN && uuid[strspn(uuid, HEX "-")] == 0;
 }
 
+/* Ids are stored in lower case. */
+static const char *lower(char out[static ITEM_ID_BYTES_MAX + 1], const char *text) {
+    size_t size = 0;
+    for (; text[size] && size < ITEM_ID_BYTES_MAX; size++) out[size] = (char)tolower((unsigned char)text[size]);
+    out[size] = 0;
+    return out;
+}
+
 static enum err object_take(void *context, const struct frame *frame) {
     struct candidates *found = context;
     const struct bytes author = document_string(frame->body, "author");
@@ -173,10 +183,12 @@ static enum outcome objects_look(struct client *client, struct candidates *found
     struct arena arena = {0};
     struct buf values = {0};
     struct ask_meant ask = {.text = bytes_of_text(found->typed)};
+    char beginning[ITEM_ID_BYTES_MAX + 1];
     uint64_t next = 0;
     ask.values = observables_list(&values, meanings, found->wanted.or_value ? 0 : observable_guess(meanings, ask.text, &arena));
     enum outcome outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
     ask.from = may_begin_id(found->typed) ? 1 : 0;
+    ask.text = bytes_of_text(lower(beginning, found->typed));
     while (outcome == OUTCOME_SUCCESS && ask.from > 0 && !found->exact && found->count <= CANDIDATES_MAX) {
         outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
         ask.from = next;
@@ -224,6 +236,10 @@ static enum outcome text_resolve(const struct invocation *invocation, const char
     /* Digits without a type may be a telephone number. */
     if (found.wanted.or_value && !(strstr(typed, "--") && may_begin_id(typed))) return OUTCOME_SUCCESS;
     enum outcome outcome = candidates_find(&found);
+    /* The command itself completes the digits of its own kind of id. */
+    char digits[ITEM_ID_BYTES_MAX + 1];
+    if (found.count == 0 && found.wanted.command && typed[strspn(typed, HEX)] == 0 && strlen(typed) <= ITEM_ID_BYTES_MAX)
+        candidate_add(&found, bytes_of_text(lower(digits, typed)), bytes_of(NULL, 0));
     if (outcome == OUTCOME_SUCCESS && !found.exact && found.count > 1)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "'%s' is ambiguous, and nothing was done. Give one of these ids:%.*s%s",
                                typed, (int)found.lines.size, (const char *)found.lines.data,

@@ -76,17 +76,16 @@ static enum outcome files_read(const struct invocation *invocation, struct sourc
 }
 
 /* Settings of another agency mean that the wrong volume or the wrong folder was mounted. */
-static enum outcome config_check(const struct invocation *invocation, const struct source_file *file) {
-    struct config config;
+static enum outcome config_check(const struct invocation *invocation, const struct source_file *file, struct config *config) {
     struct card_file own = {0};
     char message[CONFIG_ERROR_TEXT_MAX], path[DIR_PATH_MAX];
     enum outcome outcome = OUTCOME_SUCCESS;
-    if (config_parse(&config, bytes_of_buf(&file->text), file->path, message) != OK)
+    if (config_parse(config, bytes_of_buf(&file->text), file->path, message) != OK)
         return command_fail(invocation, OUTCOME_REFUSED, "%s", message);
     if (dir_path(path, invocation->dir, DIR_CARD) == OK && card_file_read(&own, path) == OK &&
-        strcmp(own.card.agency.name, config.agency_name) != 0)
+        strcmp(own.card.agency.name, config->agency_name) != 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is for the agency %s, but %s holds a node of %s", file->path,
-                               config.agency_name, invocation->dir, own.card.agency.name);
+                               config->agency_name, invocation->dir, own.card.agency.name);
     card_file_free(&own);
     return outcome;
 }
@@ -138,8 +137,9 @@ static enum outcome files_copy(const struct invocation *invocation, const struct
 }
 
 static enum outcome source_apply(const struct invocation *invocation, struct source *source, bool running) {
+    struct config config;
     enum outcome outcome = files_read(invocation, source);
-    if (outcome == OUTCOME_SUCCESS) outcome = config_check(invocation, &source->files[FILE_CONFIG]);
+    if (outcome == OUTCOME_SUCCESS) outcome = config_check(invocation, &source->files[FILE_CONFIG], &config);
     if (outcome == OUTCOME_SUCCESS) outcome = policy_check(invocation, &source->files[FILE_POLICY]);
     if (outcome == OUTCOME_SUCCESS) outcome = hooks_check(invocation, &source->files[FILE_HOOKS]);
     if (outcome == OUTCOME_SUCCESS) outcome = files_copy(invocation, source, running);
@@ -168,7 +168,66 @@ enum outcome settings_source_take(const struct invocation *invocation) {
     return source_apply(invocation, &source, false);
 }
 
+/* The lock file is written when the node starts. */
+static void config_change_tell(const struct invocation *invocation) {
+    char path[DIR_PATH_MAX];
+    struct stat lock, config;
+    if (dir_path(path, invocation->dir, DIR_LOCK) != OK || stat(path, &lock) != 0) return;
+    if (dir_path(path, invocation->dir, DIR_CONFIG) != OK || stat(path, &config) != 0) return;
+    const struct timespec started = lock.st_mtim, written = config.st_ctim;
+    if (written.tv_sec != started.tv_sec ? written.tv_sec > started.tv_sec : written.tv_nsec > started.tv_nsec)
+        (void)command_fail(invocation, OUTCOME_SUCCESS, "note: %s was written after the node started; a change takes a restart",
+                           path);
+}
+
 enum outcome settings_source_again(const struct invocation *invocation) {
     struct source source = {0};
-    return note_read(&source, invocation->dir) ? source_apply(invocation, &source, true) : OUTCOME_SUCCESS;
+    if (note_read(&source, invocation->dir)) return source_apply(invocation, &source, true);
+    config_change_tell(invocation);
+    return OUTCOME_SUCCESS;
+}
+
+/* A file that the source lacks, and that was not copied from it either, is the directory's own. */
+static bool source_rules(const struct source *source, bool folder, const char *name, char out[static DIR_PATH_MAX]) {
+    if (!folder) {
+        memcpy(out, source->path, DIR_PATH_MAX);
+        return strcmp(name, DIR_CONFIG) == 0;
+    }
+    if (dir_path(out, source->path, name) != OK) return false;
+    for (size_t i = 0; i < FILE_COUNT; i++)
+        if (strcmp(name, names[i]) == 0 && (i == FILE_CONFIG || source->copied[i])) return true;
+    return access(out, F_OK) == 0 || errno != ENOENT;
+}
+
+enum outcome settings_source_path(const struct invocation *invocation, const char *given, const char *name,
+                                  char out[static DIR_PATH_MAX]) {
+    struct source source = {0};
+    struct stat facts;
+    const bool noted = note_read(&source, invocation->dir);
+    if (given && !path_absolute(out, given)) return command_usage(invocation, "--config: the path is empty or too long");
+    if (given && strcmp(out, source.path) != 0) {
+        memset(source.copied, 0, sizeof source.copied);
+        memcpy(source.path, out, sizeof source.path);
+    }
+    if (given || noted) {
+        if (stat(source.path, &facts) != 0)
+            return command_fail(invocation, OUTCOME_REFUSED, "the settings in %s: %s", source.path, strerror(errno));
+        if (source_rules(&source, S_ISDIR(facts.st_mode), name, out)) return OUTCOME_SUCCESS;
+    }
+    const enum err err = dir_path(out, invocation->dir, name);
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, command_outcome(err), "%s: %s", invocation->dir, err_text(err));
+}
+
+enum outcome settings_source_config(const struct invocation *invocation, struct config *config, char path[static DIR_PATH_MAX]) {
+    struct source_file file = {0};
+    char own[DIR_PATH_MAX];
+    enum outcome outcome = settings_source_path(invocation, settings_source_given(invocation), DIR_CONFIG, path);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (dir_path(own, invocation->dir, DIR_CONFIG) == OK && strcmp(own, path) == 0) return setup_config(invocation, config);
+    memcpy(file.path, path, sizeof file.path);
+    const enum err err = dir_read_path(&file.text, path, FILE_BYTES_MAX);
+    outcome = err == OK ? config_check(invocation, &file, config)
+                        : command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, err_text(err));
+    buf_free(&file.text);
+    return outcome;
 }

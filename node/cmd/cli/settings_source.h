@@ -4,7 +4,9 @@
 #ifndef NODE_SETTINGS_SOURCE_H
 #define NODE_SETTINGS_SOURCE_H
 
+#include "node/base/dir.h"
 #include "node/cmd/cli/command.h"
+#include "node/config/config.h"
 
 #define SETTINGS_SOURCE_OPTION                                                                                                     \
     { "config", "PATH", "take the settings from this file, or this folder with comity.yaml, policy.yaml, hooks.yaml" }
@@ -17,7 +19,17 @@ const char *settings_source_given(const struct invocation *invocation);
    */
 enum outcome settings_source_take(const struct invocation *invocation) MUST_USE;
 
-/* For a reload: the same from the source that the start noted, if any. comity.yaml is left as the running node has it. */
+/* For a reload: the same from the source that the start noted, if any. comity.yaml is left as the running node has it; a note
+   says if it has changed. */
 enum outcome settings_source_again(const struct invocation *invocation) MUST_USE;
+
+/* The file that the next start or reload reads as `name`, such as DIR_POLICY: that of the source `given`, or (null) of the source
+   that the last start noted, or else the directory's own. It need not exist. */
+enum outcome settings_source_path(const struct invocation *invocation, const char *given, const char *name,
+                                  char out[static DIR_PATH_MAX]) MUST_USE;
+
+/* Reads and checks the comity.yaml of the next start, and names it in `path`. */
+enum outcome settings_source_config(const struct invocation *invocation, struct config *config,
+                                    char path[static DIR_PATH_MAX]) MUST_USE;
 
 #endif

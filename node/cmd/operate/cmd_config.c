@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/base/clock.h"
 #include "node/base/moment.h"
@@ -56,7 +57,8 @@ static void certificate_warning(char out[static WARNING_BYTES], const struct con
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct buf out = {0};
-    enum outcome outcome = setup_config(invocation, &config);
+    char path[DIR_PATH_MAX];
+    enum outcome outcome = settings_source_config(invocation, &config, path);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     char warning[WARNING_BYTES];
     certificate_warning(warning, &config);
@@ -68,7 +70,7 @@ static enum outcome run(const struct invocation *invocation) {
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s/" DIR_CONFIG " is valid.\n", invocation->dir);
+        buf_put_format(&out, "%s is valid.\n", path);
         if (!config.sync) buf_put_text(&out, "Warning: sync is false; a power cut loses acknowledged data.\n");
         if (config.web_metrics[0] && !loopback(config.web_metrics))
             buf_put_format(&out, "Warning: web.metrics (%s) is not on the loopback, and has neither TLS nor a password.\n",
@@ -81,8 +83,14 @@ static enum outcome run(const struct invocation *invocation) {
     return OUTCOME_SUCCESS;
 }
 
-const struct command cmd_check_config = {.name = "check-config",
-                                         .synopsis = "",
-                                         .summary = "check DIR/comity.yaml and report its errors",
-                                         .prints_json = true,
-                                         .run = run};
+static const struct command_option options[] = {{"config", "PATH", "check the comity.yaml that `run --config PATH` would take"},
+                                                {0}};
+
+const struct command cmd_check_config = {
+    .name = "check-config",
+    .synopsis = "[--config PATH]",
+    .summary = "check DIR/comity.yaml and report its errors",
+    .details = "With --config or $COMITY_CONFIG, or if the node was last started with one, the original is checked, not its copy.",
+    .prints_json = true,
+    .options = options,
+    .run = run};

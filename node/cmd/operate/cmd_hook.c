@@ -3,6 +3,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/control/requests_processes.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -76,7 +77,7 @@ static enum outcome check_print(const struct invocation *invocation, const struc
         json_out_array_end(&json);
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "%zu hook%s%s. A running node reads the file at `comity hook reload`, or when it starts again.\n",
+        buf_put_format(&out, "%zu hook%s%s. A running node reads the file at `comity reload`, or when it starts again.\n",
                        hooks->count, hooks->count == 1 ? "" : "s",
                        good ? ", good" : ", the file is valid, but some paths that it names cannot be used");
     }
@@ -88,13 +89,15 @@ static enum outcome check_print(const struct invocation *invocation, const struc
 static enum outcome check(const struct invocation *invocation) {
     const char *file = invocation->argument_count > 1 ? invocation->arguments[1] : NULL;
     struct buf text = {0};
-    struct hook_file hooks;
+    struct hook_file hooks = {0};
+    char path[DIR_PATH_MAX];
     bool found;
-    enum outcome outcome = setup_hooks(invocation, file, &text, &hooks, &found);
+    enum outcome outcome =
+        file ? OUTCOME_SUCCESS : settings_source_path(invocation, settings_source_given(invocation), DIR_HOOKS, path);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_hooks(invocation, file ? file : path, &text, &hooks, &found);
     if (outcome == OUTCOME_SUCCESS && !found)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
-                               "there is no %s%s" DIR_HOOKS ", so there are no hooks; comity-hooks(5) describes it",
-                               file ? file : invocation->dir, file ? ": not even a " : "/");
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "there is no %s, so there are no hooks; comity-hooks(5) describes it",
+                               file ? file : path);
     else if (outcome == OUTCOME_SUCCESS)
         outcome = check_print(invocation, &hooks);
     hook_file_free(&hooks);
@@ -218,6 +221,14 @@ static enum outcome reload_ask(struct client *client) {
     return outcome;
 }
 
+/* This reload reads the directory's file, which with `run --config` is only a copy. */
+static void original_tell(const struct invocation *invocation) {
+    char path[DIR_PATH_MAX], own[DIR_PATH_MAX];
+    if (settings_source_path(invocation, NULL, DIR_HOOKS, path) == OUTCOME_SUCCESS &&
+        dir_path(own, invocation->dir, DIR_HOOKS) == OK && strcmp(path, own) != 0)
+        (void)command_fail(invocation, OUTCOME_SUCCESS, "note: a change of %s takes `comity reload`", path);
+}
+
 /* The file is looked at here first, where what is wrong with it can be said without a running node. */
 static enum outcome reload(const struct invocation *invocation) {
     struct buf text = {0};
@@ -227,6 +238,7 @@ static enum outcome reload(const struct invocation *invocation) {
     enum outcome outcome = setup_hooks(invocation, NULL, &text, &hooks, &found);
     if (outcome == OUTCOME_SUCCESS) {
         problems_say(invocation, &hooks);
+        original_tell(invocation);
         outcome = client_open(&client, invocation);
         if (outcome == OUTCOME_SUCCESS) outcome = reload_ask(&client);
         client_close(&client);

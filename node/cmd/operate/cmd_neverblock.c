@@ -1,9 +1,13 @@
 /* comity never-block: shows which names and addresses never appear in blocking exports, and which list protects each. */
+#include "node/base/dir.h"
+#include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/neverblock/collect.h"
+#include "node/neverblock/shipped.h"
 #include "node/neverblock/textlist.h"
 
 #include <string.h>
@@ -49,7 +53,7 @@ static enum outcome list(const struct invocation *invocation) {
     const bool keep = strcmp(invocation->arguments[0], "reload") == 0;
     struct lists *lists = NULL;
     struct buf out = {0};
-    enum outcome outcome = neverblock_make(invocation, keep, &lists);
+    enum outcome outcome = neverblock_make(invocation, keep ? NEVERBLOCK_RELOAD : NEVERBLOCK_LOOK, &lists);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? rows_json : rows_text)(&out, lists);
     if (outcome == OUTCOME_SUCCESS && keep && !invocation->json)
         buf_put_text(&out, "A running node uses these lists from now on.\n");
@@ -72,16 +76,42 @@ static struct bytes exempt_parent(const struct lists *lists, struct observable v
     return bytes_of(NULL, 0);
 }
 
-static void verdict_put(struct buf *out, bool json, const char *text, struct lists_verdict verdict, struct bytes parent) {
+/* The lists that the running node uses; null if none runs. Without usable ones in DIR, it has those that come with the program. */
+static struct lists *running_read(const struct invocation *invocation) {
+    struct channel channel;
+    struct buf compact = {0};
+    struct lists_writer writer = {0};
+    struct lists *lists = NULL;
+    if (control_connect(&channel, invocation->dir) != OK) return NULL;
+    channel_close(&channel);
+    enum err err = dir_read(&compact, invocation->dir, COLLECT_MADE, LISTS_BYTES_MAX);
+    if (err == OK) err = lists_read(&lists, bytes_of_buf(&compact));
+    if (err != OK) {
+        shipped_write(&writer, true);
+        err = lists_write_end(&writer);
+        if (err == OK) err = lists_read(&lists, bytes_of_buf(&writer.out));
+    }
+    buf_free(&writer.out);
+    buf_free(&compact);
+    return err == OK ? lists : NULL;
+}
+
+/* `verdict` is that of the files, and `now` that of the running node. */
+static void verdict_put(struct buf *out, bool json, const char *text, struct lists_verdict verdict, enum lists_word now,
+                        struct bytes parent) {
     static const char *const words[] = {"free", "flagged", "stopped"};
     if (json) {
         struct json_out row = json_out_of(out);
         json_out_object(&row);
         json_out_keys(&row, KEY("value", text), KEY("verdict", words[verdict.word]),
-                      verdict.list[0] ? KEY("list", verdict.list) : KEY_NIL("list"));
+                      verdict.list[0] ? KEY("list", verdict.list) : KEY_NIL("list"),
+                      KEY("reload_needed", (bool)(now != verdict.word)));
         if (parent.size > 0) json_out_keys(&row, KEY("exempt_parent", parent));
         json_out_object_end(&row);
         json_out_line(&row);
+    } else if (now != verdict.word) {
+        buf_put_format(out, "%s: still %s in the running node; after `comity reload`: %s%s%s\n", text, words[now],
+                       words[verdict.word], verdict.list[0] ? " by " : "", verdict.list);
     } else if (verdict.word == LISTS_FREE) {
         buf_put_format(out, "%s: free%s%s\n", text, verdict.list[0] ? ", \"block anyway\" in " : "", verdict.list);
     } else {
@@ -97,7 +127,8 @@ static enum outcome check(const struct invocation *invocation) {
     struct arena arena = {0};
     struct buf out = {0};
     bool stopped = false;
-    enum outcome outcome = neverblock_make(invocation, false, &lists);
+    enum outcome outcome = neverblock_make(invocation, NEVERBLOCK_LOOK, &lists);
+    struct lists *running = outcome == OUTCOME_SUCCESS ? running_read(invocation) : NULL;
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++) {
         struct observable value;
         const char *reason = "", *text = invocation->arguments[i];
@@ -107,12 +138,13 @@ static enum outcome check(const struct invocation *invocation) {
         }
         struct lists_verdict verdict = lists_explain(lists, value);
         stopped = stopped || verdict.word == LISTS_STOPPED;
-        verdict_put(&out, invocation->json, text, verdict,
+        verdict_put(&out, invocation->json, text, verdict, running ? lists_explain(running, value).word : verdict.word,
                     verdict.word == LISTS_STOPPED ? exempt_parent(lists, value) : bytes_of(NULL, 0));
     }
     command_print_buf(&out);
     buf_free(&out);
     arena_free(&arena);
+    lists_free(running);
     lists_free(lists);
     return outcome == OUTCOME_SUCCESS && stopped ? OUTCOME_REFUSED : outcome;
 }
@@ -123,12 +155,14 @@ const struct command cmd_neverblock = {
     .name = "never-block",
     .synopsis = "list | check VALUE... | reload",
     .summary = "manage the names and addresses that never appear in files for firewalls, resolvers and sensors",
-    .details = "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
-               "DIR/never-block.txt adds entries or exempts values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
-               "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
-               "`reload` reads all lists again, also for a running node; it reports and skips invalid entries. `check` exits 3 if\n"
-               "one of the values is on a list. Only the running node knows the addresses of linked partners: use\n"
-               "`comity why ID export-blocking` or `comity status` for those.",
+    .details =
+        "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
+        "DIR/never-block.txt adds entries or exempts values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
+        "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
+        "`reload` reads all lists again, also for a running node; after a bad line it changes nothing and exits 3.\n"
+        "`check` exits 3 if the files put one of the values on a list, and says if the running node needs a reload for that.\n"
+        "Only the running node knows the addresses of linked partners: use\n"
+        "`comity why ID export-blocking` or `comity status` for those.",
     .prints_json = true,
     .verbs = verbs,
 };

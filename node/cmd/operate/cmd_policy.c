@@ -8,6 +8,7 @@
 #include "node/formats/json/document.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 
 #include <stdio.h>
@@ -133,8 +134,10 @@ static enum outcome check(const struct invocation *invocation) {
     static struct policy_settings settings;
     char path[DIR_PATH_MAX], message[POLICY_FILE_ERROR_MAX];
     const char *file = invocation->argument_count > 1 ? invocation->arguments[1] : NULL;
-    enum err err = file ? OK : dir_path(path, invocation->dir, DIR_POLICY);
-    if (err == OK) err = policy_file_read(&settings, file ? file : path, message);
+    const enum outcome outcome =
+        file ? OUTCOME_SUCCESS : settings_source_path(invocation, settings_source_given(invocation), DIR_POLICY, path);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const enum err err = policy_file_read(&settings, file ? file : path, message);
     if (err == ERR_NOT_FOUND && !file)
         return command_fail(invocation, OUTCOME_NOT_FOUND, "there is no %s: the defaults apply, see `comity policy show`", path);
     if (err != OK) return command_fail(invocation, command_outcome(err), "%s", message);

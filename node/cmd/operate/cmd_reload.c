@@ -39,13 +39,14 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = setup_owner(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = neverblock_make(invocation, NEVERBLOCK_TRY, NULL);
     if (outcome == OUTCOME_SUCCESS) outcome = settings_source_again(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_counts(&client, &question, NULL, NULL, told, RELOADED_COUNT);
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     reloaded_print(invocation, told);
     /* The policy names warninglists, which the engine may not read; it takes the list that is made here. */
-    outcome = neverblock_make(invocation, true, NULL);
+    outcome = neverblock_make(invocation, NEVERBLOCK_RELOAD, NULL);
     return outcome == OUTCOME_SUCCESS ? outcome : command_fail(invocation, outcome, "the previous never-block list stays in force");
 }
 
@@ -53,11 +54,11 @@ const struct command cmd_reload = {
     .name = "reload",
     .synopsis = "",
     .summary = "put a changed policy, hooks and never-block list in force, without a restart",
-    .details =
-        "The running node reads " DIR_POLICY " and " DIR_HOOKS " again, from where `run --config` took them, else from DIR.\n"
-        "If either has an error, nothing changes and the exit code is 3. Links stay open. If the policy has changed, a\n"
-        "publication that is under way ends with an error. A change of " DIR_CONFIG " takes a restart.\n"
-        "SIGHUP and `systemctl reload comity` do the same.",
+    .details = "The running node reads " DIR_POLICY ", " DIR_HOOKS
+               " and never-block.txt again, from DIR or the folder of `run --config`.\n"
+               "If one has an error, nothing changes and the exit code is 3. Links stay open. If the policy has changed, a\n"
+               "publication that is under way ends with an error. A change of " DIR_CONFIG " takes a restart.\n"
+               "SIGHUP and `systemctl reload comity` do the same.",
     .prints_json = true,
     .run = run,
 };

@@ -1,5 +1,8 @@
 #include "node/cmd/operate/neverblock_make.h"
 
+#include "node/base/fields.h"
+#include "node/base/log.h"
+#include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/neverblock/collect.h"
 #include "node/base/dir.h"
@@ -14,29 +17,55 @@ static void problems_say(const struct invocation *invocation, struct bytes probl
     }
 }
 
-static enum outcome make(const struct invocation *invocation, const struct collect_source *source, bool keep, struct lists **out) {
-    struct buf compact = {0}, problems = {0};
-    enum err err = collect(&compact, source, &problems);
-    if (err == OK && out) err = lists_read(out, bytes_of_buf(&compact));
-    if (err == OK && keep) err = dir_write(invocation->dir, COLLECT_MADE, bytes_of_buf(&compact), 0600);
-    problems_say(invocation, bytes_of_buf(&problems));
-    buf_free(&compact);
-    buf_free(&problems);
-    return err == OK ? OUTCOME_SUCCESS
-                     : command_fail(invocation, command_outcome(err), "the never-block list cannot be made: %s", err_text(err));
+/* The engine reads the note of the faults when it sees a new list, so the note comes first. */
+static enum err keep(const char *dir, struct bytes compact, struct bytes faults) {
+    char first[COLLECT_SKIPPED_BYTES];
+    log_escape(first, sizeof first, fields_split(&faults, '\n'));
+    enum err err = first[0] ? dir_write(dir, COLLECT_SKIPPED, bytes_of_text(first), 0600) : dir_remove(dir, COLLECT_SKIPPED);
+    return err == OK || err == ERR_NOT_FOUND ? dir_write(dir, COLLECT_MADE, compact, 0600) : err;
 }
 
-enum outcome neverblock_make(const struct invocation *invocation, bool keep, struct lists **out) {
+static enum outcome make(const struct invocation *invocation, const struct collect_source *source, enum neverblock_aim aim,
+                         struct lists **out) {
+    struct buf compact = {0};
+    struct collect_problems problems = {0};
+    enum err err = collect(&compact, source, &problems);
+    if (err == OK) err = buf_result(&problems.faults);
+    const bool refused = problems.faults.size > 0 && (aim == NEVERBLOCK_TRY || aim == NEVERBLOCK_RELOAD);
+    if (err == OK && !refused && out) err = lists_read(out, bytes_of_buf(&compact));
+    if (err == OK && !refused && (aim == NEVERBLOCK_RELOAD || aim == NEVERBLOCK_START))
+        err = keep(invocation->dir, bytes_of_buf(&compact), bytes_of_buf(&problems.faults));
+    if (aim != NEVERBLOCK_TRY) problems_say(invocation, bytes_of_buf(&problems.notes));
+    problems_say(invocation, bytes_of_buf(&problems.faults));
+    buf_free(&compact);
+    buf_free(&problems.faults);
+    buf_free(&problems.notes);
+    if (err != OK) return command_fail(invocation, command_outcome(err), "the never-block list cannot be made: %s", err_text(err));
+    return refused
+               ? command_fail(invocation, OUTCOME_REFUSED, "the lists in force stay as they are: correct this, and reload again")
+               : OUTCOME_SUCCESS;
+}
+
+static enum outcome policy_read(const struct invocation *invocation, struct policy_settings *policy) {
+    char path[DIR_PATH_MAX], message[POLICY_FILE_ERROR_MAX];
+    const enum outcome outcome = settings_source_path(invocation, NULL, DIR_POLICY, path);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const enum err err = policy_file_read(policy, path, message);
+    return err == OK || err == ERR_NOT_FOUND ? OUTCOME_SUCCESS : command_fail(invocation, command_outcome(err), "%s", message);
+}
+
+enum outcome neverblock_make(const struct invocation *invocation, enum neverblock_aim aim, struct lists **out) {
     static struct config config;
     static struct policy_settings policy;
     struct card_file own = {0};
-    bool found;
+    char own_path[DIR_PATH_MAX];
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_policy(invocation, &policy, &found);
+    if (outcome == OUTCOME_SUCCESS) outcome = settings_source_path(invocation, NULL, COLLECT_OWN, own_path);
+    if (outcome == OUTCOME_SUCCESS) outcome = policy_read(invocation, &policy);
     if (outcome == OUTCOME_SUCCESS) {
-        const struct collect_source source = {invocation->dir, &config, &own.card.agency, &policy.warninglists};
-        outcome = make(invocation, &source, keep, out);
+        const struct collect_source source = {invocation->dir, own_path, &config, &own.card.agency, &policy.warninglists};
+        outcome = make(invocation, &source, aim, out);
         policy_file_free(&policy);
     }
     card_file_free(&own);

@@ -296,15 +296,15 @@ struct dates {
 
 static void date_show(void *context, struct bytes list) {
     struct dates *dates = context;
-    char name[SAFE_BYTES], date[MOMENT_TEXT_BYTES];
-    uint64_t date_ms = document_number(list, "date");
-    if (date_ms == 0) return; /* made by this node, and of now */
-    moment_text(date, date_ms);
+    char name[SAFE_BYTES], safe_date[SAFE_BYTES];
+    const struct bytes date = document_string(list, "date");
+    if (date.size == 0) return; /* made by this node, and of now */
     if (dates->shown == DATES_SHOWN_MAX) {
         dates->more++;
         return;
     }
-    buf_put_format(dates->out, "%s%s of %.10s", dates->shown++ > 0 ? ", " : "", safe(name, document_string(list, "name")), date);
+    buf_put_format(dates->out, "%s%s of %.10s", dates->shown++ > 0 ? ", " : "", safe(name, document_string(list, "name")),
+                   safe(safe_date, date));
 }
 
 /* Of when are the lists that hold values back from files that block? */

@@ -1,4 +1,4 @@
-/* comity recall: take back what this node published, and see who complied. */
+/* comity recall: take back what this agency published, and see who complied. */
 #include "gossip/statements/inquiry.h"
 #include "gossip/policy/policy_facts.h"
 #include "node/control/answer.h"
@@ -109,12 +109,15 @@ static enum outcome query(struct recalling *recalling, const char *text) {
 
 /* --- the recall --- */
 
-static void sums_tell(const uint64_t *sums, bool dry) {
+static void sums_tell(const uint64_t *sums, bool dry, struct bytes id) {
     struct buf out = {0};
-    buf_put_format(&out, "%" PRIu64 " object%s of %" PRIu64 " block%s %s.\n", sums[1], sums[1] == 1 ? "" : "s", sums[0],
-                   sums[0] == 1 ? "" : "s",
-                   dry ? "would be recalled, in every version; nothing was done"
-                       : "withdrawn, in every version: `comity recall status OBJECT-ID` shows which readers erased");
+    buf_put_format(&out, "%" PRIu64 " object%s of %" PRIu64 " block%s ", sums[1], sums[1] == 1 ? "" : "s", sums[0],
+                   sums[0] == 1 ? "" : "s");
+    if (dry)
+        buf_put_text(&out, "would be recalled, in every version; nothing was done.\n");
+    else
+        buf_put_format(&out, "withdrawn, in every version: `comity recall status %.*s` shows which readers erased.\n", (int)id.size,
+                       (const char *)id.data);
     command_print_buf(&out);
     buf_free(&out);
 }
@@ -162,7 +165,8 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     buf_clear(&document);
     document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]), KEY("versions", sums[2]));
     if (outcome == OUTCOME_SUCCESS && !invocation->json)
-        sums_tell(sums, dry);
+        sums_tell(sums, dry,
+                  recalling->last.size > 0 && !recalling->filter ? bytes_of_buf(&recalling->last) : bytes_of_text("OBJECT-ID"));
     else if (outcome == OUTCOME_SUCCESS)
         outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
     buf_free(&document);
@@ -223,11 +227,11 @@ static const struct command_option options[] = {
 const struct command cmd_recall = {
     .name = "recall",
     .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --filter FILTER --reason TEXT | status OBJECT-ID",
-    .summary = "recall objects that this node published, and see which readers complied",
+    .summary = "recall objects that this agency published, and see which readers complied",
     .details =
-        "Every version of the object is recalled. A request for information that this node sent is recalled in the same way. A\n"
-        "node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
-        "(erased). Each reader's node replies with a signed receipt. Only the node that published an object can recall it.\n"
+        "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
+        "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
+        "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency can recall an object.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"

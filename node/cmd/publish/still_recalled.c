@@ -3,6 +3,7 @@
 
 #include "gossip/records/item.h"
 #include "node/base/log.h"
+#include "node/formats/values/stixid.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -23,6 +24,10 @@ static enum outcome value_read(struct still_recalled *recalled, const struct inv
         size_t size = strcspn(value, ",");
         if (size == 0 || size > ITEM_ID_BYTES_MAX)
             return command_usage(invocation, "--again %s: not an object id; several are separated by commas", value);
+        if (stixid_type(bytes_of(value, size)).size == 0)
+            return command_usage(invocation,
+                                 "--again %.*s: give the whole id, which `publish` without --again lists; nothing was done",
+                                 (int)size, value);
         if (++*count > STILL_RECALLED_AGAIN_MAX)
             return command_usage(invocation, "--again: more than %d ids", STILL_RECALLED_AGAIN_MAX);
         id_put(&recalled->again, bytes_of(value, size));

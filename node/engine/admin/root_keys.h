@@ -3,15 +3,13 @@
 #ifndef NODE_ROOT_KEYS_H
 #define NODE_ROOT_KEYS_H
 
-#include "crypto/bytes.h"
+#include "node/control/matter.h"
 #include "node/engine/runtime/state.h"
-
-struct matter_visitor;
 
 /* The last look at the directory. Matters are collected often, so a look holds for a moment. */
 struct root_keys {
-    uint64_t until_ms; /* monotonic */
-    bool both_here;
+    uint64_t until_ms;                   /* monotonic */
+    char paths[2][MATTER_COMMAND_BYTES]; /* of the root key and the next one, from the node's directory; "": not there */
 };
 MODULE_STATE(root_keys);
 

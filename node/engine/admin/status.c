@@ -203,7 +203,7 @@ static uint64_t restarts(const struct engine *engine) {
 
 static bool web_watches(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
-        if (engine->clients[i].used && watching_of(&engine->clients[i])->on) return true;
+        if (engine->clients[i].used && engine->clients[i].process == ROLE_WEB && watching_of(&engine->clients[i])->on) return true;
     return false;
 }
 

@@ -147,6 +147,9 @@ static enum err refresh(struct engine *engine) {
     if (neverblock->lists && (stamp == 0 || stamp == neverblock->stamp)) return OK;
     enum err err = stamp != 0 ? file_read(&fresh, engine, COLLECT_MADE) : ERR_NOT_FOUND;
     neverblock->stamp = stamp;
+    buf_clear(&neverblock->skipped);
+    if (dir_read(&neverblock->skipped, engine->settings.dir, COLLECT_SKIPPED, COLLECT_SKIPPED_BYTES) != OK)
+        buf_free(&neverblock->skipped);
     if (err != OK && err != ERR_NOT_FOUND)
         engine_notice(engine, "DIR/" COLLECT_MADE " cannot be used (%s); %s: `comity never-block reload` rebuilds it",
                       err_text(err),
@@ -165,6 +168,7 @@ enum err neverblock_load(struct engine *engine) { return refresh(engine); }
 
 void neverblock_free(struct engine *engine) {
     lists_free(neverblock_of(engine)->lists);
+    buf_free(&neverblock_of(engine)->skipped);
     partners_free(&neverblock_of(engine)->partners);
 }
 
@@ -272,6 +276,17 @@ void neverblock_pump(struct engine *engine) {
     enum err err = dir_write(engine->settings.dir, NEVERBLOCK_TOLD, lists_compact(neverblock->lists), 0600);
     if (err != OK) engine_notice(engine, "DIR/" NEVERBLOCK_TOLD " cannot be written: %s", err_text(err));
     neverblock->untold = false;
+}
+
+void neverblock_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct buf *skipped = &neverblock_of(engine)->skipped;
+    struct matter matter = {.source = secrecy_of_agency()};
+    if (skipped->size == 0) return;
+    matter_id(&matter, MATTER_PROBLEM, "never-block");
+    matter_cause(&matter, "a part of the never-block list was skipped, and protects nothing until you correct it: %.*s",
+                 (int)skipped->size, (const char *)skipped->data);
+    matter_command(&matter, "comity never-block reload");
+    visitor->visit(visitor->context, &matter);
 }
 
 void neverblock_status(const struct engine *engine, struct buf *out) {

@@ -19,11 +19,13 @@
 #define NEVERBLOCK_LINKS_MAX 128
 
 struct engine;
+struct matter_visitor;
 
 struct neverblock {
     struct lists *lists; /* the never-block lists in force; null until neverblock_load */
     /* fingerprint (time, inode, size) of the file that the lists came from; 0: no file, the shipped lists are in use */
     uint64_t stamp;
+    struct buf skipped; /* the first fault that the start skipped when it made the lists; empty: none */
     struct partners partners;
     struct {
         uint32_t link; /* id of the open link that has this address; 0: the slot is free */
@@ -54,6 +56,9 @@ void neverblock_fresh(struct engine *engine); /* brings the lists up to date; ca
 void neverblock_pump(struct engine *engine);  /* called periodically */
 /* Records that a link to this address came up, or that the link closed (address null). */
 void neverblock_link(struct engine *engine, uint32_t link, struct bytes address);
+
+/* A matter while the lists in force lack something that the operator asked for. */
+void neverblock_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 /* For ASK_STATUS: an array of {action: "refuse" or "flag", date, entries, name}. */
 void neverblock_status(const struct engine *engine, struct buf *out);

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/narrow.h"
+#include "node/formats/values/stixid.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/recall_secrecy.h"
@@ -328,7 +329,11 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     enum err err = store_meta_each(engine->store, prefix, recalled_visit, &status);
     bool ordered = err == OK && orders_missing(engine, id, node_put, &status);
     if (err == OK && status.blocks == 0 && !ordered) {
-        err = server_refuse(client, ERR_NOT_FOUND, "no recall of this object by this node is known");
+        err = server_refuse(client, ERR_NOT_FOUND, "%s",
+                            stixid_type(id).size > 0
+                                ? "no recall of this object by this node is known"
+                                : "give the whole id, which `comity recall` printed: a recalled object is no longer stored, so "
+                                  "its value or the beginning of its id finds nothing");
     } else if (err == OK) {
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
                      KEY("reason", bytes_of_buf(&status.reason)),
