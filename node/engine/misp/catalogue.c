@@ -65,6 +65,22 @@ static size_t uuid_place(const struct misp_catalogue *catalogue, const uint8_t *
     return low;
 }
 
+const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue) {
+    struct misp_overview *overview = &catalogue->overview;
+    if (overview->known) return overview;
+    free(overview->spans);
+    *overview =
+        (struct misp_overview){.known = true, .due_s = UINT64_MAX, .spans = calloc(catalogue->count + 1, sizeof *overview->spans)};
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct misp_head *event = catalogue->heads[i];
+        overview->pending |= event->stale || event->touched_to != 0;
+        if (event->due_s != 0 && event->due_s < overview->due_s) overview->due_s = event->due_s;
+        if (event->prune_s != 0 && event->prune_s < overview->due_s) overview->due_s = event->prune_s;
+        if (overview->spans) overview->spans[i] = (struct misp_span){event->cursor_low, event->cursor_high};
+    }
+    return overview;
+}
+
 struct misp_head *catalogue_event(const struct misp_catalogue *catalogue, const uint8_t uuid[static UUID_BYTES]) {
     const size_t at = uuid_place(catalogue, uuid);
     return at < catalogue->count && memcmp(catalogue->by_uuid[at]->uuid, uuid, UUID_BYTES) == 0 ? catalogue->by_uuid[at] : NULL;
@@ -307,6 +323,7 @@ static void catalogue_close(struct engine *engine, struct misp_catalogue *catalo
     free(catalogue->by_uuid);
     selection_free(&catalogue->view.selection);
     free(catalogue->heads);
+    free(catalogue->overview.spans);
     free(catalogue->listed);
     free(catalogue);
 }

@@ -116,7 +116,18 @@ struct misp_catalogue_state {
 };
 SCHEMA_FOR(misp_catalogue_state);
 
+/* What a request needs to know of all events of a catalogue, so that it does not visit each of them. */
+struct misp_overview {
+    bool known;     /* false: an event has changed since the overview was made */
+    bool pending;   /* some event has rows that have to be compared with their objects again */
+    uint64_t due_s; /* the first time at which the clock alone changes an event */
+    struct misp_span {
+        uint64_t low, high;
+    } * spans; /* the lowest and highest cursor of each event's rows, in the order of `heads`; null without memory */
+};
+
 struct misp_catalogue {
+    struct misp_overview overview;
     struct misp_view view;
     struct misp_catalogue_state state;
     uint64_t shown_s; /* the latest timestamp that a reader may have seen */
@@ -160,6 +171,9 @@ struct misp_catalogue *catalogue_find(const struct engine *engine, uint64_t key)
 enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue) MUST_USE;
 /* The timestamp of a change that is found now: later than any that a reader has seen. */
 uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogue *catalogue);
+
+/* Brings the overview up to date if that is needed, and returns it. */
+const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue);
 
 struct misp_head *catalogue_event(const struct misp_catalogue *catalogue, const uint8_t uuid[static UUID_BYTES]);
 /* The index in `heads` of the first event after this number. */

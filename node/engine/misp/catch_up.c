@@ -258,22 +258,19 @@ static uint64_t cursor_last(const struct engine *engine, uint64_t until) {
     return end > 0 ? end - 1 : 0;
 }
 
-static bool is_current(struct engine *engine, const struct misp_catalogue *catalogue, uint64_t until) {
+static bool is_current(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until) {
     const struct misp_catalogue_state *state = &catalogue->state;
     const uint64_t now = now_s(engine);
     if (state->cursor < cursor_last(engine, until) || state->again < state->again_end) return false;
     if (state->tombstone != tombstones_of(engine)->last || all_due(engine, catalogue)) return false;
-    for (size_t i = 0; i < catalogue->count; i++)
-        if (event_waits(catalogue->heads[i], now)) return false;
-    return true;
+    const struct misp_overview *overview = catalogue_overview(catalogue);
+    return !overview->pending && overview->due_s > now;
 }
 
-bool catch_up_complete(const struct engine *engine, const struct misp_catalogue *catalogue) {
+bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catalogue) {
     if (catalogue->state.cursor < cursor_last(engine, UINT64_MAX)) return false;
     if (catalogue->state.tombstone != tombstones_of(engine)->last) return false;
-    for (size_t i = 0; i < catalogue->count; i++)
-        if (catalogue->heads[i]->stale || catalogue->heads[i]->touched_to != 0) return false;
-    return true;
+    return !catalogue_overview(catalogue)->pending;
 }
 
 /* What is taken back comes first; new objects get a part of every turn. */
@@ -318,6 +315,7 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     offer_free(turn.comparing.offer);
     buf_free(&turn.comparing.text);
     free(turn.touched);
+    catalogue->overview.known = false;
     const enum err err = catalogue_save(engine, catalogue);
     if (err == OK && is_current(engine, catalogue, until)) *state = CATCH_UP_CURRENT;
     return err;

@@ -23,7 +23,7 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
 
 /* True if the catalogue has all objects and withdrawals so far. While all objects are compared again, it is complete in this
    sense but not current: a row's to_ids may be outdated, and an object that a wider policy now permits may be missing. */
-bool catch_up_complete(const struct engine *engine, const struct misp_catalogue *catalogue);
+bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catalogue);
 
 /* The module's job: keeps current the catalogues that tokens use, so that a request finds little to do. */
 void catch_up_work(struct engine *engine);

@@ -99,7 +99,10 @@ static enum err batch_gather(struct piece *piece) {
     const bool by_time = piece->query.by_time;
     enum err err = OK;
     size_t at = by_time || after->event == 0 ? 0 : catalogue_after(catalogue, after->event - 1);
+    const struct search *search = &piece->search;
+    const struct misp_span *spans = search->indexed ? catalogue_overview(piece->catalogue)->spans : NULL;
     for (; at < catalogue->count && err == OK; at++) {
+        if (spans && (spans[at].high < search->cursors[0] || spans[at].low > search->cursors[search->cursor_count - 1])) continue;
         struct misp_head *event = catalogue->heads[at];
         const struct misp_place first = {by_time ? event->made_s : 0, event->number, 0, 0};
         const struct misp_place last = {by_time ? event->changed_s : 0, event->number, UINT64_MAX, UINT64_MAX};
