@@ -38,8 +38,8 @@ enum err agency_charter_read(struct agency_charter *out, struct cursor *cursor) 
     return OK;
 }
 
-/* The last valid entry number in a revoked node's log. A suspension by an ops key counts too: the root keys' signature confirms
-   it. */
+/* Returns the last valid entry number in a revoked node's log. A node that an ops key only suspended is treated as revoked too,
+   because the root keys confirm the suspension by signing the charter. */
 static uint64_t cut_seq(const struct agency_node *node) { return node->suspended ? node->suspended_seq : node->revoked_seq; }
 
 static int row_order(const void *a, const void *b) {

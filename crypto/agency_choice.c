@@ -183,8 +183,10 @@ enum err agency_with_charter(struct buf *out, struct bytes chain, struct bytes c
 struct candidate {
     struct parts parts;
     struct agency agency;
-    struct buf chain; /* the chain's records, with the newer of the two chains' charters if that belongs to this chain */
-    bool chartered;   /* the newest charter (root-signed list of nodes) belongs to this chain */
+    /* the records of one of the two competing chains, followed by the newer of the two chains' charters if that charter fits these
+       records */
+    struct buf chain;
+    bool chartered; /* the newest charter (root-signed list of nodes) belongs to this chain */
 };
 
 static enum err candidate_open(struct candidate *out, struct bytes chain) {
@@ -205,16 +207,17 @@ static enum err candidate_charter(struct candidate *out, struct bytes chain, str
     return err;
 }
 
-/* Does this chain begin with all of the other's records? */
+/* True if the chain `longer` begins with all records of the chain `shorter`. */
 static bool continues(const struct parts *longer, const struct parts *shorter) {
     for (size_t i = 0; i < shorter->count; i++)
         if (i >= longer->count || !bytes_equal(longer->records[i], shorter->records[i])) return false;
     return true;
 }
 
-/* Chooses between two chains. 1: the first wins; -1: the second; 0: no root key decides, and nodes need not agree. Under one
-   charter all nodes must agree, because the holder of an ops key can make any number of continuations: the chain with more records
-   signed by root keys wins, then the longer one. */
+/* Chooses between two chains of one agency: 1 if the first wins, -1 if the second wins. The later generation of root keys wins,
+   then the chain to which the newest charter belongs. If that charter belongs to both, the chain with more root-signed records
+   wins, then the longer one: all nodes must choose alike here, because the holder of an ops key can make any number of
+   continuations. If it belongs to neither, returns 0, and nodes may choose differently. */
 static int weigh(const struct candidate *one, const struct candidate *two) {
     const struct agency *a = &one->agency, *b = &two->agency;
     if (a->generation != b->generation) return a->generation > b->generation ? 1 : -1;

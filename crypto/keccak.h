@@ -5,7 +5,8 @@
 
 #include "crypto/bytes.h"
 
-/* The rate in bytes sets a function's strength; the padding selects SHA-3 or SHAKE. */
+/* Parameters of the Keccak sponge. The rate, the number of bytes absorbed per permutation, sets a hash function's strength; the
+   padding byte selects SHA-3 or SHAKE. */
 #define SHA3_256_RATE 136
 #define SHA3_512_RATE 72
 #define SHAKE128_RATE 168
@@ -15,12 +16,14 @@
 
 struct keccak {
     uint64_t lanes[25];
-    size_t rate, at; /* block size in bytes, and position of the next byte to absorb or squeeze */
+    /* rate: the sponge's block size in bytes. at: the position in the block of the next byte to absorb or squeeze. */
+    size_t rate, at;
 };
 
 void keccak_init(struct keccak *keccak, size_t rate);
 void keccak_absorb(struct keccak *keccak, struct bytes bytes);
-void keccak_finish(struct keccak *keccak, uint8_t padding); /* call once, after the last input is absorbed */
+/* Pads the input and prepares the state for output. Call it once, after the last input is absorbed. */
+void keccak_finish(struct keccak *keccak, uint8_t padding);
 void keccak_squeeze(struct keccak *keccak, void *out, size_t size);
 
 /* Hashes `a` followed by `b` in one call. */

@@ -32,7 +32,7 @@ struct layout {
 #define ALWAYS(number, bytes, error) LAYOUT_FIELD(.width = bytes, .is = number, .otherwise = error)
 
 void layout_write(struct buf *out, const struct layout *layout, const void *record);
-/* Like layout_write, into an array of exactly the record's size. */
+/* Encodes a record like layout_write, but into an array of exactly the encoded size instead of a buffer. */
 void layout_put(uint8_t *out, const struct layout *layout, const void *record);
 /* Decodes one record. Returns ERR_TRUNCATED, or the error of the first constant field that has a wrong value. */
 enum err layout_read(void *record, const struct layout *layout, struct cursor *in) MUST_USE;

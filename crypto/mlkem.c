@@ -26,7 +26,7 @@ static const struct bytes nothing = {NULL, 0};
 
 /* --- arithmetic modulo Q, without division, whose timing would leak the operands --- */
 
-static uint16_t once(uint32_t value) { /* `value` must be below 2 Q */
+static uint16_t once(uint32_t value) { /* reduces `value`, which must be below 2 Q, modulo Q */
     uint32_t less = value - Q;
     return (uint16_t)(less + (Q & (0u - (less >> 31))));
 }
@@ -41,7 +41,8 @@ static uint16_t times(uint16_t a, uint16_t b) { return reduce((uint32_t)a * b); 
 static uint16_t plus(uint16_t a, uint16_t b) { return once((uint32_t)a + b); }
 static uint16_t minus(uint16_t a, uint16_t b) { return once((uint32_t)a + Q - b); }
 
-/* Compress and Decompress: rounds to the nearest number of `bits` bits, and back. The first quotient is exact below 2^25. */
+/* Compress and Decompress of FIPS 203: scale a coefficient to the nearest number of `bits` bits, and back. Compress divides by Q
+   with a multiplication, which is exact for dividends below 2^25. */
 static uint16_t compress(uint16_t value, unsigned bits) {
     uint64_t scaled = ((uint64_t)value << bits) + Q / 2;
     return (uint16_t)((scaled * 20642679 >> 36) & ((1u << bits) - 1));
@@ -148,7 +149,7 @@ static void noise(poly out, const uint8_t *seed, uint8_t number) {
 
 /* --- K-PKE: the inner encryption scheme, which does not detect altered ciphertexts --- */
 
-/* Algorithm 13: generates the secret vector and the public key. */
+/* FIPS 203, Algorithm 13 (K-PKE.KeyGen): derives the secret vector and the public key from the seed `d`. */
 static void key_make(uint8_t *secret, uint8_t *public_key, const uint8_t *d) {
     static const uint8_t k = K;
     uint8_t seeds[64];
@@ -227,7 +228,8 @@ static void decrypt(uint8_t *message, const uint8_t *ciphertext, const uint8_t *
 
 /* --- ML-KEM: key encapsulation --- */
 
-/* Derives 64 bytes: the shared secret, then the randomness of the ciphertext. */
+/* Derives 64 bytes from the message and the public key: 32 bytes of shared secret, then the 32 bytes of randomness with which the
+   message is encrypted. */
 static void halves_of(uint8_t out[static 64], const uint8_t *message, const uint8_t *public_key) {
     uint8_t hash[32];
     keccak_hash(hash, sizeof hash, SHA3_256_RATE, SHA3_PADDING, bytes_of(public_key, MLKEM_PUBLIC_BYTES), nothing);
@@ -268,7 +270,8 @@ enum err mlkem_seal(uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES], uint8_t s
 }
 
 void mlkem_open(uint8_t shared[static MLKEM_SHARED_BYTES], const uint8_t ciphertext[static MLKEM_CIPHERTEXT_BYTES],
-                const uint8_t seed[static MLKEM_SEED_BYTES]) { /* FIPS 203, Algorithm 18 */
+                /* decapsulation: recovers the shared secret from a ciphertext (FIPS 203, Algorithm 18) */
+                const uint8_t seed[static MLKEM_SEED_BYTES]) {
     uint8_t secret[VECTOR], public_key[MLKEM_PUBLIC_BYTES], message[32], halves[64], again[MLKEM_CIPHERTEXT_BYTES];
     key_make(secret, public_key, seed);
     decrypt(message, ciphertext, secret);

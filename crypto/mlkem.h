@@ -16,7 +16,7 @@
 
 /* Returns the name of the ML-KEM implementation in use, for display. */
 const char *mlkem_implementation(void);
-/* False: the library's configuration does not offer ML-KEM, and the functions below must not be called. */
+/* False if OpenSSL's configuration does not offer ML-KEM; the functions that make or use ML-KEM keys must then not be called. */
 bool mlkem_available(void);
 
 void mlkem_public_of_seed(uint8_t out[static MLKEM_PUBLIC_BYTES], const uint8_t seed[static MLKEM_SEED_BYTES]);

@@ -1,4 +1,5 @@
-/* mlkem.h by OpenSSL's libcrypto, 3.5 or later. The Makefile builds this file in place of mlkem.c where it finds that library. */
+/* Implements mlkem.h with OpenSSL's libcrypto, 3.5 or later. The Makefile builds this file in place of mlkem.c where it finds that
+   library. */
 #include "crypto/mlkem.h"
 
 #ifdef MLKEM_LIBCRYPTO

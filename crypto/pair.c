@@ -12,7 +12,7 @@
 #define HINT_BYTES    8
 #define CONTEXT_BYTES (2 * (AGENCY_ID_BYTES + NODE_ID_BYTES) + 4)
 
-/* Writes the context of every key derivation: the author, the reader and the prekey. */
+/* Writes the context bytes that bind each derived key to the author, the reader and the reader's prekey. */
 static void context_write(uint8_t out[static CONTEXT_BYTES], const struct epoch_author *author, const struct epoch_reader *reader) {
     memcpy(out, author->agency_id, AGENCY_ID_BYTES);
     memcpy(out + 32, author->node_id, NODE_ID_BYTES);

@@ -43,7 +43,7 @@ static uint64_t rows_of(const struct schema_field *field, const uint8_t *record)
     return layout_number(record + field->length_at, field->length_size);
 }
 
-/* True if the row sorts after the previous one. */
+/* True if this element of an array field sorts strictly after the previous element. */
 static bool row_rises(const struct schema_field *field, const uint8_t *row) {
     const struct schema_field *by = field->kind == SCHEMA_RECORD ? field->of()->fields : field;
     const uint8_t *at = field->kind == SCHEMA_RECORD ? row + by->at : row;
@@ -56,7 +56,8 @@ static bool row_rises(const struct schema_field *field, const uint8_t *row) {
 
 /* --- maps --- */
 
-/* True if a field of a map is empty, and so is not written. */
+/* True if this field of the record is empty (zero, or without text or elements). A record that is encoded as a map leaves such
+   fields out. */
 static bool silent(const struct schema_field *field, const uint8_t *record) {
     struct bytes text;
     if (field->rows > 0) return rows_of(field, record) == 0;
@@ -78,7 +79,8 @@ static size_t least_of(const struct schema *schema) {
     return schema->least > 0 || schema->form == SCHEMA_SHORT ? schema->least : schema->count;
 }
 
-/* Returns the last field if its values are written inline in the record, without an array of their own. */
+/* Returns the schema's last field if it is a list whose values are written inline in the record, without an array of their own;
+   otherwise null. */
 static const struct schema_field *rest_of(const struct schema *schema) {
     const struct schema_field *last = schema->count > 0 ? &schema->fields[schema->count - 1] : NULL;
     return last && last->rest ? last : NULL;
@@ -299,8 +301,8 @@ static enum err list_read(uint8_t *at, const struct schema_field *field, uint32_
     return err;
 }
 
-/* Up to this multiple of the allowed row count is read, to tell a malformed list from one that is only too long. The bound is
-   needed because a partner may send a million rows. */
+/* An array field with too many elements is still parsed, up to this multiple of its capacity, to tell a malformed array from one
+   that is only too long. The bound is needed because a partner may send a million elements. */
 #define ROWS_TIMES_READ 16
 
 static enum err rows_read(uint8_t *at, const struct schema_field *field, struct pack_reader *reader) {
@@ -337,7 +339,7 @@ static enum err map_read(uint8_t *out, const struct schema *schema, struct pack_
     return OK;
 }
 
-/* Malformed input returns ERR_FORMAT, even if it has other errors as well. */
+/* Decodes the fields of one record into `out`. Malformed input returns ERR_FORMAT, even if it has other errors as well. */
 static enum err fields_read(uint8_t *out, const struct schema *schema, struct pack_reader *reader) {
     const size_t least = least_of(schema);
     const bool layout = schema->form == SCHEMA_LAYOUT;

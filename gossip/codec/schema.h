@@ -22,39 +22,46 @@ enum schema_kind {
     SCHEMA_WORD, /* a constant text; it has no struct member */
     SCHEMA_NIL,  /* a constant nil; it has no struct member */
     SCHEMA_BOOL,
-    SCHEMA_BITS,   /* several consecutive bools as one number: the first is bit 0 */
-    SCHEMA_UINT,   /* an unsigned integer or enum; `limits` bound its value */
-    SCHEMA_STR,    /* UTF-8 text in a struct bytes; `limits` bound its size in bytes, as for all texts and binary fields */
-    SCHEMA_NAME,   /* struct bytes, printable ASCII without blanks */
-    SCHEMA_BIN,    /* binary data in a struct bytes */
-    SCHEMA_CHARS,  /* char[]: a str on the wire, zero-terminated in the struct */
-    SCHEMA_FIXED,  /* uint8_t[]: a bin of exactly this size */
-    SCHEMA_VIEW,   /* const uint8_t *: a bin of a fixed size, not copied */
-    SCHEMA_PART,   /* a partly filled uint8_t[], encoded as a bin; its length is in another member */
+    SCHEMA_BITS,  /* several consecutive bools as one number: the first is bit 0 */
+    SCHEMA_UINT,  /* an unsigned integer or enum; `limits` bound its value */
+    SCHEMA_STR,   /* UTF-8 text in a struct bytes; `limits` bound its size in bytes, as for all texts and binary fields */
+    SCHEMA_NAME,  /* struct bytes, printable ASCII without blanks */
+    SCHEMA_BIN,   /* binary data in a struct bytes */
+    SCHEMA_CHARS, /* char[]: a str on the wire, zero-terminated in the struct */
+    SCHEMA_FIXED, /* uint8_t[]: a bin of exactly this size */
+    SCHEMA_VIEW,  /* const uint8_t *: a bin of a fixed size, not copied */
+    /* field type: a uint8_t array that may be partly filled, encoded as a MessagePack bin; another member of the struct holds the
+       number of bytes used */
+    SCHEMA_PART,
     SCHEMA_RECORD, /* a struct with a schema of its own */
     SCHEMA_PACKED, /* a struct with a schema of its own, whose encoding is wrapped in a bin */
-    SCHEMA_OWN,    /* a struct with custom read and write functions; with `many`, it begins as a struct schema_list of records */
+    /* field type: a struct that has custom read and write functions. If such a field is a list (`many`), its struct must begin with
+       the same members as struct schema_list. */
+    SCHEMA_OWN,
 };
 
 struct schema_field {
     enum schema_kind kind;
-    bool many;     /* the field is a list: the member is a struct schema_list of values of this type */
-    bool rest;     /* with `many`, for the last field: the values follow the other fields inline */
+    bool many; /* the field is a list: the member is a struct schema_list of values of this type */
+    /* for a list (`many`) that is the last field: its values follow the other fields inline, without an array of their own */
+    bool rest;
     bool or_nil;   /* a null data pointer is encoded as nil */
     bool or_empty; /* a value of all zeros is encoded as an empty bin */
     bool line;     /* the text must not contain control characters */
     /* the array's elements must be strictly ascending; records are compared by their first field */
     bool sorted;
     uint16_t rows;     /* capacity, if the member is an array; 0: it is not an array */
-    uint16_t at, size; /* offset and size of the member, or of one row */
+    uint16_t at, size; /* offset of the member in its struct, and its size; for an array, the size of one element */
     /* offset and size of the member that holds a SCHEMA_PART's length, or an array's element count */
     uint16_t length_at, length_size;
-    uint64_t limits[2]; /* minimum and maximum; maximum 0: the most that the member can hold */
+    uint64_t limits[2]; /* minimum and maximum of a number's value or a text's size; maximum 0: the most that the member can hold */
     const char *name;
     const struct schema *(*of)(void);
     const struct schema_own *own;
     /* The next members apply only to fixed binary layouts (SCHEMA_LAYOUT). */
-    uint8_t width; /* bytes of the number, or of a text's length prefix; 0: the text runs to the end */
+    /* size in bytes of a number field, or of a text field's length prefix; 0: the text has no prefix and runs to the end of the
+       record */
+    uint8_t width;
     uint16_t unit; /* the length prefix counts units of this many bytes */
 };
 
@@ -76,7 +83,8 @@ struct schema {
     const char *name;
     enum schema_form form;
     size_t bytes; /* size of the struct */
-    /* number of required fields (missing ones read as zero); 0: all are required, except in SCHEMA_SHORT */
+    /* number of leading fields that a record must have; missing later fields read as zero. 0: all fields are required, except in
+       the form SCHEMA_SHORT, where none is */
     size_t least;
     bool (*sound)(const void *record); /* checks conditions between fields; null: none */
     const struct schema_field *fields;
@@ -97,9 +105,9 @@ enum err schema_write(struct buf *out, const struct schema *schema, const void *
 enum err schema_read(void *out, const struct schema *schema, struct bytes text) MUST_USE;
 /* Like schema_read, for only the next record in the reader. */
 enum err schema_take(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
-/* The next record of a sequence; false: there is none, and the reader has failed. */
+/* Decodes the next record of a sequence. Returns false at the end or at an invalid record, and then marks the reader as failed. */
 bool schema_next(void *out, const struct schema *schema, struct pack_reader *reader) MUST_USE;
-/* True if all fields of a map are empty. */
+/* True if all fields of the record are empty, so that it would be encoded as an empty map. */
 bool schema_empty(const struct schema *schema, const void *record);
 /* Appends a description of the fields, such as "[1, object_id str 1-256, reader bin 32, until_ms uint]". `?` marks an optional
    field, and `...` a repeated one. */
@@ -107,7 +115,8 @@ void schema_describe(struct buf *out, const struct schema *schema);
 
 /* --- declaring, in a header --- */
 #define SCHEMA_FOR(T) SCHEMA_AS(T, T)
-/* Declares a second table for the same struct, which writes some of its members as another record. */
+/* Declares a schema called `name` for struct T, with its write and read functions. Use it to give a struct a second encoding, which
+   may cover only some of its members. */
 #define SCHEMA_AS(name, T)                                                                                                         \
     const struct schema *name##_schema(void);                                                                                      \
     static inline enum err name##_write(struct buf *out, const struct T *from) {                                                   \
@@ -118,7 +127,7 @@ void schema_describe(struct buf *out, const struct schema *schema);
     }                                                                                                                              \
     struct T
 
-/* Declares T_encode() and T_decode() as well, for callers that need the exact error. */
+/* Declares the schema of struct T with the functions T_encode() and T_decode(), for callers that need the exact error code. */
 #define SCHEMA_CODEC_FOR(T)                                                                                                        \
     const struct schema *T##_schema(void);                                                                                         \
     MUST_USE static inline enum err T##_encode(struct buf *out, const struct T *from) {                                            \

@@ -15,7 +15,8 @@
 /* Defines a second table for a struct, or a table for another module's struct. SCHEMA_AS declares it in a header. */
 #define SCHEMA_OF(name, T, ...) SCHEMA_NAMED(name, T, SCHEMA_ARRAY, 0, NULL, __VA_ARGS__)
 #define LAYOUT_OF(name, T, ...) SCHEMA_NAMED(name, T, SCHEMA_LAYOUT, 0, NULL, __VA_ARGS__)
-/* A fixed layout, built from the field macros at the end of this header. */
+/* Defines the schema of struct T with a fixed binary layout instead of MessagePack. Its fields use the macros at the end of this
+   header. */
 #define LAYOUT(T, ...)                    SCHEMA_DEFINE(T, SCHEMA_LAYOUT, 0, NULL, __VA_ARGS__)
 #define LAYOUT_WITH(T, least, check, ...) SCHEMA_DEFINE(T, SCHEMA_LAYOUT, least, check, __VA_ARGS__)
 
@@ -28,25 +29,26 @@
     SCHEMA_FIELD(m, uint8_t * : SCHEMA_PART, .length_at = offsetof(record, length), .length_size = sizeof((record *)0)->length)
 #define RECORD(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_RECORD, .of = T##_schema)
 #define PACKED(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_PACKED, .of = T##_schema)
-/* Limits may be left out: STR(reason), STR(reason, 0, 1024). */
+/* The macros for number and text fields take an optional minimum and maximum: STR(reason), or STR(reason, 0, 1024). */
 #define UINT(m, ...)       SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .limits = {__VA_ARGS__})
 #define STR(m, ...)        SCHEMA_TEXT(m, SCHEMA_STR, .limits = {__VA_ARGS__})
 #define NAME(m, ...)       SCHEMA_TEXT(m, SCHEMA_NAME, .limits = {__VA_ARGS__})
 #define BIN(m, ...)        SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
 #define STR_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_STR, .or_nil = true, .limits = {__VA_ARGS__})
 #define BIN_OR_NIL(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .or_nil = true, .limits = {__VA_ARGS__})
-/* Lists of values; the limits apply to each value. */
+/* Macros that declare a schema field that is a list; the given limits apply to each element of the list. */
 #define UINTS(m, ...) SCHEMA_MANY(m, SCHEMA_UINT, .limits = {__VA_ARGS__})
 #define STRS(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .limits = {__VA_ARGS__})
 #define NAMES(m, ...) SCHEMA_MANY(m, SCHEMA_NAME, .limits = {__VA_ARGS__})
 #define BINS(m, ...)  SCHEMA_MANY(m, SCHEMA_BIN, .limits = {__VA_ARGS__})
 #define RECORDS(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .of = T##_schema)
-/* Lists as the last field, inline without an array of their own: [name, reader, reader...]. */
+/* Macros for a list that is the record's last field, and whose values are written inline, without an array of their own: [name,
+   reader, reader...]. */
 #define STRS_BEHIND(m, ...)  SCHEMA_MANY(m, SCHEMA_STR, .rest = true, .limits = {__VA_ARGS__})
 #define RECORDS_BEHIND(m, T) SCHEMA_MANY(m, SCHEMA_RECORD, .rest = true, .of = T##_schema)
 
 #define NIL SCHEMA_VALUE(SCHEMA_NIL, .name = "reserved")
-/* The bool members from `m` to `last`, as the bits of one number. */
+/* A field that encodes the consecutive bool members from `m` to `last` as the bits of one number. */
 #define BITS(m, last)                                                                                                              \
     SCHEMA_VALUE(_Generic(((record *)0)->m, bool                                                                                   \
                           : SCHEMA_BITS),                                                                                          \
@@ -67,7 +69,7 @@
 #define RECORD_ROWS(m, count, T)   SCHEMA_ROWS(m, count, struct T : SCHEMA_RECORD, .of = T##_schema)
 #define RECORD_SORTED(m, count, T) SCHEMA_ROWS(m, count, struct T : SCHEMA_RECORD, .of = T##_schema, .sorted = true)
 
-/* A member that is written and read by the functions in T_own. */
+/* A field of type struct T with a custom encoding: the struct schema_own named T_own has its write and read functions. */
 #define OWN(m, T) SCHEMA_FIELD(m, struct T : SCHEMA_OWN, .own = &T##_own)
 
 /* --- fields of fixed binary layouts --- */
@@ -78,14 +80,16 @@
 #define U32(m, ...) SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .width = 4, .limits = {__VA_ARGS__})
 #define U64(m, ...) SCHEMA_FIELD(m, SCHEMA_UNSIGNED, .width = 8, .limits = {__VA_ARGS__})
 #define FIXED32(m)  SCHEMA_FIELD(m, uint8_t * : SCHEMA_FIXED, .width = 4)
-/* Texts and other bytes with a length prefix. */
+/* Field macros for texts and other bytes in a fixed layout. The number in a macro's name is the width of the length prefix in
+   bits. */
 #define CHARS8(m)     SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 1)
 #define CHARS16(m)    SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 2)
 #define CHARS32(m)    SCHEMA_FIELD(m, char * : SCHEMA_CHARS, .width = 4)
 #define BIN8(m, ...)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .limits = {__VA_ARGS__})
 #define BIN16(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .limits = {__VA_ARGS__})
 #define BIN32(m, ...) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 4, .limits = {__VA_ARGS__})
-/* IDS8, IDS16: ids of `each` bytes, preceded by their 8-bit or 16-bit count. REST: all remaining bytes. */
+/* Table rows for fields of a fixed binary layout. IDS8 and IDS16: a list of ids of `each` bytes, preceded by its count in 8 or 16
+   bits. REST: a field that takes all remaining bytes of the record. */
 #define IDS8(m, each)  SCHEMA_TEXT(m, SCHEMA_BIN, .width = 1, .unit = each)
 #define IDS16(m, each) SCHEMA_TEXT(m, SCHEMA_BIN, .width = 2, .unit = each)
 #define REST(m, ...)   SCHEMA_TEXT(m, SCHEMA_BIN, .limits = {__VA_ARGS__})

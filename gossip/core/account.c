@@ -37,9 +37,9 @@ bool account_takes_entries(const struct gossip *gossip, const struct peer *peer)
     return !allowance_spent(&member_of(gossip, peer)->entries, gossip->limits.entry_bytes, gossip->monotonic_ms);
 }
 
-/* True if the entry is old enough to be exempt from the daily allowance: a new node, or one that was away, fetches the entries of
-   many days at once. The author chooses the dates, so this exemption ends for good when the member's entries are as large as its
-   payload quota. */
+/* True if the entry is more than a day old, and therefore exempt from the daily allowance: a new node, or one that was away,
+   fetches the entries of many days at once. The author chooses the dates, so this exemption ends for good when the total size of
+   the member's entries exceeds the payload quota. */
 static bool is_history(const struct gossip *gossip, const struct member *member, const struct entry *entry) {
     const bool old = gossip->now_ms > ALLOWANCE_DAY_MS && entry->time_ms < gossip->now_ms - ALLOWANCE_DAY_MS;
     return old && member->entry_bytes <= gossip->payload_quota_bytes;
@@ -50,12 +50,13 @@ void account_entry(struct gossip *gossip, struct peer *peer, const struct entry 
     peer->log.entry_bytes += entry->size;
     member->entry_bytes += entry->size;
     if (peer->member == 0) return;
-    /* The key process tries to decrypt these entries. Its time is not measured, so charge a fixed cost. */
+    /* The key process tries to decrypt entries with epochs or ML-KEM ciphertexts. Its processor time is not measured, so charge the
+       author a fixed cost. */
     if (entry->type == ENTRY_EPOCH || entry->type == ENTRY_KEM_TEXTS) work_charge(gossip, member, COST_OPENING_US);
     if (is_history(gossip, member, entry)) return;
     allowance_charge(&member->entries, gossip->limits.entry_bytes, gossip->monotonic_ms, entry->size);
-    /* The log that exceeds the allowance waits twice as long as the agency's other logs, so that a flooding node cannot starve
-       them. */
+    /* The log whose entry exceeded the agency's allowance is paused twice as long as the logs of the agency's other nodes, so that
+       one flooding node cannot starve the others. */
     const uint64_t wait_ms = allowance_wait_ms(&member->entries, gossip->limits.entry_bytes, gossip->monotonic_ms);
     if (wait_ms > 0) peer->log.resume_ms = gossip->monotonic_ms + 2 * wait_ms;
 }
@@ -71,12 +72,12 @@ bool account_takes_chain(const struct gossip *gossip, const struct peer *sender)
 }
 
 void account_chain(struct gossip *gossip, struct peer *sender, struct member *subject, const struct chain_work *work) {
-    /* A chain that changed something is charged to the agency that it describes, not to the relay. One that changed nothing is
-       charged to its sender. */
+    /* The time for verifying a received chain is charged to the agency that the chain describes if it changed our stored copy, and
+       otherwise to the agency that sent it. */
     struct member *payer = work->changed ? subject : member_of(gossip, sender);
     work_charge(gossip, payer, work->signatures * COST_SIGNATURE_US * (work->longer ? 1 : COST_CHAIN_PASSES));
-    /* Pause only the sending node, not its whole agency, so that a stolen node cannot delay another node that brings its
-       revocation. */
+    /* If the sender's allowance of processor time is used up, pause chains from that node only, not from its whole agency.
+       Otherwise a stolen node could delay the sibling that brings its revocation. */
     if (!work->longer && !account_has_time(gossip, sender)) sender->chain_next_ms = gossip->monotonic_ms + CHAIN_PAUSE_MS;
 }
 

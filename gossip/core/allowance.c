@@ -1,6 +1,7 @@
 #include "gossip/core/allowance.h"
 
-/* The refill from time 0 until `ms`. It may wrap around: only differences are used. */
+/* The total amount by which a daily allowance is refilled from time 0 until `ms`. The result may wrap around: only differences are
+   used. */
 static uint64_t refilled(uint64_t per_day, uint64_t ms) {
     const uint64_t rest_ms = ms % ALLOWANCE_DAY_MS;
     return ms / ALLOWANCE_DAY_MS * per_day + per_day / ALLOWANCE_DAY_MS * rest_ms +
@@ -9,7 +10,7 @@ static uint64_t refilled(uint64_t per_day, uint64_t ms) {
 
 uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
     if (allowance->used == 0) return 0;
-    /* Both ends are counted from time 0, so that frequent charges lose no fractions of the refill. */
+    /* Compute the refill as the difference of two totals since time 0, so that frequent charges lose nothing to rounding. */
     const uint64_t refill = refilled(per_day, now_ms) - refilled(per_day, allowance->at_ms);
     return allowance->used > refill ? allowance->used - refill : 0;
 }

@@ -12,16 +12,17 @@
 
 /* The limits for each other agency, the same for all. 0: no limit. */
 struct allowance_limits {
-    uint64_t disk_bytes;  /* entries, payloads and objects together; beyond it, new payloads are refused */
+    /* disk space for an agency's entries, payloads and objects together; beyond it, new payloads are refused */
+    uint64_t disk_bytes;
     uint64_t entry_bytes; /* bytes of log entries per day */
-    uint64_t work_us;     /* processor time per day */
+    uint64_t work_us;     /* processor time, in microseconds per day, that this node may spend on one other agency's data */
 };
 
 /* The used part of one daily allowance. All zeros means that nothing is used. */
 struct allowance {
     uint64_t used;  /* the amount used as of `at_ms`; may exceed the limit */
     uint64_t at_ms; /* monotonic time at which `used` was last updated */
-    bool reached;   /* the limit was reached, and less than half of it has come back since */
+    bool reached;   /* the allowance was used up, and less than half of it has been refilled since */
 };
 
 uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms);

@@ -50,8 +50,8 @@ static int compare(const void *a, const void *b) {
     return (left > right) - (left < right);
 }
 
-/* Computes the median of the partners' times. With an even number, the middle value nearer to this clock is used, so this clock
-   breaks the tie. */
+/* Computes the median of the times that partners reported. If their number is even, it takes the middle value that is nearer to
+   this node's clock. */
 static void words_look(struct clocks *clocks) {
     int64_t ahead_ms[CLOCKS_WORDS_MAX];
     clocks->told = clocks->differ = 0;
@@ -74,7 +74,8 @@ bool clocks_evaluate(struct clocks *clocks, uint64_t clock_ms, uint64_t monotoni
     words_look(clocks);
     clocks->known = clocks->told > 0 && clocks->told >= (partners < CLOCKS_QUORUM ? partners : CLOCKS_QUORUM);
     bool agreed = clocks->known && clocks_alike(clocks->partners_ms);
-    /* A single partner cannot keep this clock unconfirmed for ever, and cannot undo a confirmation. */
+    /* Our clock is outvoted only if at least two partners and the median disagree with it. So a single partner cannot keep it
+       unconfirmed for ever, or undo its confirmation. */
     bool outvoted = clocks->differ > 1 && !clocks_alike(clocks->partners_ms);
     clocks->why = clocks->known || outvoted ? CLOCKS_APART : CLOCKS_SILENT;
     if (!outvoted && clocks->settled) clocks->why = CLOCKS_SETTLED;
@@ -91,7 +92,8 @@ uint64_t clocks_erase_ms(const struct clocks *clocks, uint64_t clock_ms, uint64_
     if (clocks_jumped(clocks, clock_ms, monotonic_ms)) return 0;
     if (clocks->confirmed) return clock_ms;
     if (clocks->waited_ms < CLOCKS_LAW_MS) return 0;
-    /* Here at least two partners disagree with this clock. With three, their time is used; with two, the earlier of theirs and
+    /* This node's clock is unconfirmed, and at least two partners disagree with it. Choose the time by which expired objects are
+       erased: the partners' median if three or more reported a time; if only two did, the earlier of the partners' time and
        ours. */
     bool theirs = clocks->told >= CLOCKS_QUORUM || clocks->partners_ms < 0;
     return theirs ? clock_ms + (uint64_t)clocks->partners_ms : clock_ms;
@@ -117,10 +119,12 @@ uint64_t clocks_date_ms(const struct clocks *clocks, uint64_t clock_ms) {
 }
 
 uint64_t clocks_renew_ms(const struct clocks *clocks, const struct agency_node *node, uint64_t clock_ms) {
-    /* A wrongly dated certificate locks nobody out, because the earlier ones stay valid. So one partner's time is enough. */
+    /* Date the new certificate by the best estimate of the time, even if that rests on a single partner's report. A wrong date
+       locks nobody out, because the node's earlier certificates stay valid. */
     uint64_t now_ms = clocks_best_ms(clocks, clock_ms);
     const struct agency_term term = agency_node_term(node, now_ms);
-    /* The released version uses only the newest certificate, so a misdated one must be followed by another. */
+    /* This node has a valid certificate, but its newest one is wrongly dated. Peers of the first release look only at the newest
+       certificate, so a new one must be issued now. */
     if (agency_node_valid(node, now_ms) && term.not_before_ms != node->not_before_ms) return now_ms;
     uint64_t left_ms = clocks->confirmed ? CLOCKS_RENEW_MS : clocks->told > 0 ? CLOCKS_LATE_MS : 0;
     return term.not_after_ms <= now_ms + left_ms ? now_ms : 0;

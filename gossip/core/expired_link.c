@@ -14,7 +14,8 @@ void expired_link_recheck(struct gossip *gossip, struct link *link) {
     const struct peer *peer = overlay_peer(gossip, link);
     if (!peer) return;
     if (!expired_link_with(gossip, peer)) {
-        /* the TAGS messages sent so far covered only the two linked agencies, so they must be sent again */
+        /* While a certificate on this link was expired, the peer was told only about the chains of the two linked agencies. No
+           certificate is expired now, so have the summaries of all agencies' chains (a TAGS message) sent again. */
         link->generation_tags = 0;
         overlay_link_open(gossip, link);
     } else if (gossip->monotonic_ms - link->trust_told_ms >= TRUST_DELAY_MS) {

@@ -19,7 +19,8 @@ static inline bool expired_link_accepts(enum message_kind kind) {
 }
 /* True if the certificate chain of agency `member` may be sent on this link, on which a certificate may have expired. */
 bool expired_link_sends_chain(const struct gossip *gossip, const struct link *link, size_t member);
-/* Call when a chain has grown. The link opens if both certificates are now valid; otherwise the new records are sent. */
+/* Call for a link that is restricted by an expired certificate, when a chain has grown. The link opens fully if both nodes'
+   certificates are now valid; otherwise the chain's new records are sent to the peer. */
 void expired_link_recheck(struct gossip *gossip, struct link *link);
 
 #endif

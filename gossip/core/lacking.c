@@ -10,7 +10,7 @@ void lacking_free(struct lacking *lacking) {
     *lacking = (struct lacking){0};
 }
 
-/* Index of the first row with a number of at least `seq`. */
+/* Index of the first lacking payload whose entry number is at least `seq`. */
 static size_t row_at(const struct lacking *lacking, uint64_t seq) {
     size_t low = 0, high = lacking->count;
     while (low < high) {

@@ -12,33 +12,39 @@ enum lack {
     LACK_REFUSED = 1,    /* refused because its author's agency is over its disk quota */
     LACK_ENDED = 2,      /* removed here before its expiry date: by retention, erasure, or a group's end */
     LACK_UNREADABLE = 3, /* stored and addressed to this node, but not fully readable by it */
-    LACK_KINDS = 4,      /* values from here on belong to later versions */
+    LACK_KINDS = 4,      /* this value and higher ones are reserved for reasons that later versions of Comity add */
     LACK_LOOKING = 255   /* the reasons are not all known yet, because the store is still being scanned */
 };
 
 struct lacking_row {
     uint64_t seq;
-    uint64_t expires_ms; /* the author's expiry date: after it the payload is not missing */
+    uint64_t expires_ms; /* the expiry date that the author gave the payload; after it, the payload no longer counts as lacking */
     uint8_t why;         /* the reason, an enum lack */
-    bool closed;         /* report this row only to the payload's author, because others would learn who reads what */
+    /* report this missing payload only to its author, because other nodes would learn from the report who reads what */
+    bool closed;
 };
 
 /* The payloads of one log that this node lacks. Initialise with zeros. */
 struct lacking {
     struct lacking_row *rows; /* sorted by entry number, without duplicates; at most LIMIT_LACKING_PER_LOG */
     size_t count, capacity;
-    uint64_t more_from; /* rows from this number on did not fit, so the log must be scanned again; 0: none */
+    /* lacking payloads from this entry number on did not fit into `rows`, so the log must be scanned again from there; 0: all
+       fit */
+    uint64_t more_from;
 };
 
 void lacking_free(struct lacking *lacking);
 /* Records a lacking payload. Returns true if its entry number is new; an existing row gets the new reason. If there is no room or
-   memory, only `more_from` records the row. */
+   memory, the row is dropped, and `more_from` notes where the log must be scanned again. */
 bool lacking_add(struct lacking *lacking, const struct lacking_row *row);
-/* Removes a row and returns its reason; 0: there was no such row. */
+/* Forgets that the payload of entry `seq` is lacking, and returns the recorded reason (enum lack); 0: it was not recorded as
+   lacking. */
 uint8_t lacking_remove(struct lacking *lacking, uint64_t seq);
-/* Removes expired rows, and rows from `seq` on (0: none). */
+/* Prunes the list of a log's payloads that this node lacks: drops those that have expired and, unless `seq` is 0, those from entry
+   number `seq` on. */
 void lacking_prune(struct lacking *lacking, uint64_t now_ms, uint64_t seq);
-/* Counts the rows for each reason. Without `author`, rows that only the log's author may learn of are left out. */
+/* Counts the lacking payloads for each reason. If `author` is false, payloads whose lack only the log's author may learn of are
+   left out. */
 void lacking_sums(const struct lacking *lacking, uint64_t now_ms, bool author, uint64_t sums[static LACK_KINDS]);
 
 #endif

@@ -25,7 +25,8 @@ struct clocks *gossip_clocks(struct gossip *gossip, uint64_t now_ms, uint64_t mo
     gossip->clock_set = gossip->clock_set || (begun && clocks_jumped(clocks, now_ms, monotonic_ms));
     for (size_t i = 0; i < gossip->links.end; i++) word_hear(gossip, &gossip->links.list[i], monotonic_ms);
     clocks_evaluate(clocks, now_ms, monotonic_ms, gossip->peers.member_count - 1);
-    /* While the clock was ahead, valid payloads were treated as expired: look for them again. */
+    /* The wall clock was set back. While it was ahead, valid payloads were treated as expired, so scan all logs for missing
+       payloads again. */
     for (size_t i = 0; begun && clocks->apart_ms < before_ms - (int64_t)CLOCKS_APART_MS && i < gossip->peers.count; i++) {
         gossip->peers.list[i]->log.rescan = true;
         sync_active(gossip, i);
@@ -37,7 +38,8 @@ void own_clock_step(struct gossip *gossip) {
     gossip_clocks(gossip, gossip->now_ms, gossip->monotonic_ms);
     if (!gossip->clock_set) return;
     gossip->clock_set = false;
-    /* HELLO reports the time once for each link, so partners use the old time until there is a new link. */
+    /* Our clock was set. A node reports its time only in the HELLO that opens a link, so drop the links: partners learn the new
+       time when they reconnect. */
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
         if (link->number != 0 && features_told(gossip->instance)) overlay_drop(gossip, link, "this node's clock was set");

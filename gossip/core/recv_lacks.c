@@ -24,7 +24,8 @@ void lacks_over(struct gossip *gossip, struct peer *peer, uint64_t seq) {
     if (lacking_remove(&peer->log.lacking, seq) == LACK_REFUSED) member->payloads_refused -= member->payloads_refused > 0;
 }
 
-/* When the quota has room for a payload of any size again, refused payloads are reconsidered, oldest first. */
+/* Once the author's disk quota has room for a payload of any size again, the payloads that were refused for lack of room are wanted
+   again, oldest first. */
 static void refused_again(struct gossip *gossip, struct peer *peer) {
     struct lacking *lacking = &peer->log.lacking;
     uint64_t quota = gossip->payload_quota_bytes;
@@ -76,7 +77,8 @@ static void pair_put(struct wire_pair *pair, const uint8_t *tag, uint64_t count,
     pair->number = count << 8 | why;
 }
 
-/* Appends one log's counts of lacking payloads, by reason, to `pairs`. Returns their total. */
+/* Counts the payloads of one log that this node lacks, and appends to `pairs`, the rows of a report to a peer, one row for each
+   reason why payloads are lacking. Returns the total number lacking. */
 static uint64_t log_pairs(struct gossip *gossip, struct link *link, size_t index, bool author, struct wire_pair *pairs,
                           uint32_t *count) {
     const struct log *log = &gossip->peers.list[index]->log;
@@ -91,7 +93,8 @@ static uint64_t log_pairs(struct gossip *gossip, struct link *link, size_t index
     return lacking;
 }
 
-/* Appends a LACK_LOOKING row if any common log is still being scanned. */
+/* If a log that both linked nodes hold is still being scanned for missing payloads, appends a LACK_LOOKING row, which tells the
+   peer that the report is incomplete. */
 static void looking_pair(struct gossip *gossip, struct link *link, struct wire_pair *pairs, uint32_t *count) {
     for (size_t i = 0; i < link->log_count && *count < LIMIT_PAIRS; i++) {
         const struct log *log = &gossip->peers.list[i]->log;
@@ -100,11 +103,14 @@ static void looking_pair(struct gossip *gossip, struct link *link, struct wire_p
                                  : NULL;
         if (!tag) continue;
         pair_put(&pairs[(*count)++], tag, 1, LACK_LOOKING);
-        return; /* one LACK_LOOKING row is enough */
+        /* one row of kind LACK_LOOKING is enough to tell the peer that this node is still scanning its logs, so that its report of
+           lacking payloads is incomplete */
+        return;
     }
 }
 
-/* An unrequested report is sent again only if it has changed. */
+/* True if this report of lacking payloads is to be sent: the peer asked for it, or it differs from the last one sent on this
+   link. */
 static bool news(struct link *link, const struct buf *message, uint32_t count, bool asked) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-lacks", bytes_of_buf(message), bytes_of(NULL, 0));

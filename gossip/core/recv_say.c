@@ -9,7 +9,9 @@ void say_send(struct gossip *gossip, const struct event *event) {
     bool asked = event->kind == EVENT_SAY;
     if (!peer || peer == gossip->self) return;
     if (!link) {
-        if (!asked) return; /* drop the statement; the peer sends it again on its next link */
+        /* The event asks to confirm (SAID) a statement that the peer sent, but the link is gone. Drop the confirmation: the peer
+           sends the statement again on the next link. */
+        if (!asked) return;
         peer->wanted = gossip->wanted = true;
         if (gossip->overlay_due_ms > gossip->monotonic_ms) gossip->overlay_due_ms = gossip->monotonic_ms;
         gossip_due(gossip, gossip->overlay_due_ms);
@@ -39,7 +41,7 @@ enum err recv_say(struct gossip *gossip, struct link *link, struct message *mess
     if (!bucket_take(&link->bytes, gossip->monotonic_ms, message->say.item.size, LIMIT_RATE_BYTES_PER_S, LIMIT_RATE_BYTES_BURST))
         return ERR_LIMIT;
     const struct peer *peer = overlay_peer(gossip, link);
-    /* over its allowance: send no confirmation, so that the sender repeats the statement later */
+    /* the sender's agency is over its allowance: do not confirm the statement, so that the sender repeats it later */
     if (peer && !account_takes_entries(gossip, peer)) return OK;
     return heard(gossip, link, message, ACTION_HEARD);
 }

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* the most blocks remembered for the agency's other nodes: four times what a node remembers of its own */
+/* the most direct blocks of sibling nodes that this node keeps track of: four times the limit for its own direct blocks */
 #define LIMIT_SISTER_BLOCKS 4096
 
 void sister_free(struct gossip *gossip) {

@@ -9,8 +9,10 @@ struct policy_score {
     bool given;
     unsigned half_life_days[OBSERVABLE_KIND_COUNT]; /* days after which a report is worth half; at least 1 */
     unsigned unsaid;                                /* the confidence of an object that states none, 0 to 100 */
-    unsigned seen;                                  /* each agency that saw the value closes this percentage of the gap to 1 */
-    unsigned seen_max;                              /* the most agencies whose sightings of a value count towards its score */
+    /* each agency that reports a sighting of the value raises its score by this percentage of the remaining distance to the
+       maximum */
+    unsigned seen;
+    unsigned seen_max; /* the most agencies whose sightings of a value count towards its score */
     /* Each agency that reports a false positive lowers the score by this percentage. */
     unsigned false_positive;
 };

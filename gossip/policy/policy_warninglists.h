@@ -17,7 +17,8 @@ struct policy_warninglist {
 
 struct policy_warninglists {
     char folder[POLICY_WARNINGLISTS_FOLDER]; /* path of the folder with MISP's warninglists; "": none is set */
-    /* enables every list in the folder to flag values, except lists that are configured by name */
+    /* use every MISP warninglist in the folder to flag matching values for review; lists that the policy file configures by name
+       keep their own setting */
     bool all;
     struct policy_warninglist lists[POLICY_WARNINGLISTS_MAX];
     size_t count;

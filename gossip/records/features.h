@@ -8,8 +8,9 @@
 
 #include <string.h>
 
-/* The features field of the HELLO message is these 8 bytes, then 64 bits: the minutes since 1970 by the sender's clock in the upper
-   half (0: not told), features in the lower one. The released version fills it with random bytes, and announces nothing. */
+/* The features field of the HELLO message begins with these 8 bytes. 64 bits follow: the upper half has the minutes since 1970 by
+   the sender's clock (0: not reported), and the lower half the feature bits. The first release fills the whole field with random
+   bytes, and so announces no features. */
 #define FEATURES_MARK        "comity+f"
 #define FEATURES_MARK_BYTES  8
 #define FEATURES_FIELD_BYTES 16
@@ -21,12 +22,16 @@
 #define FEATURE_LACKS        2u
 #define FEATURE_PERSON_KINDS 16u /* the node understands the kinds of requests for information that concern persons */
 #define FEATURE_KEPT         32u /* the node understands recall receipts that say that the object is kept as evidence */
-/* the node understands chains with a charter (root-signed list of nodes), and the matching TRUST and TAGS */
+/* the node understands chains with a charter (root-signed list of nodes), and the forms of the TRUST and TAGS messages that go with
+   them */
 #define FEATURE_CHARTERS 64u
 /* the node accepts SAY messages: receipts sent directly over the link, so that no log shows who answered */
-#define FEATURE_SAY        128u
-#define FEATURE_GIVES_BACK 256u /* returns to an agency's new node what another of its nodes had sealed to this node */
-/* the node supports SAY sessions that use a pre-shared key, and `pre_shared_key` in the policy file */
+#define FEATURE_SAY 128u
+/* the node returns epoch secrets and direct blocks to the agency that wrote them, so that the successor of a lost node gets them
+   back */
+#define FEATURE_GIVES_BACK 256u
+/* the node can protect statements sent directly over a link (SAY) with a pre-shared key, and understands `pre_shared_key` in the
+   policy file */
 #define FEATURE_STRENGTH 512u
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \

@@ -1,5 +1,5 @@
-/* forms: which features a reader must have announced (features.h) to open an item in full. All that the released version reads
-   needs none. */
+/* forms: which features a reader must have announced (features.h) to read an item in full. Items that the first release can read
+   need no feature. */
 #ifndef GOSSIP_FORMS_H
 #define GOSSIP_FORMS_H
 

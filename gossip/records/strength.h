@@ -5,10 +5,12 @@
 
 #include <stdbool.h>
 
-/* These values are stored on disk; do not renumber them. */
-#define STRENGTH_X25519    0u
-#define STRENGTH_ML_KEM    1u
-#define STRENGTH_PRESHARED 2u /* a key pre-shared with the reader's agency; for the author's own nodes, the agency's secret */
+/* Bits for the kinds of keys that protect an epoch's secret. They are stored on disk; do not renumber them. */
+#define STRENGTH_X25519 0u
+#define STRENGTH_ML_KEM 1u
+/* strength bit: the epoch's secret is also protected by a key pre-shared with the reader's agency; between nodes of one agency,
+   that key is the agency's own secret */
+#define STRENGTH_PRESHARED 2u
 #define STRENGTH_ALL       (STRENGTH_ML_KEM | STRENGTH_PRESHARED)
 
 static inline bool strength_covers(unsigned strength, unsigned needed) { return (strength & needed) == needed; }

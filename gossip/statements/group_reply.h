@@ -14,11 +14,13 @@ enum group_answer { GROUP_JOINS = 1, GROUP_LEAVES = 2 };
 struct group_reply {
     uint8_t group_id[HASH_BYTES];
     enum group_answer answer;
-    uint64_t at_ms; /* time of the reply; a removal that results gets this date, so that every admin writes the same record */
+    /* time of the reply; if the reply removes the member from the group, the removal gets this date, so that every admin writes the
+       same record */
+    uint64_t at_ms;
 };
 SCHEMA_FOR(group_reply);
 
-/* A group's link to an agreement and a case. The latest one applies. */
+/* A statement that ties a group to an agreement and a case reference. Of several such statements, the latest applies. */
 struct group_link {
     uint8_t group_id[HASH_BYTES];
     uint64_t at_ms;

@@ -9,7 +9,7 @@
 #define HEIR_TYPE "comity-epochs-heir"
 
 struct heir {
-    uint64_t since_ms; /* the successor requests epochs from this time on */
+    uint64_t since_ms; /* the successor asks authors to send it the secrets of their epochs from this time on */
     uint8_t lost[NODE_ID_BYTES];
     uint8_t signature[SIGN_BYTES];
 };

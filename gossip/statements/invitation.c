@@ -13,7 +13,9 @@
 static const char alphabet[] = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 #define GROUP_CHARS 4
-#define CHECK_BITS  2 /* spare bits of the 26 characters, used as a checksum: catches three of four typing errors */
+/* The 26 characters of an invitation code have this many bits to spare beside the secret. They hold a checksum, which catches three
+   of four typing errors. */
+#define CHECK_BITS 2
 
 static unsigned check_of(const uint8_t secret[static INVITATION_SECRET_BYTES]) {
     uint8_t hash[HASH_BYTES];
@@ -187,7 +189,8 @@ enum err invitation_read(struct invitation_message *out, const struct invitation
     return differs == 0 ? OK : ERR_HASH;
 }
 
-/* A message has a card only if its kind needs one. A guest requests an introduced card with a message that has none. */
+/* Checks that an invitation message has a card if its kind is INVITATION_CARD, and that no other kind except INVITATION_INTRODUCED
+   has one. An INVITATION_INTRODUCED without a card is the guest's request for an introduced agency's card. */
 static bool sound(const void *record) {
     const struct invitation_message *message = record;
     return message->card.size > 0 ? message->kind <= INVITATION_INTRODUCED : message->kind != INVITATION_CARD;

@@ -36,7 +36,9 @@ enum err invitation_code_read(struct invitation_code *out, struct bytes text,
 struct invitation_keys {
     uint8_t host_secret[32], host_public[32];   /* CURVE keys of the inviting listener */
     uint8_t guest_secret[32], guest_public[32]; /* CURVE keys of the invited side, which the listener admits */
-    uint8_t seal[32];                           /* the key for message checksums; it cannot be derived from the CURVE keys */
+    /* the key for the checksums of the invitation's messages; it cannot be derived from the CURVE keys of the invitation's
+       connection */
+    uint8_t seal[32];
 };
 
 void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[static INVITATION_SECRET_BYTES]);
@@ -45,22 +47,26 @@ void invitation_keys_make(struct invitation_keys *out, const uint8_t secret[stat
 
 enum invitation_kind {
     INVITATION_CARD = 1,   /* the guest sends its card, and the host answers with its own */
-    INVITATION_INTRODUCED, /* from the host: a partner's card, for the guest to pin too */
+    INVITATION_INTRODUCED, /* sent by the inviting agency: the card of one of its partners, for the invited agency to pin too */
     INVITATION_AGREED,     /* from the guest: it will pin the host's card; from the host: it has pinned the guest's */
-    INVITATION_PINNED,     /* from the guest: it has pinned the host's card; the host's answer: the code is used up */
-    INVITATION_REFUSED     /* the sender refuses; the message's `text` has the reason */
+    /* message kind: the guest says that it has pinned the inviting node's card; the inviting node answers with the same kind to say
+       that the invitation code is used up */
+    INVITATION_PINNED,
+    INVITATION_REFUSED /* the sender refuses; the message's `text` has the reason */
 };
 
 struct invitation_message {
     unsigned kind;
     struct bytes card;
     uint8_t sum[HASH_BYTES]; /* keyed hash of the sender's role, the card and all other fields */
-    uint32_t more;           /* with the host's card: the number of introduced cards that follow */
-    struct bytes text;       /* the reason for a refusal; with an introduced card, the host's name for that agency */
+    /* in the message with the inviting agency's card: the number of its partners' cards that it offers as introductions */
+    uint32_t more;
+    /* in a refusal: the reason; in a message that introduces a partner's card: the inviting agency's name for that partner */
+    struct bytes text;
 };
 SCHEMA_FOR(invitation_message);
 
-/* Appends the message with its checksum, which requires knowing the code. */
+/* Appends an invitation message with its keyed checksum, which only someone who knows the invitation code can compute. */
 enum err invitation_write(struct buf *out, const struct invitation_keys *keys, bool by_host, struct invitation_message *message);
 /* Decodes a message and verifies its checksum. ERR_FORMAT, ERR_RANGE: it is malformed. ERR_HASH: it is not from the other side, or
    its sender does not know the code. */

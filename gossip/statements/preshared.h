@@ -5,8 +5,8 @@
 #include "gossip/codec/schema.h"
 
 #define PRESHARED_TYPE "comity-preshared"
-/* The same statement about the agency's secret. It needs a type of its own, because the author's agency reads every statement,
-   also those that are meant for a partner. */
+/* The type of the statement by which a node tells its siblings whether it holds the key pre-shared within their agency. It needs a
+   type of its own: siblings also read the statements about keys pre-shared with partners, and must tell the two apart. */
 #define PRESHARED_OWN_TYPE "comity-agency-secret"
 
 struct preshared_word {

@@ -9,7 +9,8 @@
 #define RENEWAL_TYPE "comity-renewal"
 
 struct renewal {
-    uint64_t seq; /* of the block's entry, in the log of the node that sends the statement */
+    /* sequence number of the entry whose block holds the renewed items, in the log of the node that sends this statement */
+    uint64_t seq;
     uint64_t listed_ms;
     struct bytes items; /* item i of the block is renewed if bit i % 8 of byte i / 8 is set, counted from the lowest bit */
 };

@@ -16,17 +16,24 @@ enum access_file {
     ACCESS_CLIENTS = 2,
     ACCESS_USERS = 3,
     ACCESS_FILE_END,
-    ACCESS_PIN = 127,          /* not a file: marks a grant of access as the pinning of a partner (node/engine/sharing/origins.h) */
+    /* not a file: the kind of grant under which the pinning of a partner is recorded (node/engine/sharing/origins.h) */
+    ACCESS_PIN = 127,
     ACCESS_SUBSCRIPTION = 128, /* the definitions of subscriptions (node/engine/query/subscription_share.c) */
-    ACCESS_TAKER = 129,        /* which node has the valid read position of a subscription */
+    ACCESS_TAKER = 129,        /* not a file: the record of which node of the agency holds a subscription's valid read position */
     ACCESS_HELD = 130,         /* decisions about quarantined values (node/engine/query/held_share.c) */
-    ACCESS_MATTER = 131,       /* node/engine/matters/: which matters were acknowledged */
+    ACCESS_MATTER = 131,       /* data shared among the agency's nodes: which matters were acknowledged (node/engine/matters/) */
     ACCESS_POLICY = 132,       /* the policy file (node/engine/sharing/shared_policy.c) */
-    ACCESS_HISTORY = 133,      /* node/engine/sharing/history.c: since when each node has objects */
-    ACCESS_HOLD = 134,         /* node/engine/evidence/hold_share.c: court orders to keep data */
-    ACCESS_LIMIT = 135,        /* node/engine/trust/trust_pins.c: introduced partners that no person has accepted */
-    ACCESS_SUSPENDED = 136,    /* grants of access that are suspended (node/engine/sharing/suspensions.c) */
-    ACCESS_STOLEN = 137,       /* which node has reviewed the access granted by which stolen node */
+    /* not a file: the time at which each of the agency's nodes stored its first object (node/engine/sharing/history.c) */
+    ACCESS_HISTORY = 133,
+    /* data shared among the agency's nodes: evidence holds, which are court orders to keep objects
+       (node/engine/evidence/hold_share.c) */
+    ACCESS_HOLD = 134,
+    /* data shared among the agency's nodes: which partners were pinned on an introduction and have not been accepted by a person
+       (node/engine/trust/trust_pins.c) */
+    ACCESS_LIMIT = 135,
+    ACCESS_SUSPENDED = 136, /* grants of access that are suspended (node/engine/sharing/suspensions.c) */
+    /* not a file: the record of which of the agency's nodes has reviewed the grants that a stolen node made */
+    ACCESS_STOLEN = 137,
     ACCESS_PLAIN_END
 };
 
@@ -34,7 +41,7 @@ struct access_kind {
     const char *name; /* the file's name in the node's directory */
     size_t bytes_max;
     unsigned key_fields; /* the number of leading fields that identify a line; the others may change */
-    bool second_once;    /* no two lines may have the same second field */
+    bool second_once;    /* each line of this access file must have a different value in its second field */
 };
 /* Describes an access file by its number; null if only a later version of Comity knows it. */
 const struct access_kind *access_kind(uint64_t file);
@@ -44,7 +51,8 @@ const struct access_kind *access_kind(uint64_t file);
 enum err access_hold(int *fd, const char *dir, bool wait) MUST_USE;
 void access_let_go(int *fd);
 
-/* Reads the next line; false at the end. *elsewhere: the line came from another node. */
+/* Takes the next line off `text`, the contents of an access file; false at the end. *elsewhere: the line was received from another
+   node of the agency. */
 bool access_next(struct bytes *line, bool *elsewhere, struct bytes *text);
 /* Returns the line's first `fields` fields, with the tabs between them. */
 struct bytes access_key(struct bytes line, unsigned fields);

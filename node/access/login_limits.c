@@ -1,6 +1,7 @@
 #include "node/access/login_limits.h"
 
-#define WAYS 8 /* the table of buckets is set-associative: a key may use any of this many slots */
+/* number of slots of the hash table in which the rate-limit counter for one key may be placed (the table is set-associative) */
+#define WAYS 8
 
 static const struct {
     uint32_t tries, every_ms; /* burst size, and the interval at which one try is regained */

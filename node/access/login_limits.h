@@ -8,14 +8,18 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define LOGIN_LIMITS_PLACES 2048 /* token buckets of each kind; when they run out, the one with the most attempts left is reused */
+/* number of rate-limit counters (token buckets) for each of addresses, accounts and browsers; when all are in use, the one with the
+   most login attempts left is reused */
+#define LOGIN_LIMITS_PLACES 2048
 
 enum login_limit { LOGIN_ADDRESS, LOGIN_ACCOUNT, LOGIN_DEVICE, LOGIN_LIMIT_COUNT };
 
 struct login_bucket {
     uint64_t key; /* hash of the address, account or browser; 0: the bucket is free */
     uint64_t at_ms;
-    uint32_t tries_ms; /* remaining attempts, as the milliseconds needed to earn them */
+    /* the login attempts left in this rate-limiting bucket, measured in time: each attempt is worth the milliseconds that it takes
+       to refill one attempt */
+    uint32_t tries_ms;
 };
 struct login_limits {
     struct login_bucket buckets[LOGIN_LIMIT_COUNT][LOGIN_LIMITS_PLACES];
@@ -28,11 +32,11 @@ struct login_try {
     uint64_t device;  /* hash that identifies the browser; 0: it has not logged in to this account before */
 };
 
-/* How long this attempt must wait; 0: it may proceed now. */
+/* Returns how many milliseconds this login attempt must wait because of the rate limits; 0: it may proceed now. */
 uint64_t login_limits_wait(struct login_limits *limits, const struct login_try *by, uint64_t now_ms);
-/* Uses up one try. An attempt that should have waited is refused, and costs nothing. */
+/* Charges one login attempt to its rate limits. If the attempt is over a limit, returns false and charges nothing. */
 bool login_limits_take(struct login_limits *limits, const struct login_try *by, uint64_t now_ms);
-/* The login succeeded: returns its try to the buckets. */
+/* Call after a successful login: refunds the attempt to the token buckets, so that only failed logins are limited. */
 void login_limits_good(struct login_limits *limits, const struct login_try *by);
 
 #endif

@@ -1,5 +1,6 @@
-/* login_turn: one passphrase is hashed at a time, because each takes 64 MiB. Strangers can ask for that work from many addresses,
-   so a browser that has proved itself, by an earlier login or by a link, waits for its turn, and goes before all of them. */
+/* login_turn: lets only one login at a time hash its passphrase, because each hash takes 64 MiB. Strangers can attempt logins from
+   many addresses, so a browser that is known from an earlier login or a login link may wait for its turn, and goes before all
+   strangers. */
 #ifndef NODE_LOGIN_TURN_H
 #define NODE_LOGIN_TURN_H
 
@@ -9,13 +10,15 @@
 
 struct login_turn {
     pthread_mutex_t lock;
-    atomic_uint waiting; /* number of waiting logins from known browsers */
+    /* number of logins that wait for their turn to hash a passphrase; only browsers known from an earlier login or a login link may
+       wait */
+    atomic_uint waiting;
 };
 #define LOGIN_TURN_INIT                                                                                                            \
     { PTHREAD_MUTEX_INITIALIZER, 0 }
 
-/* Takes the lock for hashing a passphrase. A `known` browser waits for it; for any other, returns false if the lock is taken or
-   awaited. */
+/* Takes the lock that lets only one passphrase be hashed at a time. If the browser is `known` (from an earlier login or a link),
+   waits for the lock. Otherwise returns false if the lock is taken or a known browser is waiting for it. */
 bool login_turn_take(struct login_turn *turn, bool known);
 void login_turn_end(struct login_turn *turn);
 

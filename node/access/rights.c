@@ -10,7 +10,7 @@
 /* How two values of a field in an access file are compared, to tell which grants more. */
 enum order {
     ORDER_END,
-    ORDER_IDENTITY, /* says who is admitted: any change admits somebody else */
+    ORDER_IDENTITY, /* the field identifies who gets access, so any change grants access to somebody new */
     ORDER_SECRET,   /* a credential: any new value admits whoever knows it; "-" admits nobody */
     ORDER_LINK,     /* a one-time login link: its holder can set the user's passphrase, at any node */
     ORDER_LABEL,
@@ -18,13 +18,17 @@ enum order {
     ORDER_NUMBER,
     ORDER_EXPIRY, /* an expiry time: later grants more, and 0 means never */
     ORDER_LETTERS,
-    ORDER_NAMES,       /* a comma-separated list of names; "*" is all names, "-" is none */
-    ORDER_COLLECTIONS, /* a list like ORDER_NAMES, in which "all" includes the collection of each label */
+    ORDER_NAMES, /* a comma-separated list of names; "*" is all names, "-" is none */
+    /* a comma-separated list of the collections that may be read; it is compared like ORDER_NAMES, except that "all" includes the
+       collection of each TLP label */
+    ORDER_COLLECTIONS,
 };
 
 struct column {
     enum order order;
-    const char *heading; /* the field's name in descriptions for people; null: the field is not shown */
+    /* the name under which this field of an access file's line is shown when a grant is described to a person; null: the field is
+       not shown */
+    const char *heading;
 };
 
 static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
@@ -65,7 +69,8 @@ struct versions {
     bool link_made; /* the change being undone gave the user a new one-time login link */
 };
 
-/* Secrets are hexadecimal. A node that rewrites the file changes upper case to lower case. */
+/* Compares two hexadecimal secrets, ignoring case, because a node that rewrites the access file changes upper case to lower
+   case. */
 static bool same_secret(struct bytes one, struct bytes other) {
     return one.size == other.size &&
            (one.size == 0 || strncasecmp((const char *)one.data, (const char *)other.data, one.size) == 0);
@@ -80,7 +85,8 @@ static bool link_made(enum access_file file, struct bytes before, struct bytes a
     return false;
 }
 
-/* Maps a field's value to a number that is higher the more it grants. An unparsable value ranks highest. */
+/* Converts one field of a token's or user's rights (a label, role, number or expiry time) to a number that is higher the more
+   access the field grants. An unparsable value ranks highest. */
 static uint64_t rank(enum order order, struct bytes text) {
     enum tlp label;
     enum user_role role;
@@ -124,7 +130,8 @@ static void names_common(struct buf *out, enum order order, struct bytes one, st
 
 static bool has_letter(struct bytes text, uint8_t letter) { return text.size > 0 && memchr(text.data, letter, text.size); }
 
-/* Appends the field without the rights that the change added. Returns false if the whole line has to be removed. */
+/* Undoes a grant in one field of an access line: appends the field's present value without the rights that the granting change
+   added. Returns false if the whole line has to be removed. */
 static bool field_take_back(struct buf *out, enum order order, const struct versions *field) {
     const size_t start = out->size;
     const bool changed = !bytes_equal(field->before, field->after);
@@ -136,7 +143,8 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
         break;
     case ORDER_SECRET:
     case ORDER_LINK:
-        /* Clear the credential instead of restoring the earlier one, which may have been replaced because it had leaked. */
+        /* When a change to a secret or login link is taken back, clear the credential instead of restoring the earlier one, which
+           may have been replaced because it had leaked. */
         if (same_secret(field->now, field->after) ? changed : order == ORDER_SECRET && field->link_made) kept = bytes_of_text("-");
         break;
     case ORDER_LABEL:

@@ -86,7 +86,7 @@ void users_free(struct users *users) {
 
 /* --- looking up, adding, removing --- */
 
-/* The index at which the name is, or would be inserted. */
+/* Returns the index of the user with this name in the sorted list, or the index at which that user would be inserted. */
 static size_t place_of(const struct users *users, struct bytes name) {
     size_t low = 0, high = users->count;
     while (low < high) {
@@ -140,8 +140,9 @@ void users_remove(struct users *users, struct bytes name) {
 struct token user_token(const struct user *user) {
     struct token token = {
         .name = bytes_of_text(user->name), .label_max = user->label_max, .read = true, .rate = TOKENS_RATE_DEFAULT};
-    /* Group names in a user's permissions are bound to this hash, and mean the groups that had those names when the user was
-       created. The salt makes it differ for a later user of the same name. */
+    /* This hash identifies the user to the engine. Under it, the engine records which groups the group names in the user's rights
+       meant when the user was created. The hash includes the salt, so that a later user of the same name does not inherit those
+       groups. */
     hash_of(token.hash, "comity-user", bytes_of(user->salt, sizeof user->salt), bytes_of_text(user->name));
     if (collections_parse(&token, bytes_of_text(user->scope)) != OK) token.read = false;
     return token;

@@ -11,7 +11,7 @@
 #define USERS_MAX            1024
 #define USERS_FILE_BYTES_MAX (2 * 1024 * 1024)
 #define USERS_SALT_BYTES     16
-/* size of a link, of a session secret, and of the key derived from a passphrase */
+/* size of the secret in a one-time login link, of a session secret, and of the key derived from a passphrase */
 #define USERS_SECRET_BYTES 32
 #define USERS_LINK_MS      (3ull * 24 * 3600 * 1000)       /* an unused one-time login link expires after this time */
 #define USERS_DEVICE_BYTES (USERS_SALT_BYTES + HASH_BYTES) /* size of the cookie by which a browser is recognised */
@@ -21,7 +21,7 @@ enum user_role {
     USER_READER,   /* may see objects, within the user's label and groups */
     USER_ANALYST,  /* a reader who also sees the mesh, open matters, and why an agency may read an object */
     USER_OFFICER,  /* an analyst who also sees the ledger */
-    USER_OPERATOR, /* an officer who also sees this node's own state */
+    USER_OPERATOR, /* a console role: has all rights of USER_OFFICER, and may also see this node's own state */
     USER_ROLE_COUNT
 };
 const char *user_role_name(enum user_role role);
@@ -46,15 +46,15 @@ struct users {
     size_t count, capacity;
 };
 
-/* ERR_SYNTAX with the number of the bad line, ERR_EXISTS (a name appears twice), ERR_LIMIT, ERR_MEMORY; release with users_free,
-   also after an error. */
+/* Parses the file of console users. Fails with ERR_SYNTAX (*line is the bad line's number), ERR_EXISTS (a name appears twice),
+   ERR_LIMIT or ERR_MEMORY. Release with users_free, also after an error. */
 enum err users_parse(struct users *out, struct bytes file, size_t *line) MUST_USE;
 void users_free(struct users *users);
 void users_write(struct buf *out, const struct users *users);
 
 struct user *users_of_name(const struct users *users, struct bytes name); /* null if no user has this name */
 struct user *users_of_link(const struct users *users, const uint8_t link[static HASH_BYTES], uint64_t now_ms);
-/* Fails with ERR_EXISTS (the name is taken), ERR_LIMIT (too many users) or ERR_MEMORY. */
+/* Adds a user to the console's users. Fails with ERR_EXISTS (the name is taken), ERR_LIMIT (too many users) or ERR_MEMORY. */
 enum err users_add(struct users *users, const struct user *user) MUST_USE;
 void users_remove(struct users *users, struct bytes name);
 
@@ -67,7 +67,8 @@ void user_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static US
    derived from it. */
 void user_session_hash(uint8_t out[static HASH_BYTES], const uint8_t session[static USERS_SECRET_BYTES]);
 
-/* The device cookie marks a browser in which this user has logged in with the current passphrase. `random` makes a new cookie. */
+/* Makes a device cookie, which marks a browser in which this user has logged in with the current passphrase. `random` is fresh
+   random bytes, which make each cookie different. */
 void user_device_make(uint8_t out[static USERS_DEVICE_BYTES], const struct user *user,
                       const uint8_t random[static USERS_SALT_BYTES]);
 bool user_device_good(const struct user *user, struct bytes device);

@@ -3,8 +3,9 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define ROUNDING   0.01
-#define OUTNUMBERS 2 /* those who deny a report must be more than this many times those who confirm it */
+#define ROUNDING 0.01
+/* a report counts as false only if the sources that deny it outweigh those that confirm it by more than this factor */
+#define OUTNUMBERS 2
 #define SAME       0.5f
 
 static float same(const struct reliability *estimate, uint32_t one, uint32_t other) {
@@ -13,7 +14,8 @@ static float same(const struct reliability *estimate, uint32_t one, uint32_t oth
 
 /* --- the weight of each source's votes against the judged source --- */
 
-/* True if a source independent of this vote's source votes the same way. */
+/* True if another source, which is independent of the source that cast `vote`, votes the same way on the same claim. `from` and
+   `to` are the index range of that claim's votes. */
 static bool seconded(const struct reliability *estimate, size_t vote, size_t from, size_t to) {
     const struct vote *votes = estimate->votes.list;
     for (size_t i = from; i < to; i++)
@@ -23,7 +25,8 @@ static bool seconded(const struct reliability *estimate, size_t vote, size_t fro
     return false;
 }
 
-/* Counts how often each source was confirmed on claims that the accused source did not vote on. */
+/* Counts, for each source, its votes that agree with the estimated truth and that an independent source confirms. Claims on which
+   the source under suspicion of false reports (conduct->accused) also voted are left out. */
 static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     const struct reliability *estimate = conduct->estimate;
     for (uint32_t claim = 0; claim < estimate->votes.claim_count; claim++) {
@@ -36,8 +39,9 @@ static void confirmed_count(const struct conduct *conduct, double *confirmed) {
     }
 }
 
-/* Computes each source's weight in *parts: 1, or less if it voted against the accused more often than it was confirmed
-   elsewhere. */
+/* Weighs the sources that contradict a source under suspicion of false reports. Allocates *parts, with a weight from 0 to 1 for
+   each source: the number of its confirmed votes on other values, divided by the number of its votes against the suspect's values,
+   and at most 1. False if out of memory. */
 static bool parts_make(const struct conduct *conduct, double **parts) {
     size_t sources = conduct->estimate->votes.source_count;
     double *confirmed = *parts = calloc(2 * sources + 1, sizeof **parts), *against = confirmed + sources;
@@ -50,7 +54,8 @@ static bool parts_make(const struct conduct *conduct, double **parts) {
 
 /* --- single claims --- */
 
-/* The fraction of a full vote that this vote counts for, given the dependent sources that vote the same way on the claim. */
+/* Returns the weight, from 0 to 1, of one vote on a claim. Sources that copy each other and vote the same way share the weight of a
+   single vote. A vote also weighs less the more its source depends on the source whose reports are being judged. */
 static double voice_of(const struct conduct *conduct, size_t from, size_t to, size_t vote) {
     const struct vote *votes = conduct->votes;
     double voices = 1;

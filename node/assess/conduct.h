@@ -9,16 +9,22 @@
 
 struct conduct {
     const struct reliability *estimate;
-    unsigned sampled;         /* the estimate sampled one in this many values */
-    const struct vote *votes; /* every source's votes on the values that the judged source reports, sorted by claim */
+    /* to save memory, the estimate of the sources' reliability was computed from only one in this many reported values */
+    unsigned sampled;
+    /* all sources' votes on those values that are reported by the source whose false reports are being counted; sorted by claim */
+    const struct vote *votes;
     size_t vote_count;
     uint32_t accused;
-    uint32_t own; /* a source whose vote alone proves a value false; UINT32_MAX: none */
-    /* without a vote by `own`, this many independent sources must call a value false, and outweigh those that confirm it */
+    /* index of the trusted source (this agency) whose vote alone is enough to prove a reported value false; UINT32_MAX: there is
+       none */
+    uint32_t own;
+    /* a reported value counts as false only if this many independent sources vote against it and outweigh the sources that confirm
+       it, or if the trusted source `own` votes against it */
     unsigned voices;
 };
 
-/* Calls `found` for each claim that is false. False: no memory. */
+/* Calls `found` for each claim of the judged source that the other sources' votes show to be false. Returns false if out of
+   memory. */
 bool conduct_judge(const struct conduct *conduct, void (*found)(void *context, uint32_t claim), void *context) MUST_USE;
 
 #endif

@@ -5,10 +5,10 @@
 
 #define ANYBODY UINT32_MAX
 
-/* A report, in the order of its source. */
+/* A report, as an element of the array that is sorted by source and then by cursor. */
 struct place {
     struct copies_report *report;
-    struct copies_report *from, *to; /* all reports of the same claim */
+    struct copies_report *from, *to; /* the range of all sources' reports that make the same claim as this report */
 };
 
 void copies_free(struct copies *copies) {
@@ -21,8 +21,9 @@ static bool precedes(const struct copies_report *one, const struct copies_report
     return one->stated_ms != other->stated_ms ? one->stated_ms < other->stated_ms : one->cursor < other->cursor;
 }
 
-/* With ANYBODY, returns the report itself if it repeats an earlier one. Otherwise returns the report by which `repeater` repeats
-   it. Null: there is no such repetition. */
+/* Finds a report that repeats an earlier report of the same claim. If `repeater` is ANYBODY, returns place->report if another
+   source made its claim earlier. Otherwise returns the report in which the source `repeater` later repeats the claim of
+   place->report. Null: there is no such repetition. */
 static struct copies_report *repetition(const struct place *place, uint32_t repeater) {
     for (struct copies_report *other = place->from; other < place->to; other++) {
         if (repeater == ANYBODY && precedes(other, place->report)) return place->report;
@@ -38,7 +39,9 @@ static void run_mark(const struct place *from, const struct place *to, uint32_t 
     }
 }
 
-/* Finds the runs among one source's reports. A run ends at its best sum, once the sum has fallen too far below that. */
+/* Detects that a source passed on another's list: finds long runs of its reports that repeat earlier reports, and marks the
+   repeating reports as passed on. To find a run, a running sum gains 1 for a repetition and loses COPIES_GAP for any other report;
+   once the sum has fallen too far, the run ends where the sum was highest. */
 static void runs_mark(const struct place *places, size_t count, uint32_t repeater) {
     size_t start = 0, end = 0;
     int64_t sum = 0, best = 0;
@@ -55,7 +58,8 @@ static void runs_mark(const struct place *places, size_t count, uint32_t repeate
     }
 }
 
-/* `repeats`: room for a count for each source. */
+/* Searches one source's reports for runs that it copied from other sources, or that another source copied from it. `repeats`:
+   scratch space for one count per source. */
 static void source_search(const struct place *places, size_t count, size_t *repeats, uint32_t source_count) {
     memset(repeats, 0, source_count * sizeof *repeats);
     for (size_t i = 0; i < count; i++)

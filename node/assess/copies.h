@@ -8,31 +8,35 @@
 
 #include "crypto/bytes.h"
 
-#define COPIES_RUN 20 /* the shortest run that counts as a copy */
-#define COPIES_GAP 5  /* each report in a run that is no repetition takes this many more that are */
+#define COPIES_RUN 20 /* the fewest repeated reports in a row that count as a copied list */
+/* when searching a source's reports for a long run that it copied from others, each repeated report scores 1, and each original
+   report loses this many points */
+#define COPIES_GAP 5
 
 struct copies_report {
     uint32_t claim, source;
-    uint64_t stated_ms; /* decides which of two reports is the earlier; then `cursor` does */
-    uint64_t cursor;    /* orders the reports of one source */
-    bool passed_on;     /* the result */
+    uint64_t stated_ms; /* the report's time, which decides which of two reports is the earlier; `cursor` breaks a tie */
+    uint64_t cursor;    /* the cursor of the reporting object, which orders one source's reports by arrival */
+    bool passed_on;     /* set by copies_find: this report of a value was copied from another source's report */
 };
 
-/* Consecutive reports of one source that are all passed on. */
+/* A run of consecutive reports that one source copied from other sources. */
 struct copies_span {
     uint32_t source;
-    uint64_t first, last; /* cursors, both included */
+    uint64_t first, last; /* the cursors of the first and the last report in the run of copied reports */
 };
 
 struct copies {
-    struct copies_span *spans; /* sorted by source and cursor */
+    struct copies_span *spans; /* the runs of copied reports, sorted by source and then by cursor */
     size_t count, capacity;
 };
 
-/* Sets `passed_on` in the reports, which are sorted by claim, and fills `out`. ERR_MEMORY. */
+/* Finds the reports that were copied from another source: sets their `passed_on`, and lists their runs in `out`. `reports` must be
+   sorted by claim. Fails with ERR_MEMORY. */
 enum err copies_find(struct copies *out, struct copies_report *reports, size_t count, uint32_t source_count) MUST_USE;
 void copies_free(struct copies *copies);
-/* Is the source's report at this cursor passed on? Also answers for reports that a sample left out. */
+/* True if the source's report at this cursor lies in a run that was copied from another source. This also works for reports that
+   were not in the sample given to copies_find. */
 bool copies_have(const struct copies *copies, uint32_t source, uint64_t cursor);
 
 #endif

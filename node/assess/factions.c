@@ -3,17 +3,26 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define SAME_FROM 2.0 /* standard deviations from which two sources start to count as a faction */
+/* threshold for suspecting collusion: two sources begin to count as a faction if other sources dispute the claims on which the two
+   agree more than expected, by this many standard deviations */
+#define SAME_FROM 2.0
 #define SAME_FULL 4.0
-#define GATHERS   0.2 /* fraction of a faction that may vote alike on a claim by chance */
-#define GATHERED  0.5 /* if this fraction of a faction votes alike on a claim, it fully counts as voting together */
+/* if at most this fraction of a faction votes alike on a claim, that is taken for chance, and each of those votes counts in full */
+#define GATHERS   0.2
+#define GATHERED  0.5 /* if at least this fraction of a faction votes alike on a claim, those members share a single vote */
 #define MET_LEAST 3.0 /* two sources must agree on this many claims before they can count as a faction */
-/* share of a source's rate of disputed claims that counts as normal for it; the rest may be due to collusion */
-#define HABIT      0.8
-#define MARGIN     0.03 /* so much more dispute than usual is no sign, however many claims two sources share */
-#define CALM_LEAST 5.0  /* undisputed claims that a source must vote on before we trust its normal rate of disputed ones */
+/* Two sources that agree on unusually disputed claims are suspected of collusion. This factor times the average dispute of all
+   claims that a source votes on is accepted as that source's habit; only the excess is suspicious. */
+#define HABIT 0.8
+/* Two sources are suspected of collusion if the claims on which they agree are more disputed than expected. This is the tolerance:
+   on average those claims may be this much more disputed (on a scale of 0 to 1), however many they are. */
+#define MARGIN 0.03
+/* Two sources that agree on many disputed claims may collude, or may just tend to vote on disputed claims. The second explanation
+   is accepted only if one of the two has also voted on this many undisputed claims. */
+#define CALM_LEAST 5.0
 
-/* The claims that a source votes on, or on which two sources agree. */
+/* Sums for the test for collusion, over the claims that one source votes on, or on which two sources agree. `claims` counts them;
+   `disputed` adds up how disputed each is, and `calm` how undisputed. */
 struct tally {
     float claims, disputed, calm;
 };
@@ -21,8 +30,11 @@ struct tally {
 struct search {
     const struct votes *votes;
     const size_t *firsts;
-    struct tally *sources, *pairs; /* pairs: the lower number first */
-    double deviation;              /* of the dispute, over all agreements of two sources */
+    /* the sums of how disputed their claims are: for each source, and for each pair of sources; a pair's index is its lower source
+       number * source count + its higher source number */
+    struct tally *sources, *pairs;
+    /* standard deviation of how disputed a claim is, over all cases in which two sources vote alike */
+    double deviation;
 };
 
 static double ramp(double value, double from, double to) { return fmax(0, fmin(1, (value - from) / (to - from))); }
@@ -66,7 +78,8 @@ static int compare(const void *a, const void *b) {
     return (x > y) - (x < y);
 }
 
-/* How disputed the shared claims of the median pair are. `room` has a place for each pair. */
+/* Returns a baseline for detecting collusion. For each pair of sources, takes how disputed, on average, the claims are on which the
+   two agree; the result is the median over the pairs. `room`: scratch space for one number per pair. */
 static double usual_of(const struct search *search, float *room) {
     size_t count = 0;
     for (size_t i = 0; i < (size_t)search->votes->source_count * search->votes->source_count; i++)
@@ -75,8 +88,9 @@ static double usual_of(const struct search *search, float *room) {
     return count > 0 ? (double)room[count / 2] : 0;
 }
 
-/* How disputed the claims that two sources share may be without suggesting collusion. Sources that often vote on disputed claims
-   meet there by chance; that excuse fails if neither votes on much else. */
+/* Two sources are suspected of collusion if the claims on which they agree are too disputed on average. Returns the limit for that
+   average. The limit is higher if one of the sources often votes on disputed claims anyway, unless both have voted on hardly any
+   undisputed claims. */
 static double excused(const struct tally *one, const struct tally *other, double usual) {
     const double habit = HABIT * (double)fmaxf(one->disputed / (one->claims + 1), other->disputed / (other->claims + 1));
     const bool strangers = (double)one->calm < CALM_LEAST && (double)other->calm < CALM_LEAST;
@@ -96,7 +110,8 @@ static void pairs_judge(const struct search *search, double usual, float *same) 
         }
 }
 
-/* A faction's members share one vote on the claims where they gather. Elsewhere they count as independent. */
+/* Computes the fraction of a whole vote that each vote counts for. Members of a faction share one vote on claims where many of them
+   vote alike; elsewhere they count as independent. */
 static void shares_make(const struct search *search, const float *same, double *shares) {
     const struct votes *votes = search->votes;
     for (size_t i = 0; i < votes->count; i++) {

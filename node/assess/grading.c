@@ -20,7 +20,7 @@ static const struct {
     {"uk-3x5x2", {"13", {100, 35}}, {"ABCE", {90, 70, 50, 10}}},
 };
 
-/* 0: the scale has no such grade. */
+/* Returns the percentage that a grade stands for on this scale; 0 if the scale has no such grade. */
 static unsigned percent_of(const struct scale *scale, struct bytes grade) {
     const char *found = grade.size == 1 && grade.data[0] != 0 ? strchr(scale->grades, toupper(grade.data[0])) : NULL;
     return found ? scale->percent[found - scale->grades] : 0;

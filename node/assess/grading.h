@@ -5,10 +5,12 @@
 
 #include "gossip/records/marks.h"
 
-/* Both in percent. Of several gradings the worst counts. */
+/* What the grades of a source and of its information mean for a report's confidence, both in percent. If an object has several
+   gradings, the worst one applies. */
 struct grading {
-    unsigned source;      /* the factor for the report's confidence; 100 without a grade */
-    unsigned information; /* the confidence that the grade stands for; 0 without a grade */
+    /* the percentage by which the source's grade scales the report's confidence; 100 if the source has no grade */
+    unsigned source;
+    unsigned information; /* the confidence, in percent, that the grade of the information stands for; 0 if it has no grade */
 };
 
 struct grading grading_of(const struct marks *marks);

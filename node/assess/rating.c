@@ -3,34 +3,51 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define OUTWEIGHS  4.0  /* one source that agrees with a vote offsets this many that contradict it, so a group cannot frame it */
-#define OPPONENTS  2.0  /* so many more contradictions make a whole error */
-#define NEWCOMER   3.0  /* errors that a source can charge another with before it has been confirmed itself */
+/* one source that agrees with a vote offsets this many that contradict it, so that a colluding group cannot easily make a correct
+   vote count as an error */
+#define OUTWEIGHS 4.0
+/* a source is charged with one whole error for a vote if this many other sources voted against it, after subtracting the opposition
+   that agreeing votes offset */
+#define OPPONENTS 2.0
+/* a source none of whose votes has been confirmed yet can, by voting against another source, add at most this many errors to that
+   source's record */
+#define NEWCOMER   3.0
 #define DOUBT_FREE 10.0 /* correct reports credited to every source in advance, so that its first errors weigh less */
-#define TAKEN_BACK 0.1  /* a withdrawal counts as this fraction of an error, because corrections are welcome */
-#define UNPROVEN   2.0  /* errors debited in advance when a source's opinion is weighed */
+/* a report that its source withdrew itself counts as only this fraction of an error, because corrections are welcome */
+#define TAKEN_BACK 0.1
+/* this many errors are added to a source's record when computing how much its votes count in rating other sources, so that a source
+   with few confirmed votes has little weight */
+#define UNPROVEN 2.0
 
-/* What one source, the judge, has to do with another, the accused. */
+/* Counts that are kept for each pair of sources when rating reliability: one is the source being rated, and the other's votes may
+   contradict it. */
 struct charge {
-    double errors;   /* the accused's errors on claims where the judge votes against it */
-    double seconded; /* the judge's seconded votes on claims on which the accused votes too */
+    double errors; /* the errors charged to the source being rated because one particular other source voted against it */
+    /* for a pair of sources, one being rated and one judging it: how many of the judge's votes another source confirmed, counting
+       only claims on which the rated source votes too */
+    double seconded;
 };
 
 struct counting {
     const struct votes *votes;
     struct rating *ratings;
-    struct charge *charges; /* by accused, then by judge */
-    double *seconded;       /* for each source: its votes that another source shares */
+    /* for each pair of sources, the counts of how the votes of one (the judge) contradict the other (the rated source); at index
+       rated source * number of sources + judge */
+    struct charge *charges;
+    double *seconded; /* for each source: the number of its votes with which another source agrees */
 };
 
 static double clamped(double value) { return fmax(0, fmin(1, value)); }
 
-/* `own`: this agency's vote on the claim; null: none. `sides`: the numbers of votes against and for the claim. */
+/* Returns how far the other votes on a claim confirm or contradict this vote. `own`: this agency's vote on the claim; null: none.
+   `sides`: the numbers of votes against and for the claim. */
 static struct rating vote_rate(const struct vote *vote, const struct vote *own, const double sides[static 2]) {
     const double with = sides[vote->yes] - 1;
     double against = sides[!vote->yes];
     if (own && !own->yes && vote->yes) return (struct rating){.wrong = 1};
-    if (against > 0 && (vote == own || !vote->yes)) against--; /* the other party's own word */
+    /* If this vote denies the claim, or is this agency's own, ignore one opposing vote: a single opponent is only one word against
+       another. */
+    if (against > 0 && (vote == own || !vote->yes)) against--;
     const bool backed = own && own != vote && own->yes == vote->yes;
     return (struct rating){clamped(with - against), backed ? 0 : clamped((against - OUTWEIGHS * with) / OPPONENTS)};
 }
@@ -55,8 +72,9 @@ static void claim_count(struct counting *counting, const struct vote *from, cons
     }
 }
 
-/* The most errors that the judges together can charge a source with. A judge's record on claims of the accused is left out: a vote
-   on such a claim must not change the weight of the judge's other votes. */
+/* Returns the most errors that opposing votes may add to the record of the source `accused`. Each other agency may add NEWCOMER
+   errors, plus one for each of its own confirmed votes. Claims on which `accused` votes too are left out of that count, so that a
+   vote on such a claim cannot change the weight of the agency's other votes. */
 static double errors_max(const struct counting *counting, uint32_t accused) {
     const struct votes *votes = counting->votes;
     double sum = 0;
@@ -95,7 +113,7 @@ enum err rating_count(struct rating *out, const struct votes *votes) {
 
 unsigned rating_trust(struct rating rating, uint64_t taken_back) {
     const double good = rating.right + DOUBT_FREE, bad = rating.wrong + TAKEN_BACK * (double)taken_back;
-    if (bad < 1) return 100; /* every source makes some errors */
+    if (bad < 1) return 100; /* less than one whole error costs no trust, since every source makes some errors */
     const unsigned percent = (unsigned)lround(100 * good / (good + bad));
     return percent < RATING_TRUST_LEAST ? RATING_TRUST_LEAST : percent;
 }

@@ -22,19 +22,21 @@ struct vote {
 };
 
 struct votes {
-    const struct vote *list; /* sorted by claim */
+    const struct vote *list; /* the sources' votes, sorted by the claim that they are about */
     size_t count;
     uint32_t source_count, claim_count;
-    uint32_t own; /* this agency's number among the sources, or RATING_NOBODY */
+    uint32_t own; /* the index that this agency itself has among the voting sources; RATING_NOBODY if it is not among them */
 };
 
 struct rating {
-    double right, wrong; /* how many of the source's votes others confirmed, and contradicted */
+    double right, wrong; /* right: how many of the source's votes other sources confirmed. wrong: how many they contradicted. */
 };
 
-/* Fills one rating for each source. ERR_MEMORY; ERR_RANGE: too many sources, or the votes are out of range or not sorted. */
+/* Counts how often each source was confirmed and contradicted by other sources, and writes one rating per source to `out`.
+   ERR_MEMORY; ERR_RANGE: too many sources, or the votes are out of range or not sorted. */
 enum err rating_count(struct rating *out, const struct votes *votes) MUST_USE;
-/* The percentage with which the source's reports count. `taken_back`: the number of reports that it withdrew itself. */
+/* Returns the trust in a source: the percentage by which the confidence of its reports is scaled. `taken_back`: the number of
+   reports that the source withdrew itself. */
 unsigned rating_trust(struct rating rating, uint64_t taken_back);
 /* The weight of the source's opinion of others' reports, 0 to 1. It is 0 until somebody has confirmed the source. */
 double rating_standing(struct rating rating);

@@ -73,7 +73,8 @@ void related_found(struct related *related, uint32_t number, uint32_t degree, do
     node->strength *= 1 - RELATED_HOSTED * hosted;
 }
 
-/* The share of its strength that a node passes to each of its neighbours. */
+/* The fraction of its strength (how strongly it is related to the value searched for) that a graph node passes to each of its
+   neighbours. */
 static double share_of(const struct related_node *node) {
     bool start = node->from == 0;
     if (node->object && start) return 1;
@@ -90,7 +91,7 @@ static void share_pass(struct related *related, uint32_t number, uint32_t end, d
         to->share = share;
         to->from = number;
     }
-    /* The strengths that reach an object add up; a value takes only its strongest link. */
+    /* An object's strength is the sum over all links that reach it, at most 1; a value's strength is that of its strongest link. */
     to->strength = to->object ? fmin(1, to->strength + share) : fmax(to->strength, share);
 }
 

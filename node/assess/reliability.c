@@ -11,26 +11,33 @@
    (factions.h), whose weight has no such protection. */
 
 #define ROUNDS      20
-#define PRIOR_RIGHT 3.0 /* the record that a source starts with */
+#define PRIOR_RIGHT 3.0 /* each source's record starts with this many assumed correct votes, before its real votes are counted */
 #define PRIOR_WRONG 1.0
-#define COMMON      2.0 /* weight, in votes, of the assumption that a source errs equally often on true and on false claims */
-#define ODDS_MAX    3.0 /* cap on the log odds of a vote and of the prior: 95 % certain */
-#define ODDS_LEAST  (-2.0)
-#define ODDS_USUAL  1.5
-#define SMALL_MESH  10.0 /* with so many sources, a vote's weight is halfway between the usual one and that of its record */
-#define GANG        0.5  /* a vote with no more than this share is cast together with a faction */
-#define GANG_START  0.1  /* its weight in the first round, so that the others judge the faction */
+/* A source's error rates on true and on false claims are estimated separately, but start from the assumption that they are equal.
+   That assumption weighs as much as this many votes. */
+#define COMMON     2.0
+#define ODDS_MAX   3.0 /* cap on the log odds of a vote and of the prior: 95 % certain */
+#define ODDS_LEAST (-2.0)
+#define ODDS_USUAL 1.5
+/* A vote's weight is a mix of a fixed default, which prevails in a small mesh, and the weight that its source has earned by its
+   past votes. With this many sources, both count half. */
+#define SMALL_MESH 10.0
+/* a vote that counts for at most this fraction of a whole vote is treated as cast together with a faction */
+#define GANG 0.5
+/* factor for the weight of a faction's votes in the first round; small, so that independent sources decide the first estimate */
+#define GANG_START 0.1
 
 struct record {
     double counts[2][2]; /* how often the source cast each vote on each kind of claim: [the claim is true][the vote is yes] */
-    double weights[2];   /* of a vote against and for a claim */
+    double weights[2];   /* the weights, as log odds, of the source's vote against [0] and for [1] a claim */
 };
 
 struct work {
     struct reliability *all;
-    /* Two for each source: for its votes alone, and with its faction. So a reputation earned elsewhere does not help a faction. */
+    /* Two track records for each source: one for the votes that it casts independently, and one for those that it casts with its
+       faction. So a reputation earned independently gives the faction's votes no weight. */
     struct record *records;
-    double *shares; /* for each vote */
+    double *shares; /* for each vote, the fraction of a whole vote that it counts for: less than 1 if cast with a faction */
     double prior;   /* the log odds that a claim is true before any vote is seen */
 };
 

@@ -8,18 +8,20 @@
 
 struct reliability_source {
     struct rating rating;
-    double yes, no; /* weight of its vote for and against a claim, as log odds */
+    double yes, no; /* the weight of this source's vote for a claim (yes) and against one (no), as log odds */
 };
 
 struct reliability {
     struct votes votes;
     struct reliability_source *sources;
-    double *truth;  /* each claim's probability of being true */
-    float *same;    /* for each pair of sources, how far they are one faction: 0 to 1 */
-    size_t *firsts; /* index of each claim's first vote, then the end of the last claim's votes */
+    double *truth; /* each claim's probability of being true */
+    float *same;   /* for each pair of sources, the degree to which they belong to one faction: 0 (independent) to 1 */
+    /* for each claim, the index of its first vote in the list of votes; one more element marks the end of the last claim's votes */
+    size_t *firsts;
 };
 
-/* Computes the whole estimate. It keeps the pointer to the votes. Fails like rating_count. */
+/* Estimates from the votes which claims are true, what each source's vote is worth, and which sources form factions. `out` keeps a
+   pointer to the votes. Fails like rating_count. */
 enum err reliability_estimate(struct reliability *out, const struct votes *votes) MUST_USE;
 void reliability_free(struct reliability *reliability);
 

@@ -52,7 +52,8 @@ static bool is_report(const struct score_report *report) {
     return report->counts == SCORE_COUNTS || report->counts == SCORE_HARMLESS;
 }
 
-/* Returns the place for a report. If all are taken, it is that of an object without effect on the score; null: there is none. */
+/* Returns the array element in which to store a new report. If the array is full, a report that affects the score replaces one that
+   does not. Null: there is no room. */
 static struct score_report *place_for(struct score *score, const struct score_report *report) {
     if (score->count < SCORE_REPORTS_MAX) return &score->reports[score->count++];
     score->more++;
@@ -77,13 +78,15 @@ static int compare(const void *a, const void *b) {
     return strcmp(x->author, y->author);
 }
 
-/* The number of agencies that saw the value, capped at the number that count. */
+/* Returns how many agencies' sightings count towards the value's score: the number of agencies that saw the value, but at most the
+   policy's seen_max. */
 static uint64_t seen_counted(const struct score *score) {
     unsigned most = score_terms(score)->seen_max;
     return score->seen < most ? score->seen : most;
 }
 
-/* Applies the benign verdicts. Each cancels its author's earlier reports, and is itself cancelled by a later one. */
+/* Applies the reports that call the value benign. Each cancels its author's earlier reports of the value, and is itself cancelled
+   if that author reports the value again later. */
 static void verdicts_apply(struct score *score) {
     for (size_t i = 0; i < score->count; i++) {
         const struct score_report *verdict = &score->reports[i];
@@ -105,7 +108,9 @@ static void verdicts_apply(struct score *score) {
     }
 }
 
-/* Does another report stand for this one? Lists that were passed on count only if nobody else reports the value, and then once. */
+/* True if this report must not add to the score because it duplicates another report with the same author or origin. A report from
+   a list that its author copied from others adds to the score only if all reports of the value are such copies, and then only the
+   first of them does. */
 static bool is_copy(const struct score *score, size_t index) {
     const struct score_report *report = &score->reports[index];
     for (size_t k = 0; k < score->count; k++) {
@@ -121,7 +126,9 @@ static bool is_copy(const struct score *score, size_t index) {
 
 void score_end(struct score *score) {
     const struct policy_score *terms = score_terms(score);
-    double none = 1; /* the remaining doubt: the share of the score that no report covers */
+    /* the probability that no report of the value is right: the product of (1 - worth) over the reports that add to the score,
+       where `worth` is the probability that one report is right */
+    double none = 1;
     verdicts_apply(score);
     if (score->seers.count > score->seen) score->seen = score->seers.count;
     if (score->doubters.count > score->harmless) score->harmless = score->doubters.count;

@@ -9,10 +9,11 @@ struct blockable;
 
 enum verdict_word { VERDICT_NONE, VERDICT_CONTEXT, VERDICT_HARMLESS, VERDICT_DETECT, VERDICT_BLOCK };
 
-/* From the weakest to the strongest. The numbers are in the engine's summaries: a change needs a new CLAIMS_VERSION. */
+/* The reasons for a verdict, from the weakest to the strongest. The engine stores these numbers in its summaries of indicators, so
+   changing them requires a new CLAIMS_VERSION. */
 enum verdict_reason {
     VERDICT_UNREPORTED, /* no object that the principal may see has the value */
-    /* context only */
+    /* This reason and those that follow it in this group give the verdict "context only". */
     VERDICT_MENTIONED,
     VERDICT_UNSOUND,
     VERDICT_EXPIRED,
@@ -22,10 +23,10 @@ enum verdict_reason {
     VERDICT_SPECIAL,
     VERDICT_NEVER_BLOCK,
     VERDICT_OWN_REVOKED,
-    /* harmless */
+    /* The reasons that give the verdict "harmless". */
     VERDICT_BENIGN,
     VERDICT_OWN_BENIGN,
-    /* detect only */
+    /* The reasons that give the verdict "detect only". */
     VERDICT_PATTERN,
     VERDICT_CONJUNCTION,
     VERDICT_UNBLOCKABLE,
@@ -33,7 +34,8 @@ enum verdict_reason {
     VERDICT_HANDLING,
     VERDICT_PAP,
     VERDICT_QUARANTINE,
-    /* block */
+    /* An indicator reports the value, and nothing speaks against blocking it. This is the only reason that gives the verdict
+       "block". */
     VERDICT_REPORTED,
     VERDICT_REASON_END
 };
@@ -42,31 +44,38 @@ enum verdict_reason {
 
 /* The verdict on a value. All zero: nothing is known. */
 struct value_verdict {
-    enum verdict_reason reason;        /* the reason that decides */
-    uint32_t reasons;                  /* bit n: some report has enum verdict_reason n */
+    enum verdict_reason reason; /* the reason that decides */
+    /* the reasons of all reports of the value: bit n is set if some report yields enum verdict_reason n */
+    uint32_t reasons;
     char detail[VERDICT_DETAIL_BYTES]; /* the never-block list, policy rule or kind of quarantine behind `reason`; may be empty */
 };
 
-/* The verdict that travels with an indicator. All zero for other objects. Of several values, the weakest counts. */
+/* The verdict that the engine sends along with an indicator; all zero for other objects. If the indicator has several values, this
+   is the weakest of their verdicts. */
 struct object_verdict {
-    enum verdict_reason value; /* the verdict on the indicator's value, from all its reports */
-    enum verdict_reason own;   /* the verdict that this indicator alone justifies */
+    /* the verdict on the indicator's value when all reports of that value are considered, not just this indicator */
+    enum verdict_reason value;
+    enum verdict_reason own; /* the verdict that this indicator alone justifies */
 };
 
 enum verdict_word verdict_word_of(enum verdict_reason reason);
-const char *verdict_word_name(enum verdict_word word);       /* for programs: "block", "detect", "context", "harmless", "none" */
-const char *verdict_word_text(enum verdict_word word);       /* for people: "detect only" */
-const char *verdict_reason_name(enum verdict_reason reason); /* "never-block" */
-const char *verdict_reason_text(enum verdict_reason reason); /* a clause for people */
+const char *verdict_word_name(enum verdict_word word); /* for programs: "block", "detect", "context", "harmless", "none" */
+/* returns the verdict's name as shown to people, such as "detect only" */
+const char *verdict_word_text(enum verdict_word word);
+const char *verdict_reason_name(enum verdict_reason reason); /* the reason's name for programs, such as "never-block" */
+const char *verdict_reason_text(enum verdict_reason reason); /* the reason as a clause for people to read */
 /* True for "block" and "detect only": the value's appearance in a log deserves attention. */
 static inline bool verdict_alarms(enum verdict_reason reason) { return verdict_word_of(reason) >= VERDICT_DETECT; }
 
-/* Adds one report. `detail` may be null. */
+/* Merges the reason from one more report of the value into the verdict; the strongest reason decides. `detail` names the list or
+   rule behind the reason, and may be null. */
 void verdict_add(struct value_verdict *verdict, enum verdict_reason reason, const char *detail);
 
-/* What an object's text asks for while it is in force; VERDICT_REPORTED: to block the values that it names. */
+/* Returns the verdict reason that follows from an object's own text, ignoring its period of validity. VERDICT_REPORTED: the object
+   asks to block the values that it names. */
 enum verdict_reason verdict_of_text(const struct blockable *blockable);
-/* Applies the period of validity to the result of verdict_of_text. until_ms 0: no end. */
+/* Adjusts `said`, the result of verdict_of_text, if `now_ms` is outside the object's period of validity. until_ms 0: the period has
+   no end. */
 enum verdict_reason verdict_in_time(enum verdict_reason said, uint64_t from_ms, uint64_t until_ms, uint64_t now_ms);
 
 /* True if both are the same value, or `held` is a network that contains `asked`. */

@@ -7,6 +7,7 @@
 
 /* Returns zeroed memory, or null if there is none. */
 void *huge_pages_new(size_t bytes);
-void huge_pages_free(void *memory, size_t bytes); /* `bytes` as given to huge_pages_new; null is ignored */
+/* frees memory from huge_pages_new; `bytes` must be the size that was requested there; does nothing if `memory` is null */
+void huge_pages_free(void *memory, size_t bytes);
 
 #endif

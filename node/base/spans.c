@@ -10,7 +10,7 @@ void spans_free(struct spans *spans) {
     *spans = (struct spans){0};
 }
 
-/* The first span that ends at or after `number`. */
+/* Returns the index of the first span (range of numbers) that ends at or after `number`. */
 static size_t place(const struct spans *spans, uint64_t number) {
     size_t low = 0, high = spans->count;
     while (low < high) {

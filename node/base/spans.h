@@ -22,7 +22,7 @@ struct spans {
 
 void spans_free(struct spans *spans);
 bool spans_has(const struct spans *spans, uint64_t number);
-/* On ERR_MEMORY the set is unchanged. */
+/* Adds the numbers from `from` up to, but excluding, `until` to the set. On ERR_MEMORY the set is unchanged. */
 enum err spans_add(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;
 enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;
 

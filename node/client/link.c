@@ -16,7 +16,7 @@ enum err link_send(struct link *link, const struct link_question *question) {
     if (err == OK && body.size > FRAME_BODY_BYTES_MAX) err = ERR_TOO_BIG;
     if (err == OK && link->pool) err = channel_queue(&link->channel, FRAME_ASK_AS, 0, link->as);
     if (err == OK) err = channel_send(&link->channel, question->type, ++link->asked, body);
-    if (written.data) secret_wipe(written.data, written.size); /* the body may contain keys */
+    if (written.data) secret_wipe(written.data, written.size); /* wipe the encoded request, because it may contain secret keys */
     buf_free(&written);
     return err;
 }
@@ -69,7 +69,8 @@ enum err link_ask(struct link *link, const struct link_question *question, struc
     *end = (struct link_end){0};
     link->answered = link->asked;
     enum err err = link_send(link, question);
-    if (err != OK && link->asked == link->answered) { /* nothing was sent: the connection is good */
+    /* the request failed before anything was sent, so the connection is still usable */
+    if (err != OK && link->asked == link->answered) {
         end->err = err;
         snprintf(end->why, sizeof end->why, "%s", err == ERR_RANGE ? "a text is too long, or not UTF-8" : err_text(err));
         return OK;

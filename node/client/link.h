@@ -10,7 +10,7 @@
 
 struct link {
     struct channel channel;
-    uint64_t asked;         /* the tag of the last request */
+    uint64_t asked;         /* the tag (serial number) of the last request sent on this connection */
     uint64_t answered;      /* the tag of the last request that was answered or abandoned */
     struct link_pool *pool; /* the pool that owns this connection, in the web, live or hook process; null in a command */
     /* the client on whose behalf the web, live or hook process asks (FRAME_ASK_AS); empty: the process itself */
@@ -38,7 +38,8 @@ struct link_question {
    asked_text(id)), .timeout_ms = 5000};` and `client_document(&client, QUESTION(STATUS, ask_nothing), &document);` */
 #define ASK(TYPE, T, ...)      ASK_OF(TYPE, T, (&(const struct T){__VA_ARGS__}))
 #define QUESTION(TYPE, T, ...) (&(const struct link_question){ASK(TYPE, T, __VA_ARGS__)})
-/* Like ASK and QUESTION, for an existing record; further fields may follow. */
+/* Like the macros ASK and QUESTION, but the request's body is RECORD, a pointer to an existing struct T. QUESTION_OF also takes
+   further initialisers of struct link_question. */
 #define ASK_OF(TYPE, T, RECORD)           .type = FRAME_ASK_##TYPE, .schema = T##_schema(), .record = RECORD
 #define QUESTION_OF(TYPE, T, RECORD, ...) (&(const struct link_question){ASK_OF(TYPE, T, RECORD), __VA_ARGS__})
 /* Initialisers of a struct link_question that decode the final reply frame into RECORD, a struct T. T must not contain pointers
@@ -57,8 +58,9 @@ struct link_end {
    ERR_MEMORY) the connection is unusable, because further frames would match no request; its pool, if any, is marked as broken. */
 enum err link_ask(struct link *link, const struct link_question *question, struct link_end *end) MUST_USE;
 
-/* The two halves of link_ask, for pipelined requests (replies come in the same order) and for loops that must not block. Zero `end`
-   first. ERR_TIMEOUT: no frame arrived for `timeout_ms` and the reply is incomplete; the next call continues it. -1: no timeout. */
+/* link_send sends a request and link_answer reads its replies, so that requests can be pipelined (replies come in the same order)
+   and a loop need not block. Zero `end` before the first link_answer. ERR_TIMEOUT: no frame arrived for `timeout_ms` (-1: no limit)
+   and the reply is incomplete; the next call continues it. */
 enum err link_send(struct link *link, const struct link_question *question) MUST_USE;
 enum err link_answer(struct link *link, const struct link_question *question, struct link_end *end, int timeout_ms) MUST_USE;
 
@@ -68,7 +70,7 @@ enum err link_receive(struct link *link, link_part *part, void *context, int tim
 
 /* A link_part callback for ANSWER_DOCUMENT replies: appends them to `context`, a struct buf, unless it is null. */
 enum err link_document(void *context, const struct frame *frame);
-/* A link_part callback for replies that are only bytes (struct told_bytes). */
+/* A link_part callback for replies that contain only bytes (struct told_bytes): appends the bytes to `out`, a struct buf. */
 enum err link_bytes(void *out, const struct frame *frame);
 /* link_page is a link_part callback for ANSWER_PAGE replies, with a struct link_records as the context. It visits each record; the
    record's views are valid until the visit returns. */

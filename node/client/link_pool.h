@@ -17,7 +17,7 @@ struct link_pool {
     struct link links[LINK_POOL_MAX];
     size_t count;
     int timeout_ms;      /* how long a request waits for its reply */
-    enum log_event lost; /* the event logged when the pool breaks */
+    enum log_event lost; /* the log event that is written when the pool's connections to the engine are lost */
     _Atomic bool broken; /* the engine is no longer reachable */
     pthread_mutex_t lock;
     pthread_cond_t given;
@@ -27,15 +27,15 @@ void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost)
 enum err link_pool_open(struct link_pool *pool, struct proc_child *child) MUST_USE;
 void link_pool_close(struct link_pool *pool);
 
-/* Waits for a free connection, for one request or a series. Until it is returned, its requests are made on behalf of the client
-   `as`. */
+/* Takes a connection to the engine from the pool, waiting until one is free. Until link_pool_give returns it, its requests are made
+   on behalf of the client `as`. */
 struct link *link_pool_take(struct link_pool *pool, struct bytes as);
 void link_pool_give(struct link *link);
 /* Makes one complete request. Returns the error of the engine or of `part`; ERR_CLOSED: the pool is broken. `done`, if not null,
    gets a copy of the final reply frame's body; `end` may be null. */
 enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
                        struct buf *done) MUST_USE;
-/* Handles the frames that the engine has sent over `watch` so far. */
+/* Passes to `part` the change notifications that have arrived from the engine on the pool's `watch` connection. */
 void link_pool_receive(struct link_pool *pool, link_part *part, void *context);
 
 /* Marks the pool as broken, logs that once, and wakes the main thread from its wait for the engine. Callable from any thread. */

@@ -77,7 +77,7 @@ static const char *url_problem(const char *text) {
     return good ? NULL : "this is not a proxy address";
 }
 
-/* The URL is copied into responses unchanged, apart from a trailing slash, which is removed. */
+/* Reads the setting web.url and removes trailing slashes. The web process copies the rest unchanged into its responses. */
 static bool url_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     char *url = member;
     (void)tree;
@@ -113,7 +113,8 @@ static void size_write(struct json_out *json, const void *member, bool yaml) {
 
 /* --- the file --- */
 
-/* Checks the rules that span several settings. If the file has no advertise, listen is advertised. */
+/* Checks the rules that span several settings of comity.yaml. If the setting `advertise` is missing, it gets the value of
+   `listen`. */
 static bool config_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct config *config = record;
     if (!config->web_certificate[0] != !config->web_key[0])

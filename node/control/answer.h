@@ -16,7 +16,8 @@
 struct sighter_told {
     struct bytes name;
     uint64_t counts[SIGHTING_KINDS];
-    uint64_t opinion; /* the agency's opinion of the object; 0: it gave none */
+    /* how far the agency agrees with the object, from 1 (strongly disagrees) to 5 (enum opinion); 0: it gave no opinion */
+    uint64_t opinion;
 };
 struct sightings_told {
     uint64_t counts[SIGHTING_KINDS], agencies;
@@ -27,26 +28,27 @@ SCHEMA_FOR(sightings_told);
 
 /* What the node knows about an object, beyond its text, that bears on the score of its values. */
 struct evidence_told {
-    bool own;                    /* this agency is its author */
-    bool passed_on;              /* it is part of a list that repeats what others reported before */
-    bool well_known;             /* all its values are popular names or internet infrastructure */
-    uint64_t renewed_ms;         /* when its author last said that it still lists it; 0: never */
-    uint64_t sighted_ms;         /* the latest `last_seen` of the STIX sightings of it; 0: there is none */
-    struct schema_list doubters; /* names of the agencies whose STIX opinions strongly disagree with it */
+    bool own;                    /* this agency is the object's author */
+    bool passed_on;              /* the object is part of a list that repeats what other agencies reported before */
+    bool well_known;             /* all of the object's values are popular names or internet infrastructure */
+    uint64_t renewed_ms;         /* when the author last renewed the object by publishing it again unchanged; 0: never */
+    uint64_t sighted_ms;         /* the latest `last_seen` among the STIX sightings of the object; 0: there is none */
+    struct schema_list doubters; /* names of the agencies whose STIX opinions strongly disagree with the object */
 };
 SCHEMA_FOR(evidence_told);
 
-/* The body of ANSWER_OBJECT. It has two forms: told_object, and told_counted with sightings and the author's reliability. */
+/* The body of an ANSWER_OBJECT frame. The struct has two encodings: told_object, and told_counted, which adds the sightings and the
+   author's reliability. */
 struct told_object {
     uint64_t cursor;
-    struct bytes author, agency_id; /* the author's local name, and its id */
+    struct bytes author, agency_id; /* the local name (petname) of the agency that authored the object, and that agency's id */
     enum tlp tlp;
     uint64_t arrived_ms;
     struct bytes encoded; /* the item in its encoded form (gossip/records/item.h) */
     struct bytes via;     /* name of the agency that re-shared the object with us; null: it came from its author */
     struct sightings_told sightings;
-    /* trust: the author's reliability in percent. voice: a number shared by authors that count as one source; 0: independent. Nodes
-       of the first release send neither. */
+    /* trust: the author's reliability in percent. voice: the number of the author's faction, whose members count as one source; 0:
+       the author is independent. Nodes of the first release send neither. */
     unsigned trust, voice;
     struct object_verdict verdict;
     struct evidence_told evidence;
@@ -56,41 +58,47 @@ SCHEMA_AS(told_counted, told_object);
 
 struct answer {
     uint64_t cursor;
-    struct bytes author; /* the operator's name for the agency */
+    struct bytes author; /* the local name (petname) of the agency that authored the object */
     struct bytes agency_id;
     uint64_t arrived_ms;
     enum tlp tlp;
     struct item item;
-    struct bytes via; /* name of the agency that passed it on; empty: its author published it to this node */
-    bool counted;     /* `sightings` is valid */
+    /* name of the agency that re-shared the object to this node; empty: the object's author published it to this node directly */
+    struct bytes via;
+    bool counted; /* the engine sent the object's sightings, so the member `sightings` is filled in */
     struct sightings_told sightings;
     enum sightings_to sightings_to; /* who may learn of sightings of the object, as set by its author */
-    /* trust: the author's reliability in percent (100 if not sent). voice: a number shared by authors that count as one source; 0:
-       independent, or not sent. */
+    /* trust: the author's reliability in percent (100 if the engine sent none). voice: the number of the author's faction, whose
+       members count as one source; 0: the author is independent, or the engine sent none. */
     unsigned trust, voice;
-    struct object_verdict verdict; /* of an indicator, for the principal that asked; zero: the engine sent none */
-    struct evidence_told evidence; /* zero unless `counted` */
-    bool conjunction;              /* its pattern joins values by AND or FOLLOWEDBY, or negates: no value alone means anything */
+    struct object_verdict verdict; /* for an indicator: its verdict for the principal that asked; zero: the engine sent none */
+    /* facts beyond the object's text that affect the score of its values, such as when it was last renewed or sighted; all zero
+       unless the field `counted` is set */
+    struct evidence_told evidence;
+    /* the indicator's pattern joins values by AND or FOLLOWEDBY, or has a negation, so no single value of it indicates a threat */
+    bool conjunction;
     struct blockable blockable;    /* the values that the object asks its readers to block */
     struct markrefs_places places; /* where in the object's JSON text its TLP markings stand */
     const char *problem;           /* description of what is wrong with the object's JSON text; null: nothing */
 };
 
-/* Reads a series of answers; keep one reader for a whole command. */
+/* The state for decoding the objects that the engine sends, one after another; keep one reader for a whole command. */
 struct answer_reader {
     struct jsonwalk *walk;
     struct blockable_reader *blockable;
     struct answer answer; /* the answer read last; points into that frame's body */
 };
 
-/* Fails only with ERR_MEMORY. Release with answer_reader_free. */
+/* Prepares a reader for the objects that the engine sends. Fails only with ERR_MEMORY. Release with answer_reader_free. */
 enum err answer_reader_init(struct answer_reader *reader) MUST_USE;
 void answer_reader_free(struct answer_reader *reader);
 
-/* Reads one body into reader->answer; the views live as long as the body. ERR_FORMAT: the body is not in the engine's format. */
+/* Decodes one object, the body of an ANSWER_OBJECT frame, into reader->answer, whose views point into the body. ERR_FORMAT: the
+   body is not in the engine's format. */
 enum err answer_read(struct answer_reader *reader, struct bytes body) MUST_USE;
 
-/* Like answer_read for an object from another source, given as author, arrival time and encoded item. Sightings are unknown. */
+/* Like answer_read, which parses an object in the engine's reply, but for an object that is given in parts: its author, arrival
+   time and encoded item. The object's sightings are then unknown. */
 enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct bytes author, enum tlp tlp, uint64_t arrived_ms,
                         struct bytes encoded) MUST_USE;
 

@@ -8,7 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CLOCKS_APART_MS (10 * 60 * 1000ull) /* an object that begins this soon is valid: its author's clock may be ahead */
+/* an object whose validity begins within this time counts as valid already, because its author's clock may be ahead */
+#define CLOCKS_APART_MS (10 * 60 * 1000ull)
 
 /* --- the confidence given in an object's text --- */
 
@@ -69,8 +70,9 @@ static void text_copy(char *out, size_t size, struct bytes text) {
     snprintf(out, size, "%.*s", (int)text.size, text.size > 0 ? (const char *)text.data : "");
 }
 
-/* Sighting agencies are named only if the author allows all readers to know them. Otherwise they count as one. Returns whether the
-   author itself calls its object false. */
+/* Adds the agencies that saw the object, or call it a false positive, to the score. Their names are known only if the object's
+   author lets all readers know them; otherwise they count as one agency together. Returns true if the author itself calls its
+   object false. */
 static bool sightings_add(struct score *score, const struct answer *answer) {
     uint64_t seen = 0, harmless = 0;
     struct pack_reader rows = pack_reader_of(answer->sightings.by.values);
@@ -93,8 +95,8 @@ static bool sightings_add(struct score *score, const struct answer *answer) {
     return retracted;
 }
 
-/* The stated confidence or that of the information's grade, whichever is lower, times the source's grade and the author's
-   reliability. */
+/* Sets the report's confidence: the lower of the confidence that the object states and the one that its information's grade (such
+   as the 2 in Admiralty B2) stands for, scaled by its source's grade and by the author's reliability. */
 static void confidence_set(struct score_report *report, const struct score *score, const struct answer *answer,
                            struct saying saying) {
     struct marks marks;
@@ -145,7 +147,8 @@ bool answer_score_add(struct answer_score *sum, const struct answer *answer, boo
     if (answer->voice) snprintf(report.origin, sizeof report.origin, "voice %u", answer->voice);
     *over = item->revoked || (item->valid_until_ms > 0 && item->valid_until_ms <= sum->now_ms) ||
             answer->blockable.answer == BLOCKABLE_REVOKED;
-    /* Who calls a benign verdict false does not call the value harmless. */
+    /* Sightings of an object that calls its value benign are ignored: a "false positive" on such an object does not say that the
+       value is harmless. */
     const bool retracted = answer->blockable.answer != BLOCKABLE_BENIGN && sightings_add(&sum->score, answer);
     report.counts = *over ? SCORE_EXPIRED : count_of(sum, answer, retracted);
     struct pack_reader names = pack_reader_of(answer->evidence.doubters.values);

@@ -12,11 +12,13 @@ struct answer_score {
     uint64_t now_ms;
 };
 
-enum err answer_score_init(struct answer_score *sum) MUST_USE; /* fails only with ERR_MEMORY */
+/* Prepares `sum` for computing scores of values from objects. Fails only with ERR_MEMORY. */
+enum err answer_score_init(struct answer_score *sum) MUST_USE;
 void answer_score_free(struct answer_score *sum);
 /* Starts the score of the next value. `terms`, the policy's scoring parameters, is not copied; null: use the defaults. */
 void answer_score_begin(struct answer_score *sum, enum observable_kind kind, const struct policy_score *terms, uint64_t now_ms);
-/* Adds an object. *over: the object has expired or was revoked. False: its text is not JSON, and it is not counted. */
+/* Adds an object's report and sightings to the value's score. *over: the object has expired or was revoked. Returns false, and adds
+   nothing, if the object's text is not JSON. */
 bool answer_score_add(struct answer_score *sum, const struct answer *answer, bool *over);
 
 #endif

@@ -7,7 +7,7 @@
 
 struct audience_rows {
     struct pack_reader reader;
-    uint32_t left; /* number of rows not yet read */
+    uint32_t left; /* number of rows, one per recipient agency, that remain to be read from the engine's reply */
 };
 struct audience_row {
     struct bytes name, away; /* away: why we cannot encrypt for this agency now; null if we can */
@@ -16,7 +16,7 @@ struct audience_row {
 SCHEMA_FOR(audience_row);
 
 struct audience_rows audience_rows_of(struct bytes answer);
-/* Returns false at the end, or if the rest is damaged. */
+/* Reads the next recipient of the publication. Returns false at the end of the list, or if the rest of it is malformed. */
 bool audience_rows_next(struct audience_rows *rows, struct audience_row *out);
 
 #endif

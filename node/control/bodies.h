@@ -1,14 +1,14 @@
-/* bodies: the bodies (ask_...) and answers (told_...) that many requests of the control socket share. A body of one request is
-   declared beside its row (node/control/requests.h). Views point into the frame. Texts have no limit here: the answering function
-   says that no such name exists. Pure. */
+/* bodies: the request bodies (ask_...) and answers (told_...) that many requests of the control socket share. A body that only one
+   request uses is declared beside that request's row (node/control/requests.h). Views point into the frame. The length of texts is
+   not limited here: for an overlong name, the request's handler answers that no such name exists. Pure. */
 #ifndef NODE_BODIES_H
 #define NODE_BODIES_H
 
 #include "gossip/records/item.h"
 #include "gossip/codec/schema.h"
 
-/* A command line argument as a field. Null gives a view without data. A text that is not UTF-8 becomes the empty text: neither can
-   name anything. */
+/* Converts a command line argument to a text field of a request. Null gives a view with a null pointer. A text that is not UTF-8
+   becomes the empty text, which likewise matches no name. */
 struct bytes asked_text(const char *text);
 /* Reads the first `count` numbers from the body of ANSWER_DONE, the frame that ends a reply. */
 bool told_counts_read(uint64_t *out, size_t count, struct bytes body) MUST_USE;

@@ -32,7 +32,8 @@ static void text_put(char *out, size_t size, const char *format, va_list argumen
     int length = vsnprintf(out, size, format, arguments);
     if (length < 0 || (size_t)length < size) return;
     size_t end = size - 1;
-    while (end > 0 && ((uint8_t)out[end - 1] & 0xc0) == 0x80) end--; /* the last character may have lost bytes */
+    /* the text was truncated, perhaps inside a multi-byte UTF-8 character: remove that character */
+    while (end > 0 && ((uint8_t)out[end - 1] & 0xc0) == 0x80) end--;
     if (end > 0 && (uint8_t)out[end - 1] >= 0xc0) end--;
     out[end] = 0;
 }

@@ -39,14 +39,16 @@ enum matter_kind matter_kind_of(struct bytes word); /* MATTER_NONE if no kind ha
 
 struct matter {
     enum matter_kind kind;
-    char id[MATTER_ID_BYTES];           /* "request-17": stable while the matter is open, also across restarts */
+    /* the matter's id, such as "request-17"; it stays the same while the matter is open, also across restarts */
+    char id[MATTER_ID_BYTES];
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the partner concerned; zeros: none */
     /* The label and group of what the matter is about, which decide who may see it: secrecy_of_agency(), or those of the object or
        message. */
     struct secrecy source;
-    bool urgent;                        /* comes before other matters, whatever its deadline */
-    bool once;                          /* a past event that does not end by itself: acknowledging settles it */
-    uint64_t since_ms, deadline_ms;     /* wall clock; 0: start unknown, or no deadline */
+    bool urgent; /* comes before other matters, whatever its deadline */
+    /* the matter reports a past event, so it never ends by itself; acknowledging it closes it */
+    bool once;
+    uint64_t since_ms, deadline_ms;     /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
     char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
     char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type */
 };
@@ -63,8 +65,9 @@ struct matter_visitor {
 static inline bool matter_sees(const struct matter_visitor *visitor, struct secrecy source) {
     return !visitor->sees || visitor->sees(visitor->context, &source);
 }
-/* For a matter that reports a number of things. If the user may see data labelled `source`, returns `count` and restricts the
-   matter to that label too. Otherwise returns 0, as if the hidden things did not exist. */
+/* Filters a count that a matter reports, such as a number of objects, by who may see it. If the user may see data with the secrecy
+   `source`, returns `count` and adds that secrecy to the matter's own. Otherwise returns 0, as if the counted things did not
+   exist. */
 uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matter, struct secrecy source, uint64_t count);
 
 /* Set a matter's id, cause and command, like printf. A text that does not fit is truncated at a character boundary. */

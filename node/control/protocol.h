@@ -10,16 +10,22 @@
 
 #include "node/control/frame.h"
 
-#define CONTROL_SOCKET_NAME    "control.sock"
-#define CONTROL_CLIENTS_MAX    64
-#define CONTROL_ITEM_GENERATED 1 /* item flag: recognise a duplicate by its id, ignoring timestamps */
-#define CONTROL_ITEM_CONVERTED 2 /* item flag: recognise a duplicate by its content, ignoring timestamps */
+#define CONTROL_SOCKET_NAME "control.sock"
+#define CONTROL_CLIENTS_MAX 64
+/* flag of an item to publish: the object was generated from a value in a list or table, so it counts as already published if a
+   stored object with the same id differs from it only in timestamps */
+#define CONTROL_ITEM_GENERATED 1
+/* flag of an item to publish: the object was converted from another format, so duplicates are recognised by content, ignoring
+   timestamps */
+#define CONTROL_ITEM_CONVERTED 2
 #define CONTROL_ITEM_REFERS    4 /* item flag: the item is followed by the ids that it refers to */
 #define CONTROL_ITEM_AGAIN     8 /* item flag: publish the item although it was recalled before */
 #define CONTROL_RULE_RECALLED  "recalled"
 #define CONTROL_ITEM_ANSWERED  16 /* item flag: the item is followed by the operator's answers on what its markings mean */
 
-#define CONTROL_RECALL_BY_SOURCE  16   /* flag that is added to the `cause` of an ASK_RECALL request */
+/* flag in the `cause` of an ASK_RECALL request: the objects are recalled because they are gone from their MISP source, and may be
+   published again if they return there */
+#define CONTROL_RECALL_BY_SOURCE  16
 #define CONTROL_RECALL_COPIES_MAX 4096 /* the most cursors (stored copies) that one ASK_RECALL may name */
 
 #define CONTROL_KEPT_MAX       4096
@@ -28,35 +34,42 @@
 /* lifetime of a TAXII status document: over 24 hours, so that a daily client still finds it */
 #define CONTROL_KEPT_MS (25ull * 3600 * 1000)
 
-#define CONTROL_PAGE_BYTES_MAX (16 * 1024 * 1024) /* the most that an ASK_PAGE returns, whatever its limit */
+/* the most bytes of objects in the reply to one ASK_PAGE, however many objects the request asks for */
+#define CONTROL_PAGE_BYTES_MAX (16 * 1024 * 1024)
 #define CONTROL_WATCH_TOKENS   1
 #define CONTROL_WATCH_CLIENTS  2
-#define CONTROL_WATCH_SAYS     4 /* ASK_WATCH flag: the process will acknowledge each file that it receives, with ASK_HELD */
+/* ASK_WATCH flag: the process will acknowledge, with ASK_HELD, each file of tokens or live clients that the engine sends it */
+#define CONTROL_WATCH_SAYS 4
 
-/* The live process's counters since its start. _SESSIONS and _STARVING are gauges: they give the current number. */
+/* The counters that the live feed's process keeps, counted since its start. CONTROL_LIVE_SESSIONS and CONTROL_LIVE_STARVING are
+   gauges instead: they give a current number. */
 enum control_live {
     CONTROL_LIVE_SESSIONS,
     CONTROL_LIVE_OBJECTS,
     CONTROL_LIVE_WITHDRAWALS,
     CONTROL_LIVE_RESETS,
-    CONTROL_LIVE_REFUSED,      /* connections over the limit, and messages that LIVE.md does not define */
+    /* counter of what the live feed has refused: connections over the limit, and messages that its protocol (LIVE.md) does not
+       define */
+    CONTROL_LIVE_REFUSED,
     CONTROL_LIVE_KEYS_REFUSED, /* handshakes with a key that is not authorised */
     CONTROL_LIVE_MESSAGES,     /* messages handed to ZeroMQ, including those without an object */
-    CONTROL_LIVE_BYTES,        /* total size of the messages handed to ZeroMQ */
-    CONTROL_LIVE_STARVING,     /* sessions with data to send whose client has granted no flow-control credit for a while */
-    CONTROL_LIVE_STARVED,      /* how often a session with data to send ran out of flow-control credit for a while */
-    CONTROL_LIVE_PUBLISHED,    /* messages sent on the feed's publish socket, which drops them for slow listeners */
-    CONTROL_LIVE_LOST,         /* published messages that a slow listener did not get */
+    /* a counter of the live feed: the total size of the messages that its process has handed to ZeroMQ for sending */
+    CONTROL_LIVE_BYTES,
+    CONTROL_LIVE_STARVING,  /* sessions with data to send whose client has granted no flow-control credit for a while */
+    CONTROL_LIVE_STARVED,   /* how often a session with data to send ran out of flow-control credit for a while */
+    CONTROL_LIVE_PUBLISHED, /* messages sent on the feed's publish socket, which drops them for slow listeners */
+    CONTROL_LIVE_LOST,      /* messages on the live feed's publish socket that were dropped because a listener was too slow */
     CONTROL_LIVE_COUNT
 };
 
 #define CONTROL_VERSION_LAST    1
 #define CONTROL_VERSION_FIRST   2
 #define CONTROL_VERSION_BETWEEN 4
-#define CONTROL_NAMELESS        "(no longer pinned)" /* shown for every agency that no longer has a name */
+#define CONTROL_NAMELESS        "(no longer pinned)" /* shown in place of the local name of an agency that is no longer pinned */
 /* in the reply to an ASK_TAKE: this record says that an object was withdrawn */
 #define CONTROL_VERSION_GONE 8
-/* on a withdrawal, for a consumer that mirrors the objects: another version or copy of the object is still stored */
+/* flag on the record of a withdrawn object, sent to consumers that mirror the objects: the node still stores another version or
+   copy of that object */
 #define CONTROL_VERSION_HELD 16
 
 /* Flags on the record of a withdrawn object. _ASSERTED: another agency still reports the same values. _ALONE: none does, as far as

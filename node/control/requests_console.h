@@ -3,15 +3,18 @@
 #ifdef REQUEST
 
 VERBS(150, ASK_USER)
-/* "add" and "link" reply with [link str], the user's one-time login link. It cannot be requested again. */
+/* "add" creates a console user, and "link" makes a new login link for one. Both reply with [link str], the one-time link, which
+   cannot be retrieved later. */
 VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_add)
 VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_link)
 VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_change)
-/* "remove" and "end" reply with [number of sessions ended]. */
+/* "remove" deletes a console user, and "end" ends a user's sessions. Both reply with [number of sessions ended]. */
 VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_remove)
 VERB(ASK_USER, "end", "user end", TABLE(ask_user_end), BY_LOGIN, CHANGES | NAME, accounts_ask_end)
-VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_list)             /* reply: one key-value map */
-VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_sessions) /* reply: one key-value map */
+/* Lists the console's users. Reply: a document. */
+VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_list)
+/* Lists the console's sessions. Reply: a document. */
+VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_sessions)
 /* Reply: a document that describes the user who is logged in to this session. */
 VERB(ASK_USER, "self", "user self", TABLE(ask_verb), BY_USERS, 0, accounts_ask_self)
 /* Ends one or all of the calling user's own sessions. Reply: [number of sessions ended]. */

@@ -10,7 +10,8 @@ VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN, SHOW
 /* Places a legal hold, which keeps a copy even if the object is withdrawn. Reply: [1]. */
 VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_hold_ask)
 VERB(ASK_EVIDENCE, "release", "evidence release", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_lift_ask)
-VERB(ASK_EVIDENCE, "list", "evidence list", TABLE(ask_verb), BY_LOGIN, 0, evidence_list_ask) /* reply: one key-value map */
+/* Lists the evidence holds. Reply: a document. */
+VERB(ASK_EVIDENCE, "list", "evidence list", TABLE(ask_verb), BY_LOGIN, 0, evidence_list_ask)
 /* Records in the ledger the user's reason for the requests that follow on this connection. Reply: [1]. */
 VERB(ASK_EVIDENCE, "reason", "reason", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, evidence_reason_ask)
 /* Who withdrew an object, when and why. Reply: a document {by, cause, reason, withdrawn_ms}. */

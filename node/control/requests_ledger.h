@@ -21,7 +21,7 @@ REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, 0, ledger_erase_ask
 /* Ledger checks, searches and erasures at all nodes of this agency. Reply, for each node, this one first: a document {answered,
    here, node, why: the reason for no answer}, then that node's result. Last comes [number of other nodes]. */
 VERBS(154, ASK_NODES)
-/* Each node checks its ledger, and returns a document with the verdict (ledger_check_document). */
+/* Has each node of this agency check its ledger. Each returns a document with the result of its check (ledger_check_document). */
 VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN, 0, nodes_ask_verify)
 /* Each node looks for data about a value, and returns its objects (ANSWER_HELD; ANSWER_KEPT if only a legal hold keeps them), its
    ledger rows (ANSWER_LEDGER), and a document {more, texts_read}. */
@@ -53,7 +53,8 @@ struct told_ledger_row {
     struct bytes row;
     enum disclosure_state row_state, details_state;
     struct bytes written, salt, details;
-    uint64_t gone; /* told_disclosed only: how many of the block's objects are no longer stored */
+    /* only in the reply to ASK_DISCLOSED: how many objects of the block that this ledger row records are no longer stored */
+    uint64_t gone;
 };
 SCHEMA_FOR(told_ledger_row);
 SCHEMA_AS(told_disclosed, told_ledger_row);
@@ -63,8 +64,9 @@ struct told_ledger_head {
 };
 SCHEMA_FOR(told_ledger_head);
 
-/* An entry of this node's log that the ledger is checked against: a BLOCK, for which the ledger must have rows, or a CHECKPOINT,
-   whose content is then in `root` instead of a Merkle root. */
+/* An entry of this node's log, as sent to a client that checks the ledger against the log. For a BLOCK entry, the ledger must have
+   rows about the block, and `root` is the block's Merkle root. For a CHECKPOINT entry, `root` holds the checkpoint's content
+   instead. */
 struct told_ledger_block {
     uint64_t seq;
     uint8_t node_id[NODE_ID_BYTES];

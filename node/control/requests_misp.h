@@ -5,9 +5,9 @@
 /* Gets an event of the MISP feed, or the next piece of its manifest.json or hashes.csv. Reply: ANSWER_KEPT frames (told_bytes) with
    the text, then a told_misp_feed. ERR_NOT_FOUND: there is no such event. */
 REQUEST(214, ASK_MISP_FEED, "misp feed", TABLE(ask_misp_feed), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS, misp_feed_ask)
-/* Does one piece of a search of MISP's API. Reply: ANSWER_KEPT frames (told_bytes), then a told_misp_search. The frames hold the
-   attributes as JSON, each after a comma; or the UUIDs of the events; or for a sighting the UUIDs of each attribute and its
-   event. */
+/* Runs one part of a search that a client made through MISP's API. Reply: ANSWER_KEPT frames (told_bytes), then a told_misp_search.
+   Depending on the kind of search, the frames hold the attributes found, as JSON, each preceded by a comma; or the UUIDs of the
+   events found; or, for a reported sighting, the UUIDs of each matching attribute and its event. */
 REQUEST(240, ASK_MISP_SEARCH, "misp search", TABLE(ask_misp_search), BY_TOKEN, SHOWS, misp_search_ask)
 
 #elif !defined NODE_REQUESTS_MISP_H
@@ -19,63 +19,71 @@ REQUEST(240, ASK_MISP_SEARCH, "misp search", TABLE(ask_misp_search), BY_TOKEN, S
 /* The options by which an export or a hook chooses objects and values; all zero: everything. */
 struct misp_choice {
     enum tlp tlp_max;
-    unsigned kinds; /* bits of enum observable_kind */
+    unsigned kinds; /* the kinds of values to include, as bits of enum observable_kind */
     struct bytes type, author, filter, subscription;
 };
 SCHEMA_FOR(misp_choice);
 
-/* MISP_FEED_NOTHING only waits for the feed to become current. */
+/* The file of the MISP feed that a request asks for. With MISP_FEED_NOTHING it gets no file, and only waits until the feed is up to
+   date. */
 enum misp_feed_file { MISP_FEED_NOTHING, MISP_FEED_MANIFEST, MISP_FEED_HASHES, MISP_FEED_EVENT };
 
 /* How an event is written for MISP's API. */
 enum misp_api_bits {
-    MISP_API = 1,             /* with decimal ids, and without deleted attributes */
-    MISP_API_DELETED = 2,     /* with them */
-    MISP_API_METADATA = 4,    /* without any attributes */
-    MISP_API_WARNINGLIST = 8, /* without values that are on a never-block list */
+    MISP_API = 1,             /* write the event for MISP's API: with decimal ids, and without deleted attributes */
+    MISP_API_DELETED = 2,     /* include the event's deleted attributes */
+    MISP_API_METADATA = 4,    /* write the MISP event without any attributes */
+    MISP_API_WARNINGLIST = 8, /* write the MISP event without the values that are on a never-block list */
 };
 
 struct ask_misp_feed {
     enum misp_feed_file file;
-    uint64_t after;           /* 0 for the first piece, then what the last reply said */
-    uint8_t uuid[UUID_BYTES]; /* of the event */
+    uint64_t after;           /* where to continue in the file: 0 for the first piece, then the `after` of the previous reply */
+    uint8_t uuid[UUID_BYTES]; /* the UUID of the event that is asked for */
     uint32_t wait_ms;         /* the longest that the reply waits for the feed to become current; 0: it shows the feed as it is */
-    bool others, published;   /* as in struct misp_audience (node/engine/misp/event_read.h) */
+    /* others: the reader is not the MISP server from which this agency's own events came, so it is offered all of those events too.
+       published: also mark events with a label stricter than TLP:CLEAR as "published" in MISP's sense. */
+    bool others, published;
     unsigned distribution;
     struct misp_choice choice;
-    unsigned api; /* enum misp_api_bits; 0 for the feed */
+    unsigned api; /* how to write the event for MISP's API, as bits of enum misp_api_bits; 0 for the feed */
 };
 SCHEMA_FOR(ask_misp_feed);
 
 struct told_misp_feed {
     uint64_t after;
-    bool more;    /* there is another piece */
-    bool current; /* the feed had all changes up to the request; false if the request did not wait */
+    bool more; /* the feed's file continues; ask again with `after` to get its next piece */
+    /* the MISP feed included all changes made before this request; always false if the request did not wait for the feed to be
+       updated */
+    bool current;
 };
 SCHEMA_FOR(told_misp_feed);
 
 /* A position in the order of a search's results. All zero: before the first. */
 struct misp_place {
-    uint64_t time_s; /* 0 unless the order is by time */
+    uint64_t time_s; /* the result's timestamp if results are ordered by time; otherwise 0 */
     uint64_t event, cursor, attribute;
 };
 
 struct ask_misp_search {
-    unsigned kind;              /* enum misp_query_kind */
-    struct bytes address, body; /* as for misp_query_read (node/formats/misp/misp_query.h) */
+    unsigned kind; /* what is searched for, as an enum misp_query_kind */
+    /* the search parameters from the URL and from the request's body, each a JSON object or empty (see misp_query_read) */
+    struct bytes address, body;
     uint64_t now_s;
     struct misp_place after;
-    uint64_t skip, take; /* numbers of results; `take` 0: no limit */
-    bool waited;         /* the catalogue has been current since the search began */
+    uint64_t skip, take; /* how many results to skip, and how many to return; `take` 0: no limit */
+    /* the engine's catalogue of MISP events has been up to date at some time since this search began, so the engine answers without
+       updating the catalogue first */
+    bool waited;
 };
 SCHEMA_FOR(ask_misp_search);
 
 struct told_misp_search {
     struct misp_place after;
     uint64_t skipped, taken;
-    uint64_t reported; /* sightings that their authors have heard of */
+    uint64_t reported; /* number of sightings that were reported to the objects' authors, now or within the last hour */
     bool more;
-    bool current; /* false: nothing was searched; wait with ASK_MISP_FEED */
+    bool current; /* false: the MISP catalogue is not up to date, so nothing was searched; wait for it with ASK_MISP_FEED */
 };
 SCHEMA_FOR(told_misp_search);
 

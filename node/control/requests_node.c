@@ -1,4 +1,4 @@
-/* The tables of the records in requests_node.h. */
+/* The field tables (schemas) by which the request and reply bodies of requests_node.h are encoded and decoded. */
 #include "node/control/requests_node.h"
 
 #include "gossip/codec/schema_table.h"

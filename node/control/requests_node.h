@@ -2,11 +2,16 @@
    node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
-REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)              /* reply: one key-value map */
-REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers) /* reply: one key-value map */
-REQUEST(172, ASK_ALLOWANCES, "allowances", TABLE(ask_nothing), BY_LOGIN, 0, allowances_ask)  /* reply: one key-value map */
-REQUEST(132, ASK_LINKS, "links", TABLE(ask_flag), BY_LOGIN | BY_ANALYSTS, 0, missing_ask)    /* reply: one key-value map */
-REQUEST(145, ASK_CLOCK, "clock", TABLE(ask_flag), BY_LOGIN, 0, clock_ask)                    /* reply: one key-value map */
+/* The node's state, for `comity status`. Reply: a document. */
+REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)
+/* The partners' nodes, for `comity peers`. Reply: a document. */
+REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers)
+/* How much of its allowances each partner has used. Reply: a document. */
+REQUEST(172, ASK_ALLOWANCES, "allowances", TABLE(ask_nothing), BY_LOGIN, 0, allowances_ask)
+/* The nodes without a link, and the reasons. Reply: a document. */
+REQUEST(132, ASK_LINKS, "links", TABLE(ask_flag), BY_LOGIN | BY_ANALYSTS, 0, missing_ask)
+/* Shows or confirms this node's clock. Reply: a document. */
+REQUEST(145, ASK_CLOCK, "clock", TABLE(ask_flag), BY_LOGIN, 0, clock_ask)
 /* Compares logs with the named agency. Reply: a document, once one of its nodes has signed the latest entries of the logs that both
    hold. */
 REQUEST(89, ASK_VERIFY, "verify", TABLE(ask_name), BY_LOGIN, 0, consistency_ask)
@@ -61,14 +66,15 @@ VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES 
 VERB(ASK_GRANT, "discard", "grant discard", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
 /* Lets one person do the named actions again, for which the setting `two_persons` required two. Reply: empty. */
 VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_one_person)
-/* Reply: a document {acts}: the actions that need two persons here, whatever the policy file says now; with commas between. */
+/* Lists the actions that need a second person's approval at this node; they may differ from what the policy file says now. Reply: a
+   document {acts}, with the names separated by commas. */
 VERB(ASK_GRANT, "two-persons", "grant two-persons", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_two_persons)
 
 /* --- open matters (node/engine/matters/matters.h), limited to the caller's labels, groups and output channel --- */
 VERBS(133, ASK_MATTER)
 /* Lists the open matters. Reply: a document for each, one document with counts, then a told_matters. */
 VERB(ASK_MATTER, "list", "matter list", TABLE(ask_matters), BY_LOGIN | BY_TOKEN | BY_HOOK | BY_USERS, 0, matters_ask_list)
-/* "show" and "acknowledge" each reply with a document. */
+/* "show" describes one open matter, and "acknowledge" records that a person has noted it. Each replies with a document. */
 VERB(ASK_MATTER, "show", "matter show", TABLE(ask_named), BY_LOGIN | BY_TOKEN | BY_HOOK, 0, matters_ask_show)
 VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, matters_ask_acknowledge)
 /* Shows an action that waits for a second person's approval (node/engine/admin/second_person.h). Reply: a document {about, at_ms,
@@ -76,7 +82,8 @@ VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN
 VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
 /* Approves and carries out an action that waited for a second person. The reply is that action's own. */
 VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
-VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, second_person_ask) /* reply: empty */
+/* Refuses an action that waited for a second person's approval. Reply: empty. */
+VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
 
 #elif !defined NODE_REQUESTS_NODE_H
 #define NODE_REQUESTS_NODE_H
@@ -119,8 +126,9 @@ struct ask_trust {
 };
 SCHEMA_FOR(ask_trust);
 
-/* Creates an invitation. as: our local name for the invited agency; empty: the name that it gives. address: where it finds this
-   node; empty: as in comity.yaml. partners: the agencies to introduce to it, and it to them. */
+/* A request to create an invitation. `as`: our local name for the invited agency; empty: use the name that the agency gives itself.
+   `address`: where the invited agency reaches this node; empty: as in comity.yaml. `partners`: the agencies that are introduced to
+   the invited agency, and to which it is introduced. */
 struct ask_invite {
     struct bytes as;
     struct bytes address;

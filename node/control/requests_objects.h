@@ -7,8 +7,8 @@
 /* Finds objects by value; an address also matches stored CIDRs that contain it. Reply: ANSWER_OBJECT frames, then a
    struct told_verdict (node/control/verdict_told.h). */
 REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_search)
-/* The verdict and score of one value, given in all its readings, from the objects that the principal may see. Reply: a struct
-   told_verdict. */
+/* Returns the verdict and score of one value, computed from the objects that the principal may see. The request lists every way in
+   which the typed value can be interpreted. Reply: a struct told_verdict. */
 REQUEST(200, ASK_VERDICT, "verdict", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, verdict_ask)
 /* The values whose verdict for the principal is "block", or the changes to them since a position. Reply: ANSWER_VALUES frames with
    a series of struct blocklist_change, then a struct told_blocklist. */
@@ -18,8 +18,9 @@ REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOK
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
 /* Gets objects by id. Reply: ANSWER_OBJECT frames, then [count]. */
 REQUEST(84, ASK_GET, "get", TABLE(ask_get), BY_LOGIN, SHOWS, query_get)
-/* Finds the objects that a user may mean by a text (node/engine/query/meant.c). Reply: a document {id, author, own, type} for each
-   that the client may read, then [the cursor to go on at; 0: all were looked at]. */
+/* Finds the objects that a user may mean by an abbreviated id or a value (node/engine/query/meant.c). Reply: a document {id,
+   author, own, type} for each such object that the client may read, then [the cursor at which the next request continues the scan;
+   0: the search is complete]. */
 REQUEST(227, ASK_MEANT, "meant", TABLE(ask_meant), BY_LOGIN, SHOWS, meant_ask)
 /* Streams the objects after a cursor. Reply: ANSWER_OBJECT frames, then a struct feed_end (node/control/fetch_wire.h); with
    `follow` the reply never ends. */
@@ -27,16 +28,17 @@ REQUEST(85, ASK_FEED, "feed", TABLE(ask_feed), BY_LOGIN, SHOWS, query_feed)
 /* Returns the objects after a cursor and a time, in order of arrival. Reply: ANSWER_PAGE frames (node/control/page_record.h), then
    a told_page_end. */
 REQUEST(112, ASK_PAGE, "page", TABLE(ask_page), BY_LOGIN | BY_TOKEN | BY_LIVE, SHOWS, query_page)
-/* The changes after a consumer's position, or with `stored` after the subscription's (node/control/fetch_wire.h).
-   Withdrawals come first, as records with CONTROL_VERSION_GONE. The cursor is the object's; added_us is the tombstone's number (0:
-   there is none, a newer version is not for this consumer). The item has type, id, label, the time of withdrawal as its time of
-   modification, and the text {"cause": "recall", "expiry", "retention", "erasure", "group", "revoked" or "newer"}. Objects after
-   the position get no withdrawal; objects of which another version is stored get one only with `keeps`.
-   Reply: ANSWER_PAGE frames (with as_objects: ANSWER_OBJECT frames), then a struct fetch_end. */
+/* Returns the changes after a consumer's position, or with `stored` after the subscription's stored position
+   (node/control/fetch_wire.h). Withdrawals come first, as records with CONTROL_VERSION_GONE. Such a record has the withdrawn
+   object's cursor, and in added_us the tombstone's number (0: there is no tombstone, because the object was replaced by a newer
+   version that this consumer does not get). Its item has type, id, label, the time of withdrawal as its time of modification, and
+   the text {"cause": "recall", "expiry", "retention", "erasure", "group", "revoked" or "newer"}. No withdrawal is sent for an
+   object after the position. For an object of which another version is stored, one is sent only if the request has `keeps`. Reply:
+   ANSWER_PAGE frames (with as_objects: ANSWER_OBJECT frames), then a struct fetch_end. */
 REQUEST(116, ASK_TAKE, "take", TABLE(fetch_question), READERS, SHOWS, fetch_ask)
 /* Stores how far a subscription's consumer has read. Reply: empty, once that is on disk. The position only moves forward, with two
-   exceptions: after a reset any position is accepted, and after a rewind none is until the next ASK_TAKE from the stored position.
-   If cursor and gone are 0, only the counts change. */
+   exceptions: after a reset any position is accepted, and after the subscription was rewound no position is accepted until the next
+   ASK_TAKE from the stored position. If the position's `cursor` and `gone` are both 0, only the subscription's counters change. */
 REQUEST(117, ASK_TAKEN, "taken", TABLE(acknowledge_question), READERS, 0, acknowledge_ask)
 /* Explains the policy's decision on each author's newest version of an object. Reply: a document {id, to, decisions: [{author,
    label, exit, allow, rule, reason, inputs: [{name, value}...], sent}...]}. `sent` is yes, no or waits; it is empty if another node
@@ -72,22 +74,32 @@ struct ask_held {
 SCHEMA_FOR(ask_held);
 
 struct ask_blocklist {
-    unsigned kinds;    /* bit n: enum observable_kind n; 0: all. A position holds for the same kinds only */
-    uint64_t position; /* from the last reply; 0: the consumer holds nothing */
+    /* the kinds of values wanted: bit n stands for enum observable_kind n; 0: all. `position` is valid only with the same kinds as
+       in the request that returned it */
+    unsigned kinds;
+    /* identifies the state of the list of values to block that the consumer holds, as the last reply returned it; 0: the consumer
+       has no values yet */
+    uint64_t position;
 };
 SCHEMA_FOR(ask_blocklist);
 
-/* A value to block, or with an empty value one to block no longer. That is named by its key alone: it may have been erased. */
+/* One change to a block list: a value to block or, if `value` is empty, one to stop blocking. The latter is identified only by
+   `key`, because the value itself may have been erased. */
 struct blocklist_change {
-    uint64_t key; /* the same for a value as long as the node has its store */
+    /* a number that identifies the value in later changes to the block list; it stays the same for as long as the node keeps its
+       store */
+    uint64_t key;
     struct observable value;
 };
 SCHEMA_FOR(blocklist_change);
 
 struct told_blocklist {
     uint64_t count, position;
-    bool reset; /* the position is 0 or not known here: all values were sent, and replace those that the consumer holds */
-    bool more;  /* the list changed while it was sent: ask again with the new position */
+    /* the request's position was 0 or unknown to this node, so all values were sent; they replace those that the consumer holds */
+    bool reset;
+    /* the block list changed while it was being sent: the consumer must ask again, from the `position` in this reply, to get those
+       changes */
+    bool more;
 };
 SCHEMA_FOR(told_blocklist);
 
@@ -99,8 +111,8 @@ struct ask_get {
 SCHEMA_FOR(ask_get);
 
 /* Requests the objects after a cursor. A null type or author, TLP_NONE and limit 0 mean no restriction. `exit`, the output channel,
-   defaults to POLICY_LOCAL. If filter and subscription are both null, neither is sent: a node of the first release takes both or
-   neither. */
+   defaults to POLICY_LOCAL. If `filter` and `subscription` are both null, both fields are left out of the encoded request, because
+   a node of the first release accepts only both fields or neither. */
 struct ask_feed {
     uint64_t after;
     bool follow;
@@ -114,9 +126,9 @@ struct ask_feed {
 };
 SCHEMA_FOR(ask_feed);
 
-/* Requests a page of objects. versions: the CONTROL_VERSION_ bits that are wanted; 0: all versions, without these bits set;
-   CONTROL_VERSION_GONE alone: the last month's withdrawals, and `after` is then a tombstone's number. Empty `types` or `ids` match
-   all. */
+/* Requests a page of objects. `versions` selects which versions of an object are wanted, by CONTROL_VERSION_ bits; with 0, all
+   versions are returned, and their records do not have these bits set. CONTROL_VERSION_GONE alone requests the last month's
+   withdrawals instead, and `after` is then a tombstone's number. Empty `types` or `ids` match all. */
 struct ask_page {
     uint64_t after;
     uint64_t after_us;
@@ -160,8 +172,9 @@ struct ask_subscription_rewind {
 };
 SCHEMA_FOR(ask_subscription_rewind);
 
-/* `text` is an object's id, or a value whose meanings are `values`. With `from`, it is the beginning of an id or of its UUID
-   instead, and one step of a scan looks for it from this cursor on. */
+/* Asks which objects a user means by `text`. If `from` is 0, `text` is a whole object id, or a value whose possible readings are in
+   `values`. Otherwise `text` is the beginning of an id or of its UUID, and the engine scans one batch of objects for it, starting
+   at the cursor `from`. */
 struct ask_meant {
     struct bytes text;
     uint64_t from;
@@ -175,7 +188,8 @@ struct ask_subscription_list {
 };
 SCHEMA_FOR(ask_subscription_list);
 
-/* Tries out the named subscription; if `name` is empty, only `filter`. */
+/* Requests a trial run that shows which stored objects the named subscription would match. If `name` is empty, `filter` alone is
+   tried. */
 struct ask_subscription_test {
     struct bytes name;
     struct bytes filter;

@@ -3,8 +3,10 @@
 #ifdef REQUEST
 
 VERBS(146, ASK_OBSERVED)
-VERB(ASK_OBSERVED, "start", "observed start", TABLE(ask_observed_start), BY_LOGIN, 0, retro_ask_start) /* reply: empty */
-VERB(ASK_OBSERVED, "stop", "observed stop", TABLE(ask_verb), BY_LOGIN, 0, retro_ask_stop)              /* reply: empty */
+/* Starts remembering the values seen in this agency's logs. Reply: empty. */
+VERB(ASK_OBSERVED, "start", "observed start", TABLE(ask_observed_start), BY_LOGIN, 0, retro_ask_start)
+/* Stops remembering the values seen in this agency's logs. Reply: empty. */
+VERB(ASK_OBSERVED, "stop", "observed stop", TABLE(ask_verb), BY_LOGIN, 0, retro_ask_stop)
 /* Erases the values seen in this agency's logs on one day; `number` counts days since 1970. Reply: empty. */
 VERB(ASK_OBSERVED, "erase", "observed erase", TABLE(ask_verb_number), BY_LOGIN, 0, retro_ask_erase)
 /* Shows what is remembered from this agency's logs. Reply: a document with the purpose, the time window and the days stored. */
@@ -18,7 +20,7 @@ VERB(ASK_OBSERVED, "look", "observed look", TABLE(ask_look), BY_LOGIN, 0, retro_
 VERB(ASK_OBSERVED, "begin", "match --remember", TABLE(ask_verb_number), BY_LOGIN, CHANGES, retro_ask_begin)
 /* Stores fingerprints (keyed hashes) of values seen in a log. Reply: empty, once they are on disk. */
 VERB(ASK_OBSERVED, "put", "observed put", TABLE(ask_observed_put), BY_LOGIN, 0, retro_ask_put)
-/* Gets the byte offset up to which a log file was read before. Reply: [offset]. */
+/* Gets the byte offset up to which earlier runs of `comity match --remember` have read a log file. Reply: [offset]. */
 VERB(ASK_OBSERVED, "place", "observed place", TABLE(ask_observed_place), BY_LOGIN, 0, retro_ask_place)
 /* Stores the byte offset up to which a log file has been read. Reply: empty. */
 VERB(ASK_OBSERVED, "read", "observed read", TABLE(ask_observed_read), BY_LOGIN, 0, retro_ask_read)

@@ -1,4 +1,4 @@
-/* The tables of the records in requests_processes.h. */
+/* The field tables (schemas) by which the request and reply bodies of requests_processes.h are encoded and decoded. */
 #include "node/control/requests_processes.h"
 
 #include "gossip/codec/schema_table.h"

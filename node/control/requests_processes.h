@@ -20,21 +20,24 @@ REQUEST(98, ASK_GROUPS, "groups", TABLE(ask_nothing), BY_TOKEN, 0, query_groups)
 REQUEST(96, ASK_KEEP, "keep", TABLE(ask_keep), BY_WEB, 0, post_store_put)
 /* reply: an ANSWER_KEPT frame with the stored status of a TAXII POST */
 REQUEST(97, ASK_KEPT, "kept", TABLE(ask_kept), BY_TOKEN, 0, post_store_get)
-/* Reply: an ANSWER_KEPT frame with the contents of DIR/markings.yaml; they are empty if there is no such file. */
+/* Gets the operator's definitions of markings. Reply: an ANSWER_KEPT frame with the contents of DIR/markings.yaml, which is empty
+   if there is no such file. */
 REQUEST(99, ASK_MARKINGS, "markings", TABLE(ask_nothing), BY_WEB, 0, marking_answers_ask)
 
 VERBS(119, ASK_HOOK)
-/* The hook process subscribes to `comity hook run`. The reply never ends: one ANSWER_HOOK frame (struct told_hook) for each run. */
+/* With this request the hook process asks to be told whenever somebody runs `comity hook run`. The reply never ends: one
+   ANSWER_HOOK frame (struct told_hook) for each run. */
 VERB(ASK_HOOK, "attach", "hook attach", TABLE(ask_verb), BY_HOOKS, 0, hooks_ask_attach)
 /* The hook process reports the state of its hooks, as the document that the engine returns for "hook list". */
 VERB(ASK_HOOK, "tell", "hook tell", TABLE(ask_hook_tell), BY_HOOKS, 0, hooks_ask_tell)
-/* Reply: a document {hooks: [{name, answered, ...}...]}. */
+/* Lists the hooks and their state. Reply: a document {hooks: [{name, answered, ...}...]}. */
 VERB(ASK_HOOK, "list", "hook list", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_list)
 /* Runs a hook now. Reply: [number of the run], once it is passed to the hook process. */
 VERB(ASK_HOOK, "run", "hook run", TABLE(ask_named), BY_LOGIN, 0, hooks_ask_run)
-VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_reload) /* reply: struct told_reload */
-/* Puts DIR/policy.yaml and DIR/hooks.yaml in force, both or neither. The name is RELOAD_BY_SIGNAL or empty. Reply: numbers in the
-   order of enum reloaded. */
+/* Has the node read DIR/hooks.yaml again. Reply: a struct told_reload, with the number of hooks and whether they changed. */
+VERB(ASK_HOOK, "reload", "hook reload", TABLE(ask_verb), BY_LOGIN, 0, hooks_ask_reload)
+/* Reloads DIR/policy.yaml and DIR/hooks.yaml: either both take effect, or neither does. The request's `name` is RELOAD_BY_SIGNAL if
+   SIGHUP caused the reload, and otherwise empty. Reply: an array of numbers, indexed by enum reloaded. */
 REQUEST(222, ASK_RELOAD, "reload", TABLE(ask_name), BY_LOGIN, CHANGES | NAME, hooks_ask_reload_all)
 
 #elif !defined NODE_REQUESTS_PROCESSES_H
@@ -50,8 +53,9 @@ struct ask_watch {
 };
 SCHEMA_FOR(ask_watch);
 
-/* Reports the newest object's cursor and time of arrival, and the newest tombstone's number. added_us is UINT64_MAX if other nodes
-   of the agency have assigned arrival times too; the client then has to check every object. */
+/* The reply that describes the end of the store: the newest object's cursor (position in the store) and time of arrival, and the
+   number of the newest tombstone (record of a withdrawn object). added_us is UINT64_MAX if other nodes of the agency have assigned
+   arrival times too; the client then has to check the arrival time of every object. */
 struct told_newest {
     uint64_t cursor;
     uint64_t added_us;
@@ -82,7 +86,7 @@ struct ask_hook_tell {
 };
 SCHEMA_FOR(ask_hook_tell);
 
-/* The number of a run, and the name of its hook. */
+/* Tells the hook process to run a hook now (`comity hook run`): the number of the run, and the hook's name. */
 struct told_hook {
     uint64_t number;
     struct bytes name;

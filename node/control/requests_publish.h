@@ -6,14 +6,16 @@
    str?]...]. nodes is 0 for a group member that is not pinned here and gets nothing. `why` says why we cannot encrypt for an agency
    now; it gets the objects later. */
 REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_TOKEN, 0, publish_ask)
-/* Opens a dry run: ANSWER_ITEMS reports the decision on each item (err 0: it may go), and nothing is published. */
+/* Begins a dry run of a publication: ANSWER_ITEMS reports the decision on each submitted item (err 0: the item may be published),
+   and nothing is published. */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN, 0, publish_ask)
-/* The body has, for each item: u8 CONTROL_ITEM_ flags, u32 length, encoded item (gossip/records/item.h).
-   With _REFERS: u32 length and [[id str, inside bool]...], the ids that the item refers to, without its creator and markings.
-   `inside`: the same input holds that object under no stricter label. A generated item refers to the object from which its value
-   was exported. With _ANSWERED: u32 length and a text, the user's answers on the meaning of the item's markings, one a line.
-   Reply: ANSWER_ITEMS [told_item...] for items that are refused or known (ERR_EXISTS; with the rule "recalled" the item was
-   recalled and is not published), then [accepted uint, known uint, refused uint], possibly before the sync. */
+/* Submits items to the open publication. The body has, for each item: u8 CONTROL_ITEM_ flags, u32 length, encoded item
+   (gossip/records/item.h). With the flag _REFERS there follow a u32 length and [[id str, inside bool]...]: the ids that the item
+   refers to, without its creator and markings. `inside`: the same input file holds that object under no stricter label. A generated
+   item refers to the object from which its value was exported. With the flag _ANSWERED there follow a u32 length and a text: the
+   user's answers on the meaning of the item's markings, one a line. Reply: ANSWER_ITEMS [told_item...] for items that are refused
+   or already published (ERR_EXISTS; with the rule "recalled" the item was recalled and is not published), then the counts [accepted
+   uint, known uint, refused uint]. The reply may come before the items are synced to disk. */
 REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN, 0, publish_items)
 /* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
 REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN, 0, publish_commit)
@@ -23,8 +25,11 @@ REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, 0, owed_ask)
 
 /* Recalls objects. Reply: a document, once the RECALL entries are stored and this node no longer shows the objects. */
 REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN, 0, recall_ask)
-REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask) /* reply: one key-value map */
-REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)                      /* reply: one key-value map */
+/* Asks which readers have sent receipts for the recall of an object. Reply: one key-value map. */
+REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask)
+/* Lists the objects that this node published after its log forked; with the flag set, publishes them again. Reply: one key-value
+   map. */
+REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)
 
 #elif !defined NODE_REQUESTS_PUBLISH_H
 #define NODE_REQUESTS_PUBLISH_H
@@ -33,9 +38,10 @@ REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)     
 #include "node/control/bodies.h"
 #include "node/control/scope.h"
 
-/* Begins a publication. tlp: the label; TLP_NONE: each object's own. recipients: set expressions (gossip/policy/setexpr.h).
-   own_source: the user's statement on where values come from that this node holds under a stricter label; may be empty. The other
-   fields describe the client for whom the web, live or hook process asks; `exit` is 0 if a local user asks. */
+/* The request that begins a publication. tlp: the label; TLP_NONE: each object keeps its own label. recipients: set expressions
+   (gossip/policy/setexpr.h). own_source: where else the agency got the values from, as the user declares; needed only to publish
+   values that this node holds under a stricter label. The other fields describe the client for whom the web, live or hook process
+   asks; `exit` is 0 if a local user asks. */
 struct ask_publish {
     enum tlp tlp;
     bool to_all;

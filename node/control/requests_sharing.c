@@ -1,4 +1,4 @@
-/* The tables of the records in requests_sharing.h. */
+/* The field tables (schemas) by which the request and reply bodies of requests_sharing.h are encoded and decoded. */
 #include "node/control/requests_sharing.h"
 
 #include "gossip/codec/schema_table.h"

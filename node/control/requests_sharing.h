@@ -15,7 +15,8 @@ VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN, CHANGES | NA
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)
-/* Reply: a document for each agreement, in the form in which it is stored. */
+/* Gets all records that the agency's nodes share, including the agreements, and the origins of grants. Reply: a document for each
+   record, in the form in which it is stored. */
 VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES, agreement_ask_copy)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN, 0, agreement_ask_show)
 VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN, CHANGES, agreement_ask_propose)
@@ -89,10 +90,11 @@ SCHEMA_FOR(ask_agreement_propose);
 enum { VERB_PERMISSION_ASK = 1, VERB_PERMISSION_GRANT, VERB_PERMISSION_DENY, VERB_PERMISSION_LIST, VERB_PERMISSION_WITHDRAW };
 struct ask_permission {
     uint64_t verb;
-    /* other: in a request to re-share, the object's author (null: any); in an answer, the agency answered (null: the one that
-       asked) */
+    /* `other` names an agency. When asking for permission to re-share, it is the object's author (null: any author). When granting
+       or denying permission, it is the agency that gets the answer (null: the agency that asked). */
     struct bytes object, other;
-    struct schema_list readers; /* the agencies that are to get the object; if empty in an answer: all that the request named */
+    /* the agencies to which the object may be re-shared; if empty when granting permission: all agencies that the request named */
+    struct schema_list readers;
     struct bytes reason;
     uint64_t until_ms; /* when a granted permission to re-share expires; 0: never */
     uint8_t codes;
@@ -128,7 +130,8 @@ enum {
     VERB_ALERT_SEEN,
     VERB_ALERT_RECEIPTS
 };
-/* A numeric verb, and the id of a request for information or an alert. */
+/* The body of a request that acts on one alert or request for information: `verb` is the number of the action, `id` names the alert
+   or request. */
 struct ask_numbered {
     uint64_t verb;
     struct bytes id;
@@ -137,7 +140,8 @@ SCHEMA_FOR(ask_numbered);
 
 struct ask_request_send {
     struct bytes asked;
-    /* the request for information, without its id, the agency's id and the time; struct inquiry's own schema limits the texts */
+    /* the request for information to send; its id, the agency's id and the time are left out. The schema of struct inquiry limits
+       the lengths of its texts */
     struct inquiry inquiry;
     struct bytes marks; /* the request's handling markings, encoded; empty: none */
     enum tlp tlp;       /* the request's label; TLP_NONE means TLP:AMBER */

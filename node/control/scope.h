@@ -1,5 +1,5 @@
-/* scope: the groups whose objects a requester may see. This is independent of labels: a requester who may not see a group sees none
-   of its objects, through any output channel. */
+/* scope: the groups whose objects a principal may see. This is independent of labels: a principal who may not see a group sees none
+   of its objects, through any exit. */
 #ifndef NODE_SCOPE_H
 #define NODE_SCOPE_H
 
@@ -18,10 +18,11 @@ struct scope {
     size_t count;
 };
 
-/* Encodes a scope's list of groups as one field of a record; `only` needs a separate field. */
+/* Encodes the list of groups in a struct scope (the groups that a principal may see) as one field of a record. The scope's flag
+   `only` is not included, and needs a field of its own. */
 extern const struct schema_own scope_own;
 
-/* `group` is the id of the object's group, or empty if it has none. */
+/* True if the scope allows an object of this group. `group` is the id of the object's group, or empty if it has none. */
 static inline bool scope_takes(const struct scope *scope, struct bytes group) {
     if (group.size == 0) return !scope->only;
     for (size_t i = 0; i < scope->count; i++)

@@ -12,9 +12,14 @@
    secrecy_join ignores it, and a reader must treat it as secrecy_unknown(). */
 struct secrecy {
     enum tlp tlp;
-    uint8_t group_id[HASH_BYTES]; /* the source's group; zeros if it has none, or if `any_group` is set */
-    bool any_group;               /* the source is in several groups, or an unknown one: only readers of all groups may see it */
-    unsigned closed;              /* the output channels that the source's markings forbid, as bits of enum policy_exit */
+    /* the group of the object from which the data is derived; zeros if that object is in no group, or if `any_group` is set */
+    uint8_t group_id[HASH_BYTES];
+    /* the data is derived from objects of several groups, or of an unknown group, so only readers who may see all groups may see
+       it */
+    bool any_group;
+    /* the exits through which the derived data must not leave, because the markings of the data that it was derived from forbid
+       them; bits of enum policy_exit */
+    unsigned closed;
 };
 SCHEMA_FOR(secrecy);
 
@@ -26,7 +31,8 @@ struct secrecy secrecy_of_group(const uint8_t group_id[static HASH_BYTES]);
 /* The strictest secrecy, for a source that is gone or unreadable and so may have had any label and group. */
 struct secrecy secrecy_unknown(void);
 
-/* Adds another source: a reader must then be allowed to see both. */
+/* Restricts `secrecy` for data that is also derived from a second source, `other`: only those who may see both sources may then see
+   the data. */
 void secrecy_join(struct secrecy *secrecy, struct secrecy other);
 bool secrecy_equal(const struct secrecy *a, const struct secrecy *b);
 /* Returns the group's id; empty if there is no group, or if `any_group` is set. */

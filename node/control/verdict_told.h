@@ -7,19 +7,23 @@
 
 struct json_out;
 
-/* The final reply to a request for a value. */
+/* The last frame of the engine's reply to a query for a value: a count, and the verdict on the value. */
 struct told_verdict {
-    uint64_t count; /* objects found; ASK_VERDICT: readings of the value that have a verdict */
+    /* number of objects found; for ASK_VERDICT, the number of interpretations of the queried text (such as domain or hash) that
+       have a verdict */
+    uint64_t count;
     struct value_verdict verdict;
-    unsigned score; /* 0 to 100; only ASK_VERDICT computes it */
+    unsigned score; /* the value's score, from 0 to 100; computed only for the request ASK_VERDICT */
 };
 SCHEMA_FOR(told_verdict);
 
 /* Writes the members "verdict" and "verdict_reason" into an open JSON object; nothing for VERDICT_UNREPORTED. */
 void verdict_json(struct json_out *json, enum verdict_reason reason);
-/* Like verdict_json, followed by "verdict_reasons" (those of all reports) and, if there is one, "verdict_detail". */
+/* Writes the verdict and its deciding reason into an open JSON object, like verdict_json. Adds "verdict_reasons" (the reasons of
+   all reports of the value) and, if there is a detail, "verdict_detail". */
 void value_verdict_json(struct json_out *json, const struct value_verdict *verdict);
-/* Appends the deciding reason for people, safe for a terminal: "it is on the never-block list popular-names". */
+/* Appends the reason that decided the verdict, as readable text that is safe to print on a terminal: "it is on the never-block list
+   popular-names". */
 void value_verdict_why(struct buf *out, const struct value_verdict *verdict);
 
 #endif

@@ -70,7 +70,8 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was published", why);
     if (!ask->to_all && ask->recipients.count == 0)
         return server_refuse(client, ERR_DENIED, "no recipient was named; nothing was published");
-    const size_t count = ask->to_all ? gossip_agency_count(engine->gossip) : 1; /* agency 0 is this node's own */
+    /* this node's own agency has index 0, so a count of 1 selects only that agency */
+    const size_t count = ask->to_all ? gossip_agency_count(engine->gossip) : 1;
     enum err err = OK;
     for (size_t i = 0; err == OK && i < count; i++) err = audience_agency(engine, client, i, rows);
     return err == OK ? audience_named(engine, client, &ask->recipients, rows) : err;
@@ -83,12 +84,13 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
     if (err == OK) {
-        versions_begin(engine); /* speeds up the check for items that are already stored */
+        /* starts a background scan of all ids, which speeds up the check whether an item is already stored */
+        versions_begin(engine);
         recipients_close(engine, publication);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
-        /* If we can encrypt for no recipient, not even this node while its key is due for renewal, queue the items in the outbox
-           until the key is renewed. */
+        /* The items are queued in the outbox if the node cannot write to its log yet, or if it can encrypt for no recipient at all.
+           That happens while even this node's own key is due for renewal; the items then wait until the key is renewed. */
         publication->boxed = !publication->lint && (outbox_takes(engine) || publication->audience.count == 0);
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
@@ -150,7 +152,8 @@ static const char *stop_reason(enum err err) {
     return err == ERR_DENIED ? "a reader's keys changed, and no longer meet the policy file: see `comity matter`" : err_text(err);
 }
 
-/* Returns why the chosen recipients are out of date, or null if they are still valid. */
+/* Checks whether the recipients resolved at the start of the open publication are still valid. Returns null if so, and otherwise
+   the reason, such as a change of the group's members. */
 static const char *outdated(const struct engine *engine, const struct publication *publication) {
     if (!publication->open) return NULL;
     const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
@@ -314,7 +317,8 @@ void publish_look(struct engine *engine, struct client *client) {
     const char *why = outdated(engine, &publishing_of(client)->publication);
     const bool asked = client->go_on == items_go_on || client->go_on == commit_go_on;
     if (!why) return;
-    /* Notifies a command-line user at once, because the user may have nothing to send for a long time. */
+    /* The client's publication has been aborted. Send the error now if one of its requests is waiting for an answer, or if the
+       client is a command-line user, whose next request may come only much later. */
     if (asked || client->process == 0) server_error(client, asked ? client->tag : 0, ERR_CLOSED, "%s", why);
     stop(engine, client, why);
 }

@@ -1,11 +1,12 @@
-/* export_misp: withdrawals, which the format misp takes in addition to objects: they raise the timestamp of their event. */
+/* export_misp: tells an export in the format misp about withdrawn objects. A withdrawal raises the timestamp of the MISP event that
+   the object belonged to. */
 #ifndef NODE_EXPORT_MISP_H
 #define NODE_EXPORT_MISP_H
 
 #include "node/export/export.h"
 
 struct export_withdrawal {
-    struct bytes author; /* of the withdrawn object */
+    struct bytes author; /* the author of the withdrawn object */
     struct bytes event;  /* UUID of the MISP event that the object belonged to; empty: none */
     enum tlp tlp;
     uint64_t time_ms;

@@ -9,8 +9,8 @@
 
 struct export_url {
     bool secure;                     /* the scheme is https */
-    unsigned port;                   /* 0: the scheme's default port */
-    char host[ITEM_VALUE_BYTES_MAX]; /* as in the URL; an IPv6 address in brackets, as RFC 5952 writes it */
+    unsigned port;                   /* the URL's port; 0: the scheme's default port */
+    char host[ITEM_VALUE_BYTES_MAX]; /* the host as written in the URL; an IPv6 address is in brackets, in the form of RFC 5952 */
     size_t host_size;
     /* The URL's path and query in two forms, with "." and ".." resolved; never empty. User name and fragment are left out, as in an
        HTTP request. */

@@ -4,7 +4,8 @@
 
 #include <stdio.h>
 
-#define WAIT_MS 200 /* of one request: hooks share their connection */
+/* the longest that one request waits for the feed to become current; short, because all hooks share one connection to the engine */
+#define WAIT_MS 200
 
 struct writing {
     const struct misp_feed_source *source;
@@ -13,7 +14,7 @@ struct writing {
     struct told_misp_feed told;
 };
 
-/* Appends the next piece of the file that writing->ask names. */
+/* Asks the engine for the next piece of the MISP feed's file that writing->ask names, and appends that piece to `out`. */
 static enum err piece_ask(struct writing *writing, struct buf *out) {
     const struct link_question question = {ASK_OF(MISP_FEED, ask_misp_feed, &writing->ask), TOLD(told_misp_feed, &writing->told),
                                            .part = link_bytes, .context = out};
@@ -35,7 +36,8 @@ static enum err file_write(struct writing *writing, enum misp_feed_file file, co
     return err;
 }
 
-/* Waits for the feed to be current once, and then takes it as it is, so that its files agree. */
+/* Waits until the engine's MISP feed is up to date, then fetches and parses its manifest. Later requests do not wait for further
+   updates, so that the feed's files agree with each other. */
 static enum err manifest_ask(struct writing *writing, struct buf *text, struct misp_manifest *listed) {
     struct intake_place place;
     char reason[INTAKE_REASON_BYTES];
@@ -58,7 +60,8 @@ enum err misp_feed_write(const struct misp_feed_source *source, const struct exp
     struct misp_manifest listed = {0};
     enum err err = manifest_ask(&writing, &manifest, &listed);
     for (size_t i = 0; err == OK && i < listed.event_count; i++) {
-        (void)uuid_parse(writing.ask.uuid, bytes_of_text(listed.events[i].uuid)); /* the manifest's reader has checked it */
+        /* cannot fail: the UUID was validated when the manifest was parsed */
+        (void)uuid_parse(writing.ask.uuid, bytes_of_text(listed.events[i].uuid));
         snprintf(name, sizeof name, "%s.json", listed.events[i].uuid);
         err = file_write(&writing, MISP_FEED_EVENT, name);
     }

@@ -13,11 +13,12 @@
 struct misp_feed_source {
     void *context;
     enum err (*ask)(void *context, const struct link_question *question); /* sends a request to the engine, and reads its reply */
-    struct ask_misp_feed options;                                         /* `choice`, `others`, `published` and `distribution` */
+    /* options for the requests to the engine; only `choice`, `others`, `published` and `distribution` need to be set */
+    struct ask_misp_feed options;
 };
 
-/* Gives the sink the events, hashes.csv and last the manifest, so that it names nothing that is not there. ERR_LIMIT: see
-   MISP_FEED_TOO_LARGE. Other errors are those of `ask` and the sink. */
+/* Writes the feed's files to the sink: the events, hashes.csv, and last the manifest, so that the manifest names no missing file.
+   ERR_LIMIT: see MISP_FEED_TOO_LARGE. Other errors come from source->ask and the sink. */
 enum err misp_feed_write(const struct misp_feed_source *source, const struct export_sink *sink) MUST_USE;
 
 #endif

@@ -60,7 +60,9 @@ static void condition_add(void *context, const char *name, struct bytes text) {
     struct tagging *tagging = context;
     const char *level = strcmp(name, "level") == 0 ? leveltag_of(text) : NULL;
     struct buf tag = {0};
-    if (strcmp(name, "actions") == 0 || strcmp(name, "unclear") == 0) return; /* PAP has its own tag; "unclear" is not exported */
+    /* make no MISP tag for two of the object's conditions of use: "actions" is already exported as the PAP tag, and "unclear" is
+       not exported at all */
+    if (strcmp(name, "actions") == 0 || strcmp(name, "unclear") == 0) return;
     if (strcmp(name, "grading") == 0 && admiralty_add(tagging, text)) return;
     if (level)
         buf_put_text(&tag, level);
@@ -76,7 +78,7 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
     struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);
-    tagging.json.comma = true; /* the TLP label's tag is already in the array */
+    tagging.json.comma = true; /* begin with a comma, because these tags will follow the TLP label's tag in the JSON array */
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, condition_add, &tagging);
     if (own || label.pap != PAP_NONE || conditions.size > 0) {
         json_out_key(json, "Tag");

@@ -11,18 +11,18 @@ void misp_tag(struct json_out *json, struct bytes name);
 
 /* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted, so that MISP drops them. */
 void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before);
-const char *misp_label_tag(enum tlp tlp); /* "tlp:green" */
+const char *misp_label_tag(enum tlp tlp); /* Returns the MISP tag for a label, such as "tlp:green". */
 
-/* The tags that an object's author gave it. If a null pointer is passed instead, the key "Tag" is written only if there is more to
-   say than the event's TLP label. */
+/* The MISP tags that an object's author gave the object. The function misp_tags accepts null instead of this struct; it then writes
+   the JSON key "Tag" only if the object has a PAP label or conditions of use, which the event's TLP label does not express. */
 struct misp_own_tags {
     const struct bytes *tags;
     size_t count;
-    unsigned labels_before; /* as for misp_tags_label */
+    unsigned labels_before; /* former labels, as bits of enum tlp, whose tags are written as deleted so that a MISP removes them */
 };
 void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, const struct misp_own_tags *own);
 
-/* Is this a TLP or PAP label (`space`: "tlp:", "pap:")? */
+/* Is this MISP tag a label of the scheme whose prefix is `space`: "tlp:" or "pap:"? */
 bool misp_tag_labels(struct bytes tag, const char *space);
 
 #endif

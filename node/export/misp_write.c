@@ -55,7 +55,7 @@ void misp_write_attribute(struct json_out *json, const struct misp_written *attr
                   KEY("to_ids", attribute->to_ids), KEY("value", attribute->value), KEY("comment", comment),
                   KEY("deleted", (bool)false));
     json_out_key(json, "distribution");
-    json_out_digits(json, own == attribute->distribution ? 5 : own); /* 5: as the event */
+    json_out_digits(json, own == attribute->distribution ? 5 : own); /* MISP's distribution 5 means "inherit from the event" */
     json_out_key(json, "timestamp");
     json_out_digits(json, attribute->time_s);
     if (!back) {

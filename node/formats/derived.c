@@ -52,7 +52,8 @@ static struct intake *reader_new(struct derived *derived, void (*layout)(void *c
     return intake_new(&options);
 }
 
-/* A table without a label column can have labels only in comments, like a list. */
+/* Notes whether the table lacks a column for labels. Such a table can have labels only in its comments, like a plain list of
+   values. */
 static void on_layout(void *context, const struct table *table) {
     struct derived *derived = context;
     derived->unlabelled = true;
@@ -62,7 +63,7 @@ static void on_layout(void *context, const struct table *table) {
     }
 }
 
-/* Detects the format from these first bytes, as the intake will. */
+/* Detects the input's format from its first bytes, in the same way as the later conversion into objects will. */
 static enum err format_find(struct derived *derived, struct bytes head) {
     struct intake *probe = reader_new(derived, on_layout);
     if (!probe) return ERR_MEMORY;
@@ -72,7 +73,7 @@ static enum err format_find(struct derived *derived, struct bytes head) {
     if (intake_format(probe) != INTAKE_AUTO) derived->options.format = intake_format(probe);
     intake_free(probe);
     strictest_free(&derived->strictest);
-    return err == ERR_MEMORY ? err : OK; /* bad input is reported when it is published */
+    return err == ERR_MEMORY ? err : OK; /* ignore errors in the input here: they are reported later, when the input is published */
 }
 
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) {
@@ -97,8 +98,8 @@ size_t derived_prescan(struct derived *derived, struct bytes window, bool last) 
 
 static bool answered(const struct answers *answers) { return answers && answers->count > 0; }
 
-/* The prescan is not enough for tables and MISP events, whose labels have too many forms, or if the operator has defined markings,
-   which can be any text. */
+/* The quick scan for labels (prescan.h) is not enough for tables and MISP events, whose labels have too many forms. Nor is it
+   enough if the operator has defined markings, which can be any text. The whole input is then parsed before it is published. */
 bool derived_wants_full_pass(struct derived *derived) {
     enum intake_format format = derived->options.format;
     derived->values = !derived_wants_prescan(derived) || answered(derived->options.answers) ||
@@ -125,13 +126,15 @@ bool derived_containers(const struct derived *derived) {
 
 /* --- checking one object --- */
 
-/* The references of the current object. */
+/* The references to other objects that were found in the object that is being checked. */
 struct found {
     struct derived *derived;
     const struct item *item;
     struct buf packed;
     uint32_t count;
-    enum tlp stricter; /* label of the first referenced object that is marked more strictly */
+    /* if the object being checked refers to objects with a stricter label than its own: the label of the first of them; otherwise
+       TLP_NONE */
+    enum tlp stricter;
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 

@@ -12,41 +12,56 @@
 /* id of the rule that refuses a reference to a more strictly marked object; the engine uses it too */
 #define DERIVED_REFERENCE "derived.reference"
 #define DERIVED_VALUE     "derived.value"
-/* id of the rule that only the engine checks, against its stored objects; naming an own source overrides it */
+/* id of the rule that refuses an item that reveals something stored under a stricter label. Only the engine checks it. The user can
+   override it by declaring (--own-source) that the information also came from another source. */
 #define DERIVED_HELD         "derived.held"
 #define DERIVED_REASON_BYTES 400
 
 struct derived {
-    struct intake_options options; /* as for the intake that publishes; only format, labels and sizes are used */
+    /* the options with which the input will be converted for publishing; only format, labels and sizes are used here */
+    struct intake_options options;
     struct prescan prescan;
     struct strictest strictest;
-    struct intake *intake; /* the intake of the extra pass */
-    bool unlabelled;       /* the input is a table without a column for labels */
-    bool values;           /* the input's labels may differ, so values are compared as well as references */
-    bool active;           /* the input needs this check, so each object must pass derived_refuses */
-    bool full;             /* the input exceeds the limits of this check, so none of it may be published */
+    /* parser that reads the whole input once before publishing, to find what the input marks more strictly */
+    struct intake *intake;
+    bool unlabelled; /* the input is a table without a column for labels */
+    /* the input's objects may have different labels, so their values are checked too, not only their references */
+    bool values;
+    /* an object of the input may mention an object or value that the same input marks more strictly, so each object must be checked
+       with derived_refuses */
+    bool active;
+    /* the input is too large for the check for more strictly marked objects and values, so none of it may be published */
+    bool full;
 };
 
 void derived_free(struct derived *derived);
 
-/* Starts a new input and discards the state of the previous one. `head`: its first bytes (all, or at least 64 KB). ERR_MEMORY. */
+/* Prepares to check a new input for objects that mention something with a stricter label, and discards the state of the previous
+   input. `head`: the input's first bytes (all of it, or at least 64 KB). Fails with ERR_MEMORY. */
 enum err derived_begin(struct derived *derived, const struct intake_options *options, struct bytes head) MUST_USE;
-/* True if the prescan can help. If not, derived_wants_full_pass gives its answer at once. */
+/* True if the input's format allows a quick scan for labels (derived_prescan). If not, skip that scan and call
+   derived_wants_full_pass at once. */
 bool derived_wants_prescan(const struct derived *derived);
-/* Like prescan_feed; call it for the whole input. */
+/* Feeds the next piece of the input to the quick scan for labels and references, and returns how many bytes are done, as
+   prescan_feed does. Call it until the whole input is scanned. */
 size_t derived_prescan(struct derived *derived, struct bytes window, bool last);
-/* True if the whole input must now be read with derived_feed and derived_finish. */
+/* True if the quick scan of the input was not enough to rule out that an object mentions a more strictly labelled one. The caller
+   must then pass the whole input through derived_feed and derived_finish before publishing. */
 bool derived_wants_full_pass(struct derived *derived);
-/* Like intake_feed and intake_finish, but objects are not reported and bad ones are skipped. An error is a fault in the input,
-   which the publication will report, unless `full` is set or it is ERR_MEMORY. */
+/* derived_feed and derived_finish parse the whole input once before it is published, to find what it marks more strictly. They work
+   like intake_feed and intake_finish, but report no objects and skip bad ones. The caller must handle an error only if it is
+   ERR_MEMORY, or if derived->full is set (the input is too large to check); any other error is a fault in the input, which
+   publishing will report. */
 enum err derived_feed(struct derived *derived, struct bytes chunk) MUST_USE;
 enum err derived_finish(struct derived *derived) MUST_USE;
 
-/* True if an object of the input may refer to others by object_refs (intake_options.containers). */
+/* True if the input may contain a STIX container, such as a report, that lists other objects in object_refs. The result is meant
+   for intake_options.containers. */
 bool derived_containers(const struct derived *derived);
 
-/* Returns the rule that refuses the item, or null. The item's references, if any, go to `out` in the form in which they follow an
-   item in protocol.h. An item that cannot be read passes here, because the engine makes the same check. */
+/* Checks whether the item mentions something that the same input marks more strictly. Returns the rule that refuses the item, or
+   null. The item's references, if any, are written to `out` in the form in which they are sent to the engine after the item
+   (protocol.h). An unreadable item passes here, because the engine makes the same check. */
 const char *derived_refuses(struct derived *derived, const struct item *item, struct buf *out,
                             char reason[static DERIVED_REASON_BYTES]);
 

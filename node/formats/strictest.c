@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define KIND_ID          0 /* the kind under which object ids are hashed; distinct from every enum observable_kind */
+/* ids and values are hashed together with a byte for their kind; this byte is for object ids, and differs from every enum
+   observable_kind */
+#define KIND_ID          0
 #define LABEL_BITS       7u
 #define FIRST_CAPACITY   1024
 #define TEXT_BYTES_LEAST 16
@@ -25,7 +27,8 @@ static uint64_t hash_of_term(const struct strictest *strictest, uint8_t kind, st
     term[0] = kind;
     if (size > 0) memcpy(term + 1, value.data, size);
     crypto_shorthash(hash, term, size + 1, strictest->key);
-    return (get_be64(hash) & ~(uint64_t)LABEL_BITS) | 1u << 3; /* never 0, which marks a free slot */
+    /* clear the bits that hold the label, and set bit 3 so that the hash is never 0, which marks a free slot */
+    return (get_be64(hash) & ~(uint64_t)LABEL_BITS) | 1u << 3;
 }
 
 static size_t slot_of(const uint64_t *slots, size_t capacity, uint64_t hash) {

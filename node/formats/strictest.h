@@ -1,6 +1,6 @@
-/* strictest: the strictest label that one input gives to each object and each value in it, so that no other object of the input
-   mentions them under a weaker one. A value's own observable object (node/formats/values/scoid.h) counts as the value. Keyed hashes
-   in memory; pure. */
+/* strictest: records the strictest label that one input gives to each object and each value in it, so that no other object of the
+   input mentions them under a weaker label. The id of a value's STIX observable (node/formats/values/scoid.h) is treated as that
+   value. Keeps keyed hashes in memory; pure. */
 #ifndef NODE_STRICTEST_H
 #define NODE_STRICTEST_H
 
@@ -10,7 +10,9 @@
 #define STRICTEST_KEY 16
 
 struct strictest {
-    uint64_t *slots; /* open addressing: a hash with the label in its lowest 3 bits; 0: free */
+    /* hash table with open addressing; each slot has the hash of an id or value, with its strictest TLP label in the lowest 3 bits;
+       0: a free slot */
+    uint64_t *slots;
     size_t count, capacity;
     uint8_t key[STRICTEST_KEY]; /* random key of the hash, so that nobody can provoke collisions */
 };
@@ -19,7 +21,8 @@ void strictest_free(struct strictest *strictest); /* frees the table, but keeps 
 /* Records the object's label for its id, and with `values` also for its values. ERR_LIMIT: more than STRICTEST_MAX; ERR_MEMORY. */
 enum err strictest_note(struct strictest *strictest, const struct item *item, bool values) MUST_USE;
 
-/* The label of the object, or of the value that the id stands for. TLP_NONE: the input has neither. */
+/* Returns the strictest label that the input gives to the object with this id, or to the value whose STIX observable has this id.
+   TLP_NONE: the input has neither. */
 enum tlp strictest_id(const struct strictest *strictest, struct bytes id);
 enum tlp strictest_value(const struct strictest *strictest, struct observable observable);
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 struct taking {
-    bool urgent; /* only urgent matters are passed on */
+    bool urgent; /* pass only urgent matters on to the hook */
     const struct hook_matters *before;
     struct hook_matters *now;
     struct buf *lines;
@@ -25,7 +25,7 @@ static enum err matter_take(void *context, const struct frame *frame) {
     struct hook_matters *now = taking->now;
     struct bytes id = document_string(frame->body, "id");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    /* skip the document with the counts, which has no id, and matters that were acknowledged */
+    /* skip the engine's summary of matter counts, which has no id, and matters that were acknowledged */
     if (id.size == 0 || document_number(frame->body, "acknowledged_ms") > 0) return OK;
     if (id.size >= MATTER_ID_BYTES || now->count == HOOK_MATTERS_MAX) return ERR_FORMAT;
     char *own = now->ids[now->count++];

@@ -52,7 +52,8 @@ static enum err secret_write(const char *dir, const uint8_t key[static PRESHARED
 enum err agency_secret_get(uint8_t key[static PRESHARED_BYTES], const char *dir) {
     enum err err = secret_read(key, dir);
     if (err == ERR_NOT_FOUND) err = secret_write(dir, key, false);
-    return err == ERR_EXISTS ? secret_read(key, dir) : err; /* another process created it meanwhile */
+    /* ERR_EXISTS: another process created the secret's file meanwhile, so use that secret */
+    return err == ERR_EXISTS ? secret_read(key, dir) : err;
 }
 
 enum err agency_secret_replace(const char *dir, const uint8_t key[static PRESHARED_BYTES]) { return secret_write(dir, key, true); }

@@ -9,7 +9,7 @@
 #define AGENCY_SECRET_FILE       "agency.secret" /* file name in the node's directory; mode 0600 */
 #define PRESHARED_FILE_BYTES_MAX 1024
 
-/* False: the text is not a key, or the key is all zeros. */
+/* Parses the text of a pre-shared key's file. False if the text is not a key, or the key is all zeros. */
 bool preshared_file_read(uint8_t key[static PRESHARED_BYTES], struct bytes text) MUST_USE;
 void preshared_file_write(struct buf *out, const uint8_t key[static PRESHARED_BYTES]);
 

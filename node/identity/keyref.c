@@ -19,7 +19,8 @@ enum err keyref_write(struct buf *out, const struct keyref *keyref) {
     return buf_result(out);
 }
 
-/* The value of the next line if that line has this name; otherwise empty. */
+/* Reads the next line of a key reference file if that line has the field name `name`, and returns the field's value; otherwise
+   empty. */
 static struct bytes line_take(struct cursor *cursor, const char *name) {
     const size_t size = strlen(name);
     const uint8_t *end = cursor->left > 0 ? memchr(cursor->at, '\n', cursor->left) : NULL;

@@ -27,7 +27,8 @@ static CK_RV objects_find(const struct pkcs11_token *token, CK_ATTRIBUTE *wanted
     return answer == CKR_OK ? ended : answer;
 }
 
-/* Builds a search template: the class, then the label and the id from the URL. */
+/* Builds the PKCS#11 search template that finds the private key: the object class, then the label and the id if the key's URL gives
+   them. Returns the number of attributes. */
 static CK_ULONG wanted_write(const struct pkcs11_token *token, CK_ATTRIBUTE out[static 3]) {
     static const CK_ATTRIBUTE_TYPE names[] = {CKA_LABEL, CKA_ID};
     CK_ULONG count = 0;
@@ -152,7 +153,8 @@ static CK_RV pair_make(struct pkcs11_key *key, uint8_t *curve, CK_ULONG curve_by
 }
 
 enum err pkcs11_key_make(struct pkcs11_key *key, char problem[static PKCS11_PROBLEM_MAX]) {
-    /* PKCS#11 3.0 lets a token take the curve by name, by object identifier, or by both. */
+    /* Two encodings of the curve Ed25519, because PKCS#11 3.0 lets a token accept the curve by name, by object identifier, or
+       both. */
     static uint8_t by_name[] = {0x13, 0x0c, 'e', 'd', 'w', 'a', 'r', 'd', 's', '2', '5', '5', '1', '9'},
                    by_number[] = {0x06, 0x03, 0x2b, 0x65, 0x70};
     CK_RV answer = pair_make(key, by_name, sizeof by_name);

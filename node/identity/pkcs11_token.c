@@ -11,7 +11,8 @@
 #define PIN_BYTES_MAX 1024
 
 #ifdef __SANITIZE_ADDRESS__
-/* The leak checker's hooks: SoftHSM does not free all that libcrypto gives it. Nothing else here uses that library. */
+/* Tell LeakSanitizer to ignore leaks from libcrypto: SoftHSM does not free all that it gets from that library, and nothing else
+   here uses it. */
 const char *__lsan_default_suppressions(void);
 const char *__lsan_default_suppressions(void) { return "leak:libcrypto.so\n"; }
 const char *__lsan_default_options(void);
@@ -63,7 +64,7 @@ void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url) {
 
 /* --- finding the token --- */
 
-/* The tokens seen during the search, for the error message if the wanted token is missing. */
+/* The state of a search for a PKCS#11 token. It lists the tokens seen, for the error message if the wanted one is missing. */
 struct search {
     size_t found, seen;
     char labels[256];
@@ -88,7 +89,8 @@ static void module_search(struct pkcs11_token *token, CK_FUNCTION_LIST *module, 
         if (module->C_GetTokenInfo(slots[i], &facts) != CKR_OK || !(facts.flags & CKF_TOKEN_INITIALIZED)) continue;
         label_read(label, &facts);
         if (!p11_kit_uri_match_token_info(token->url, &facts)) {
-            if (!(facts.flags & CKF_WRITE_PROTECTED)) seen_add(search, label); /* certificate stores are not worth listing */
+            /* leave write-protected tokens, such as the system's certificate stores, out of the error message's list of tokens */
+            if (!(facts.flags & CKF_WRITE_PROTECTED)) seen_add(search, label);
             continue;
         }
         if (search->found++ > 0) continue;
@@ -174,8 +176,8 @@ enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[sta
     if (err == OK) err = modules_load(out, problem);
     if (err == OK) err = token_find(out, problem);
     if (err != OK) return err;
-    /* Fall back to a read-only session if this fails: some smart cards refuse a read-write session to users who may sign.
-       pkcs11_key_make opens one when needed. */
+    /* Try a read-write session first, then a read-only one: some smart cards refuse a read-write session to users who may sign.
+       pkcs11_key_make opens a read-write session when it needs one. */
     CK_RV answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &out->session);
     if (answer == CKR_TOKEN_WRITE_PROTECTED || answer == CKR_SESSION_READ_ONLY)
         answer = out->module->C_OpenSession(out->slot, CKF_SERIAL_SESSION, NULL, NULL, &out->session);

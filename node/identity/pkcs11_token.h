@@ -9,24 +9,29 @@
 #include <p11-kit/uri.h>
 
 #define PKCS11_URL_BYTES_MAX 1024
-#define PKCS11_LABEL_BYTES   33 /* a token's label, without its padding */
+#define PKCS11_LABEL_BYTES   33 /* buffer size for a PKCS#11 token's label, without its padding */
 #define PKCS11_PROBLEM_MAX   512
 
 /* An open session. Zero-initialise it; pkcs11_close releases it, also after a failure. */
 struct pkcs11_token {
-    CK_FUNCTION_LIST **modules; /* the registered modules; null: `named` is used */
-    CK_FUNCTION_LIST *named;    /* the module from the URL's module-path */
-    CK_FUNCTION_LIST *module;   /* the module that has the token */
+    /* the PKCS#11 modules registered on this machine; null if the URL names a module by path, which is then in `named` */
+    CK_FUNCTION_LIST **modules;
+    /* the PKCS#11 module (the token's driver library) that the key's URL names in its attribute module-path */
+    CK_FUNCTION_LIST *named;
+    CK_FUNCTION_LIST *module; /* the PKCS#11 module (driver library) through which the hardware token was found */
     CK_SLOT_ID slot;
     CK_SESSION_HANDLE session;
-    bool opened; /* there is a session */
+    bool opened; /* a PKCS#11 session with the token is open */
     P11KitUri *url;
     char label[PKCS11_LABEL_BYTES];
-    uint8_t *pin; /* the login's PIN in guarded memory, until it is known that the key does not need it again; null: none */
+    /* the PIN used to log in to the PKCS#11 token, in guarded memory; kept until it is known that using the key does not need the
+       PIN again; null: none */
+    uint8_t *pin;
     size_t pin_bytes;
 };
 
-/* The state of the PIN before a login. PKCS#11 gives no count of tries, only these states. */
+/* The state of a token's PIN before a login. PKCS#11 does not tell how many tries are left, only coarse states such as "last
+   try". */
 enum pkcs11_pin { PKCS11_PIN_UNNEEDED, PKCS11_PIN_WANTED, PKCS11_PIN_PAD, PKCS11_PIN_MISSED, PKCS11_PIN_LAST, PKCS11_PIN_LOCKED };
 
 /* Returns null if the URL names a single key and may be stored in a file. Otherwise returns the reason: it contains a PIN, or names
@@ -40,7 +45,7 @@ void pkcs11_url_label(char out[static PKCS11_LABEL_BYTES], const char *url);
    ERR_NOT_FOUND: no such module or token, or several; ERR_MEMORY, ERR_IO. */
 enum err pkcs11_open(struct pkcs11_token *out, const char *url, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 enum pkcs11_pin pkcs11_pin_state(const struct pkcs11_token *token);
-/* ERR_PASSPHRASE: a wrong PIN, or a locked one. `pin` is ignored if the token has its own PIN pad. */
+/* Logs in to the PKCS#11 token. ERR_PASSPHRASE: the PIN is wrong or locked. `pin` is ignored if the token has its own PIN pad. */
 enum err pkcs11_login(struct pkcs11_token *token, struct bytes pin, char problem[static PKCS11_PROBLEM_MAX]) MUST_USE;
 /* True if pkcs11_login_again can supply a PIN: a kept one, or one from the token's PIN pad. */
 bool pkcs11_pin_at_hand(const struct pkcs11_token *token);

@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROOM 3 /* free records that the chain needs for a key rotation: the new ROOT, the restatement of its nodes, and one more */
+/* the number of records that must still fit into the chain for a key rotation: the new ROOT record, its charter, and one more */
+#define ROOM 3
 
 bool rotation_full(struct bytes chain) { return agency_common(chain, chain) + ROOM > AGENCY_RECORDS_MAX; }
 
@@ -35,9 +36,10 @@ enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_
     return err;
 }
 
-/* Appends the records that the new ROOT record will follow: those that form a valid chain without the old charter (the root-signed
-   restatement of the nodes), which is left out. After a charter, a stolen operational key can sign records that released versions
-   refuse. *at: the agency's state after these records. */
+/* Appends the part of the chain that the new ROOT record will follow: the records that form a valid chain without the old charter,
+   which is left out. Earlier releases of Comity read chains without their charter, and would refuse some records that a stolen ops
+   key can sign after a charter; so this part ends before the first such record. *at: the agency's state after the appended
+   records. */
 static enum err base_write(struct buf *out, struct agency *at, const struct request *request) {
     struct bytes chain = bytes_of_buf(&request->chain);
     struct buf released = {0};
@@ -54,8 +56,8 @@ static enum err base_write(struct buf *out, struct agency *at, const struct requ
     return buf_result(out);
 }
 
-/* A ROOT record may name only nodes that the preceding records have. Moves the others from the draft to `restored`, to be
-   reinstated by the record after it. */
+/* A new ROOT record may list as surviving only nodes that are present and unrevoked in the chain before it (`at`). Moves the other
+   nodes from the draft to the bit set `restored`, so that the charter after the ROOT record reinstates them. */
 static void surviving_settle(struct agency_root_draft *draft, const struct agency *at, const struct agency *now,
                              unsigned *restored) {
     size_t kept = 0;
@@ -91,7 +93,9 @@ enum err rotation_seal(struct request *request, struct sign_key key, unsigned re
     after = request->agency;
     const size_t start = chain.size;
     if (err == OK) err = record_sign(&chain, &request->body, key);
-    after.held = 0; /* the old records no longer count */
+    /* set the agency's count of stored chain records to 0 before the new ROOT record is applied; agency_parse below counts them
+       again */
+    after.held = 0;
     if (err == OK) err = agency_apply(&after, bytes_of(chain.data + start + 2, chain.size - start - 2));
     for (size_t i = 0; i < after.node_count; i++)
         if (restored >> i & 1) after.nodes[i].revoked = after.nodes[i].suspended = false;

@@ -9,13 +9,13 @@
    keys, or another key, are required. */
 enum err rotation_charter(struct buf *chain, struct agency *agency, struct sign_key key, uint64_t now_ms) MUST_USE;
 
-/* True if the chain has no room for a new ROOT and some years of records after it. rotation_seal then drops everything but the
-   ROOTs, which released versions cannot follow. */
+/* True if the chain has no room for a new ROOT record and some years of records after it. rotation_seal then drops all records but
+   the ROOT records; earlier releases of Comity cannot read a chain with such gaps. */
 bool rotation_full(struct bytes chain);
 
-/* First step of replacing the root keys; call it before drafting the ROOT record for rotation_seal. Cuts request->agency back to
-   the record that the new ROOT will follow. Nodes that the draft cannot name at that point are added to the bit set `restored`, for
-   rotation_seal to reinstate. */
+/* First step of replacing the root keys; call it before drafting the chain's new ROOT record for rotation_seal. Cuts the chain in
+   request->agency back to the record that the new ROOT record will follow. Nodes that the draft cannot name because of that cut are
+   added to the bit set `restored`, so that rotation_seal adds them again. */
 enum err rotation_follow(struct request *request, struct agency_root_draft *draft, unsigned *restored) MUST_USE;
 
 /* Signs a drafted ROOT record with the key that the previous one committed to, and adds it to the agency's chain with a charter (a

@@ -17,7 +17,7 @@ static enum err mark_of(char folder[static DIR_PATH_MAX], char name[static MARK_
     return dir_path(folder, dir, DIR_TRUST);
 }
 
-/* If the folder cannot be read, the agency counts as removed. */
+/* True if this agency's pin was once removed. Also true if the trust folder cannot be read, to fail closed. */
 bool trust_was_removed(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     char folder[DIR_PATH_MAX], path[DIR_PATH_MAX], name[MARK_NAME_BYTES];
     struct stat facts;

@@ -9,7 +9,7 @@ struct trust_admission {
     const char *dir, *name;
     const struct card_file *file;
     const uint8_t *own_id;      /* id of this node's own agency */
-    bool chosen;                /* a person chose this very agency; otherwise only a partner vouches for it */
+    bool chosen;                /* a person chose to pin this particular agency; if false, only a partner vouches for it */
     struct trust_origin origin; /* who introduced the agency; the caller fills in the introducers */
     /* The remaining fields are results, set by trust_admit. */
     enum trust_change change;
@@ -17,8 +17,8 @@ struct trust_admission {
     char problem[TRUST_PROBLEM_MAX];
 };
 
-/* An agency that no person chose is refused with ERR_REVOKED if it was removed. Otherwise it gets the label limit for introduced
-   agencies. Other errors as trust_judge. Writes nothing. */
+/* Checks whether an agency may be pinned; writes nothing. If no person chose the agency, it is refused with ERR_REVOKED if its pin
+   was once removed, and otherwise gets the label limit for introduced agencies. Other errors are those of trust_judge. */
 enum err trust_admit(struct trust_admission *admission) MUST_USE;
 /* Writes the card that trust_admit accepted. A newer card of a pinned agency keeps the note on who introduced it. */
 enum err trust_admitted_write(const struct trust_admission *admission) MUST_USE;

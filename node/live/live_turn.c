@@ -17,7 +17,8 @@ bool live_session_wants_taken(const struct live_session *session) {
     return session->stored && session->begun && !live_position_within(session->acknowledged, session->taken);
 }
 
-/* True while the subscription's stored position is still being advanced to where an earlier session ended. */
+/* True while another session of the same subscription is still moving the subscription's stored position to where that session
+   ended. */
 static bool position_moves(const struct live *live, const struct live_session *session) {
     for (size_t i = 0; session->stored && i < live->session_count; i++) {
         const struct live_session *other = live->sessions[i];

@@ -86,7 +86,8 @@ unsigned address_kind_from(struct bytes endpoint) {
     char host[ENDPOINT_HOST_MAX];
     unsigned kind = 0;
     if (!address_read(endpoint, &address, &size, host)) return 0;
-    /* Connecting a datagram socket only looks up the route. */
+    /* To learn which local address would be used to reach the endpoint, connect a datagram socket. That only looks up the route,
+       and sends nothing. */
     int fd = socket(address.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (fd < 0) return 0;
     if (connect(fd, (const struct sockaddr *)&address, size) == 0) {

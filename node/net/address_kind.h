@@ -7,7 +7,7 @@
 
 #include <sys/socket.h>
 
-/* Bit flags, so that a set of kinds can be allowed. */
+/* The kinds of network address. They are bit flags, so that a set of kinds can be allowed for dialling. */
 enum address_kind {
     ADDRESS_PUBLIC = 1,
     ADDRESS_PRIVATE = 2,    /* private networks: 10/8, 172.16/12, 192.168/16, 100.64/10, fc00::/7 and the like */

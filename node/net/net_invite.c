@@ -21,11 +21,14 @@
 
 #define CALLER_MS 5000
 #define BACKLOG   8
-/* serial number of this listener's connections in the connection guard (node/curve/), which need no real one */
-#define SERIAL_NONE  UINT64_MAX
-#define OPTION_FD    89 /* ZMQ_USE_FD: use a socket that is already listening */
-#define STEP_MAX     16
-#define FILTER_STEPS 8 /* BPF instructions for each network whose connections go to this listener */
+/* placeholder for the serial number that the connection guard (node/curve/) takes for each connection; the invitation listener's
+   connections need no real one */
+#define SERIAL_NONE UINT64_MAX
+#define OPTION_FD   89 /* ZMQ_USE_FD: use a socket that is already listening */
+#define STEP_MAX    16
+/* length, in BPF instructions, of the socket filter's test for one source network whose connections go to the invitation
+   listener */
+#define FILTER_STEPS 8
 #define IPV4_SOURCE  12
 #define IPV6_SOURCE  8
 
@@ -104,7 +107,8 @@ static int port_share(struct net *net) {
     if (address.ss_family == AF_INET6 && (getsockopt(first, IPPROTO_IPV6, IPV6_V6ONLY, &only_ipv6, &size) != 0 ||
                                           setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &only_ipv6, size) != 0))
         goto failed;
-    /* Enable port sharing only now, so that at startup a port that is in use is still an error. */
+    /* Enable SO_REUSEPORT on the node's own listening socket only now that an invitation needs to share its port. Set at startup,
+       it would hide the error that the port is already in use. */
     if (setsockopt(first, SOL_SOCKET, SO_REUSEPORT, &on, sizeof on) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_REUSEPORT, &on, sizeof on) != 0 ||
@@ -177,7 +181,7 @@ static void events_hear(struct net *net, uint64_t now_ms) {
     }
 }
 
-/* True if the message comes from the invited agency and is complete. */
+/* True if a message received by the invitation's listener comes from the invited agency and is complete. */
 static bool message_good(struct net *net, zmq_msg_t *routing_id, zmq_msg_t *content, int fd) {
     struct net_invite *invite = &net->invite;
     const char *user = zmq_msg_gets(content, "User-Id");
@@ -220,7 +224,8 @@ void net_invite_step(struct net *net, uint64_t now_ms) {
             break;
         }
         if (!zmq_msg_more(&routing_id) || zmq_msg_recv(&content, invite->router.handle, ZMQ_DONTWAIT) < 0) continue;
-        events_hear(net, now_ms); /* the connection's event may not have been read yet */
+        /* read the socket's pending events first, because the event for this message's connection may not have been handled yet */
+        events_hear(net, now_ms);
         guest_hear(net, &routing_id, &content);
         while (zmq_msg_more(&content) && zmq_msg_recv(&content, invite->router.handle, ZMQ_DONTWAIT) >= 0) {
         }

@@ -34,7 +34,7 @@ unsigned proxy_target_kind(struct bytes endpoint) {
     if (endpoint_literal(endpoint, false)) return address_kind(endpoint);
     for (size_t size = strlen(host); size > 0 && host[size - 1] == '.';) host[--size] = 0;
     if (!host[0] || inet_aton(host, &address) != 0) return ADDRESS_NOWHERE;
-    /* RFC 6761, 6.3 */
+    /* "localhost" and all names under it mean this machine (RFC 6761, 6.3) */
     const bool local = strcasecmp(host, "localhost") == 0 || host_matches(host, ".localhost", strlen(".localhost"));
     return local ? ADDRESS_LOOPBACK : ADDRESS_PUBLIC;
 }

@@ -6,7 +6,7 @@
 
 #define PROXY_LOGIN_PROBLEM_MAX 400
 
-/* Each has 1 to 255 bytes (RFC 1929), or both are empty: the proxy asks for none. */
+/* The user name and password for a SOCKS5 proxy. Each has 1 to 255 bytes (RFC 1929); both are empty if the proxy needs no login. */
 struct proxy_login {
     char user[256], password[256];
 };

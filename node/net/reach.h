@@ -32,7 +32,8 @@ enum reach {
 
 const char *reach_word(enum reach reach); /* the outcome's keyword; "" if it is unknown */
 const char *reach_text(enum reach reach);
-/* Parses the reason in a NET_DOWN; REACH_UNKNOWN for any other reason. */
+/* Parses the reason in a NET_DOWN frame, which reports a failed connection. REACH_UNKNOWN if the reason is not one of the keywords
+   of enum reach. */
 enum reach reach_of(struct bytes text);
 
 /* Finds out why a TCP connection to a literal endpoint fails. ZeroMQ reports only that it failed, so this opens a probe connection

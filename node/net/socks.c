@@ -81,7 +81,8 @@ static enum reach reach_of_reply(uint8_t reply) {
     }
 }
 
-/* A reply: version, code, a reserved byte, the type of an address, that address, a port. */
+/* Processes the SOCKS5 proxy's reply to the connect request, which consists of: version, result code, a reserved byte, the type of
+   an address, that address, a port. */
 static void reply_take(struct socks *socks) {
     const uint8_t code = socks->head[1], type = socks->head[3];
     if (code != REPLY_SUCCESS) {

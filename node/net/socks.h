@@ -8,23 +8,27 @@
 #include "node/net/proxy_login.h"
 #include "node/net/reach.h"
 
-enum socks_step { SOCKS_METHOD, SOCKS_LOGIN, SOCKS_REPLY, SOCKS_OPEN, SOCKS_FAILED }; /* the first three await that answer */
+/* in the first three steps, the client awaits the proxy's answer to the offered methods, to the login, and to the connect
+   request */
+enum socks_step { SOCKS_METHOD, SOCKS_LOGIN, SOCKS_REPLY, SOCKS_OPEN, SOCKS_FAILED };
 
 struct socks {
     enum socks_step step;
-    enum reach failure; /* why the handshake failed, or would have if the proxy fell silent now */
+    /* why the handshake failed; while it is still going on, the reason to report if the proxy does not answer any more */
+    enum reach failure;
     struct proxy_login login;
     char host[ENDPOINT_HOST_MAX];
     uint16_t port;
-    uint8_t out[3 + 2 * 255]; /* to be sent; the caller then sets out_bytes to 0. May hold the password */
+    /* bytes that the caller must send to the proxy, after which it sets out_bytes to 0. May hold the password */
+    uint8_t out[3 + 2 * 255];
     size_t out_bytes;
-    uint8_t head[5]; /* the beginning of the awaited answer */
+    uint8_t head[5]; /* the first bytes received of the proxy's current answer */
     size_t heard_bytes;
 };
 
 /* Begins a connection to "tcp://HOST:PORT". ERR_SYNTAX, ERR_RANGE: that is no endpoint. */
 enum err socks_begin(struct socks *socks, const char *target, const struct proxy_login *login) MUST_USE;
-/* Call only while an answer is awaited. */
+/* Processes one byte from the proxy. Call it only while the handshake awaits an answer. */
 void socks_hear(struct socks *socks, uint8_t byte);
 
 #endif

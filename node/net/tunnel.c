@@ -21,22 +21,25 @@
 #define PIECE_BYTES 65536
 #define LINGER_MS   1000
 
-/* One direction: bytes that were read and are not yet written. */
+/* The buffer for one direction of the tunnel: bytes that were read from one socket and are not yet written to the other. */
 struct flow {
     uint8_t bytes[PIECE_BYTES];
     size_t at, end;
 };
 
 struct tunnel {
-    atomic_int holders; /* the owner and the thread; the last one frees */
+    atomic_int holders; /* reference count, held by the tunnel's owner and by its thread; the last to release the tunnel frees it */
     _Atomic enum tunnel_state state;
     _Atomic enum reach failure;
-    int decided, closed; /* event descriptors: to the owner, and to the thread */
+    /* eventfds: `decided` tells the owner that the handshake has ended; `closed` tells the thread that the owner has closed the
+       tunnel */
+    int decided, closed;
     char endpoint[32];
-    /* From here on only the thread's. */
+    /* Only the tunnel's thread uses the fields from here on. `proxy` is the socket to the SOCKS proxy, `listener` listens on the
+       loopback address, and `local` is the connection to libzmq. */
     int proxy, listener, local;
     struct socks socks;
-    struct flow flows[2]; /* from the proxy; from libzmq */
+    struct flow flows[2]; /* buffered bytes: [0] from the proxy to libzmq, [1] from libzmq to the proxy */
 };
 
 static void descriptor_close(int *fd) {
@@ -61,7 +64,7 @@ static void release(struct tunnel *tunnel) {
 
 /* --- the thread --- */
 
-/* False: the owner has closed the tunnel. */
+/* Waits until `fd` is ready for `events`. False: the tunnel's owner has closed the tunnel, or poll failed. */
 static bool ready_wait(const struct tunnel *tunnel, int fd, short events) {
     struct pollfd fds[] = {{.fd = fd, .events = events}, {.fd = tunnel->closed, .events = POLLIN}};
     while (poll(fds, 2, -1) < 0)
@@ -75,7 +78,8 @@ static bool handshake(struct tunnel *tunnel) {
         uint8_t byte;
         if (!ready_wait(tunnel, tunnel->proxy, socks->out_bytes > 0 ? POLLOUT : POLLIN)) return false;
         if (socks->out_bytes > 0) {
-            /* An empty send buffer takes these few bytes whole. */
+            /* A partial send counts as a failure: the socket's send buffer is empty during the handshake, so it takes these few
+               bytes at once. */
             if (send(tunnel->proxy, socks->out, socks->out_bytes, MSG_NOSIGNAL) != (ssize_t)socks->out_bytes) return false;
             socks->out_bytes = 0;
             continue;
@@ -87,7 +91,8 @@ static bool handshake(struct tunnel *tunnel) {
     return socks->step == SOCKS_OPEN;
 }
 
-/* Reads if the flow is empty, then writes what it holds. False: a side has ended, and all that it sent before is passed on. */
+/* Copies bytes in one direction of the tunnel: reads from `from` if the buffer `flow` is empty, then writes the buffer to `to`.
+   False: one side has closed its connection, and all that it sent before was passed on. */
 static bool flow_move(struct flow *flow, int from, int to) {
     if (flow->at == flow->end) {
         const ssize_t got = recv(from, flow->bytes, sizeof flow->bytes, 0);
@@ -102,7 +107,7 @@ static bool flow_move(struct flow *flow, int from, int to) {
 
 static void copy(struct tunnel *tunnel) {
     const int ends[2] = {tunnel->proxy, tunnel->local};
-    uint64_t until_ms = 0; /* once the owner has closed the tunnel */
+    uint64_t until_ms = 0; /* monotonic time at which copying stops; 0 until the tunnel's owner closes the tunnel */
     while (until_ms == 0 || clock_monotonic_ms() < until_ms) {
         struct pollfd fds[3] = {[2] = {.fd = until_ms == 0 ? tunnel->closed : -1, .events = POLLIN}};
         for (size_t i = 0; i < 2; i++) {
@@ -133,7 +138,8 @@ static void *thread_main(void *context) {
 
 /* --- the owner --- */
 
-/* The buffers are bounded as those of a direct link are. An accepted connection inherits the options. */
+/* Creates a non-blocking TCP socket whose receive buffer has the same limit as that of a link without a proxy. An accepted
+   connection inherits the options. */
 static int socket_new(int family) {
     const int fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), on = 1, bytes = NET_RECEIVE_BUFFER_BYTES;
     if (fd < 0) return fd;
@@ -157,7 +163,7 @@ static bool proxy_dial(struct tunnel *tunnel, const char *proxy) {
     socklen_t size;
     if (!address_of_endpoint(bytes_of_text(proxy), &address, &size)) return false;
     tunnel->proxy = socket_new(address.ss_family);
-    /* A connection that fails, now or later, shows at the first send. */
+    /* The result of connect is ignored: if the connection to the proxy fails, now or later, the first send reports it. */
     if (tunnel->proxy >= 0) (void)connect(tunnel->proxy, (const struct sockaddr *)&address, size);
     return tunnel->proxy >= 0;
 }

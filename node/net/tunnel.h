@@ -17,14 +17,14 @@ enum tunnel_state { TUNNEL_OPENING, TUNNEL_OPEN, TUNNEL_FAILED };
 /* Starts to connect to `target` through the proxy at a literal endpoint. It has no deadline of its own. Null: no descriptor, memory
    or thread is left, or an endpoint is malformed. */
 struct tunnel *tunnel_open(const char *proxy, const char *target, const struct proxy_login *login);
-/* Becomes readable when the state is no longer TUNNEL_OPENING, and stays so. */
+/* Returns a descriptor that becomes readable, and stays so, once the tunnel's state is no longer TUNNEL_OPENING. */
 int tunnel_fd(const struct tunnel *tunnel);
 enum tunnel_state tunnel_state(const struct tunnel *tunnel);
 /* Why the tunnel failed, or why it is still opening. */
 enum reach tunnel_failure(const struct tunnel *tunnel);
 /* "tcp://127.0.0.1:PORT", for zmq_connect once the tunnel is open. */
 const char *tunnel_endpoint(const struct tunnel *tunnel);
-/* Returns at once. What libzmq still sends in the next second is delivered. Null is ignored. */
+/* Closes the tunnel without waiting. Bytes that libzmq sends within the next second are still delivered. Null is ignored. */
 void tunnel_close(struct tunnel *tunnel);
 
 #endif

@@ -60,7 +60,8 @@ static void own_put(struct work *work, const char *host) {
     }
     if (value.kind != OBSERVABLE_DOMAIN || value.value.size >= sizeof registered) return;
     lists_write_entry(work->writer, LISTS_EXACT, value);
-    /* Exports for resolvers block all subdomains of a name, so the registered domain of this node's host is protected too. */
+    /* Also protect the registered domain of this node's host (example.org for node.example.org) from blocking, because exports for
+       DNS resolvers block all subdomains of a name. */
     memcpy(registered, value.value.data, value.value.size);
     registered[value.value.size] = 0;
     const char *domain = suffixes() ? psl_registrable_domain(suffixes(), registered) : NULL;
@@ -150,7 +151,8 @@ static void suffixes_take(struct work *work) {
     buf_free(&text);
 }
 
-/* Reads FOLDER/NAME/list.json, as in misp-warninglists/lists, or FOLDER/NAME.json. */
+/* Adds one MISP warninglist to the never-block lists. Reads it from FOLDER/NAME/list.json, as in misp-warninglists/lists, or from
+   FOLDER/NAME.json. */
 static void warninglist_take(struct work *work, const char *name, bool refuses, bool named) {
     char path[DIR_PATH_MAX];
     struct misplist_result result = {0};

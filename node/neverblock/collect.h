@@ -11,7 +11,8 @@
 #include "node/neverblock/lists.h"
 #include "node/config/config.h"
 
-#define COLLECT_MADE          "never-block.made"    /* the file that the engine reads; rebuilt at each start */
+/* name of the file that holds all never-block lists in the form that the engine reads; it is rebuilt at each start */
+#define COLLECT_MADE          "never-block.made"
 #define COLLECT_SKIPPED       "never-block.skipped" /* the first fault of the lists in force; absent if they have none */
 #define COLLECT_OWN           "never-block.txt"     /* the operator's own entries (deploy/examples/never-block.txt.example) */
 #define COLLECT_POPULAR       "popular-names.txt"   /* if this file exists, it replaces the built-in list of popular names */
@@ -22,7 +23,8 @@ struct collect_source {
     const char *dir;
     const char *own_path;        /* of COLLECT_OWN */
     const struct config *config; /* this node's own names and addresses */
-    const struct agency *own;    /* this agency, for the addresses of its other nodes */
+    /* this agency's nodes and keys; the addresses of its other nodes are put on the never-block list */
+    const struct agency *own;
     const struct policy_warninglists *warninglists;
 };
 

@@ -29,13 +29,16 @@ struct lists_verdict {
 
 /* How an entry is compared with a value. */
 enum lists_match {
-    LISTS_EXACT = 1,  /* matches the name, also with "www." in front; or any network that overlaps it */
-    LISTS_BELOW = 2,  /* as LISTS_EXACT; names below it are flagged */
-    LISTS_PART = 3,   /* as LISTS_EXACT; names that contain it are flagged */
+    LISTS_EXACT = 1, /* matches the name, also with "www." in front; or any network that overlaps it */
+    LISTS_BELOW = 2, /* matches the name as LISTS_EXACT does; its subdomains are only flagged, and may still be blocked */
+    /* matches the name as LISTS_EXACT does; other names that contain this text are only flagged, and may still be blocked */
+    LISTS_PART = 3,
     LISTS_REGEX = 4,  /* an extended regular expression (POSIX), without regard to case */
     LISTS_ANYWAY = 5, /* an exception: exactly this value may be blocked, whatever the lists say */
     LISTS_TREE = 6,   /* matches the name, and all names below it */
-    LISTS_SUFFIX = 7, /* a public suffix: export formats omit it anyway (export/export_value.h), so only lists_explain reports it */
+    /* the entry is a public suffix, such as co.uk. Exports never write those anyway (export/export_value.h), so this entry matters
+       only for explanations (lists_explain) */
+    LISTS_SUFFIX = 7,
     LISTS_MATCH_COUNT = 8
 };
 
@@ -43,7 +46,7 @@ enum lists_match {
 struct lists_about {
     char name[LISTS_NAME_BYTES_MAX + 1];
     char date[LISTS_DATE_BYTES_MAX + 1]; /* the list's own date, "2026-11-23"; "": it has none */
-    bool refuses;                        /* false: the list only flags values */
+    bool refuses;                        /* true: the list's values must not be blocked; false: they are only flagged */
     bool own;                            /* the listed names, and all names below them, belong to this agency */
     uint32_t entries;
 };
@@ -52,33 +55,37 @@ struct lists;
 
 /* May this value be blocked, and if not, which never-block list forbids it? With null `lists`, every value may. */
 struct lists_verdict lists_judge(const struct lists *lists, struct observable value);
-/* Like lists_judge, for explanations to people: also reports values that no export format writes anyway. */
+/* Like lists_judge, which says whether a never-block list forbids blocking the value, but for explanations to people: it also
+   reports a public suffix as forbidden, which no export format writes anyway. */
 struct lists_verdict lists_explain(const struct lists *lists, struct observable value);
-bool lists_flags(const struct lists *lists); /* true if lists_judge can return LISTS_FLAGGED */
-/* Returns the list by which a name, address or network belongs to this agency, or null. A network belongs to it if it overlaps one
-   of the agency's networks. */
+/* true if the lists have entries that only flag a value, so that lists_judge can return LISTS_FLAGGED */
+bool lists_flags(const struct lists *lists);
+/* If a name, address or network belongs to this agency itself, returns the name of the never-block list that says so; otherwise
+   null. A network belongs to the agency if it overlaps one of the agency's networks. */
 const char *lists_own(const struct lists *lists, struct observable value);
 size_t lists_count(const struct lists *lists);
 const struct lists_about *lists_about(const struct lists *lists, size_t index);
 
-/* Calls `each` for every name and single address that only one of `a` and `b` forbids to block. Returns false if `each` does, or if
-   networks, name trees or patterns differ, because the affected values cannot be listed then. */
+/* Compares two sets of never-block lists. Calls `each` for every name and single address that one set protects from blocking and
+   the other does not. Returns false if `each` does, or if the sets differ in networks, whole domains or regular expressions, whose
+   values cannot be enumerated. */
 bool lists_compare(const struct lists *a, const struct lists *b, bool (*each)(void *context, struct observable value),
                    void *context) MUST_USE;
 
-uint64_t lists_date_ms(const struct lists_about *about); /* 0: the list has no valid date */
+/* returns the list's own date in milliseconds since 1970; 0 if it has no valid date */
+uint64_t lists_date_ms(const struct lists_about *about);
 
 /* --- encoding the lists for the engine --- */
 
 struct lists_writer {
     struct buf out;
     size_t count;    /* number of lists */
-    size_t about_at; /* offset of the last list's entry count */
+    size_t about_at; /* offset in `out` at which the current list's number of entries is stored */
     uint32_t entries;
 };
 
-/* Zero-initialise the writer, then write each list followed by its entries. If several lists have a value, the first one is
-   reported. */
+/* Begins a list. Zero-initialise the writer, then call this for each list, followed by lists_write_entry for its entries. If
+   several lists have a value, lookups report the first list. */
 void lists_write_list(struct lists_writer *writer, const struct lists_about *about);
 /* Adds an entry to the current list. `value` is a domain or network in normal form; for LISTS_PART and LISTS_REGEX, a text of kind
    OBSERVABLE_TEXT. */

@@ -19,17 +19,19 @@ struct reading {
     struct bytes json;
     struct arena arena;
     unsigned depth;
-    enum member member; /* the top-level member that is being read */
+    enum member member; /* which top-level member of the MISP warninglist's JSON is being read */
     enum type type;
     struct bytes type_text;
-    bool list_found, list_keys; /* "list" may be an object whose keys are the values, each with a comment */
+    /* list_found: the warninglist has the member "list"; list_keys: that member is a JSON object whose keys are the values, each
+       with a comment */
+    bool list_found, list_keys;
     bool attributes_told, names, addresses;
     char version[LISTS_DATE_BYTES_MAX + 1];
 };
 
 /* --- regular expressions --- */
 
-/* Translates a backslash escape. */
+/* Translates a backslash escape of a PCRE regular expression to POSIX syntax. */
 static bool escape_put(struct buf *out, uint8_t byte, bool bracket, const char **reason) {
     static const char letters[] = "dwsDWSb";
     static const char *const outside[] = {"[0-9]", "[[:alnum:]_]", "[[:space:]]", "[^0-9]", "[^[:alnum:]_]", "[^[:space:]]", "\\b"};
@@ -53,7 +55,7 @@ static bool escape_put(struct buf *out, uint8_t byte, bool bracket, const char *
     return true;
 }
 
-/* Translates the expression between the slashes. */
+/* Translates the body of a MISP regular expression, the PCRE between the slashes, to POSIX syntax. */
 static bool regex_body(struct buf *out, struct bytes body, const char **reason) {
     bool bracket = false, quantifier = false;
     for (size_t i = 0; i < body.size; i++) {
@@ -71,7 +73,8 @@ static bool regex_body(struct buf *out, struct bytes body, const char **reason) 
             i += 2; /* a non-capturing group becomes an ordinary group */
         }
         if (quantified && byte == '+') return false;
-        if (quantified && byte == '?') continue; /* a lazy quantifier matches the same texts as a greedy one */
+        /* drop the '?' of a lazy quantifier, which POSIX lacks: the greedy quantifier matches the same texts */
+        if (quantified && byte == '?') continue;
         if (!bracket && byte == '[') {
             bracket = true;
             buf_put_u8(out, byte);
@@ -163,7 +166,8 @@ static void entry_take(struct reading *reading, struct bytes entry) {
         regex_take(reading, entry);
         return;
     }
-    while (text.size > 0 && text.data[0] == '.') text = bytes_of(text.data + 1, text.size - 1); /* ".name" means "name" */
+    /* strip leading dots: in a warninglist, ".name" means the same as "name" */
+    while (text.size > 0 && text.data[0] == '.') text = bytes_of(text.data + 1, text.size - 1);
     bool good = text.size > 0 && textlist_value(&value, text, &reading->arena, &reason) == OK;
     if (good) put(reading, reading->type == TYPE_HOSTNAME && value.kind == OBSERVABLE_DOMAIN ? LISTS_BELOW : LISTS_EXACT, value);
     if (reading->type == TYPE_SUBSTRING) {
@@ -174,7 +178,8 @@ static void entry_take(struct reading *reading, struct bytes entry) {
             put(reading, LISTS_PART, (struct observable){OBSERVABLE_TEXT, text});
         return;
     }
-    /* Entries other than names (URLs, hashes) are not errors in a list. */
+    /* Report an unparsable entry only in a list of networks. Other warninglists may well contain URLs or hashes, which are
+       skipped. */
     if (!good && reading->type == TYPE_CIDR) refuse(reading, entry, reason);
 }
 
@@ -218,7 +223,7 @@ static void on_string(void *context, struct bytes value) {
     if (reading->depth == 2 && reading->member == MEMBER_LIST && !reading->list_keys) entry_take(reading, value);
     if (reading->writer) return;
     if (reading->depth == 2 && reading->member == MEMBER_ATTRIBUTES) attribute_take(reading, value);
-    /* The type may be wrapped in a one-element array. */
+    /* Read the warninglist's "type", its way of matching. It is a string, which may be wrapped in a one-element array. */
     if (reading->member == MEMBER_TYPE && reading->depth <= 2 && reading->type_text.size == 0) {
         reading->type = TYPE_COUNT;
         for (int i = 0; i < TYPE_COUNT; i++)
@@ -227,7 +232,7 @@ static void on_string(void *context, struct bytes value) {
     }
 }
 
-/* The version of many lists is a date: 20260811. */
+/* Takes the warninglist's date from its "version" number, which in many lists is a date such as 20260811. */
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct reading *reading = context;
     if (reading->depth != 1 || reading->member != MEMBER_VERSION || scalar != JSONWALK_NUMBER) return;
@@ -246,7 +251,7 @@ static enum err fail(struct reading *reading, unsigned line, const char *what) {
     return ERR_SYNTAX;
 }
 
-/* Determines the kind of list. */
+/* Reads a MISP warninglist's description and checks it: its type of matching, and whether it applies to names or addresses. */
 static enum err head_read(struct reading *reading, struct jsonwalk *walk) {
     struct jsonwalk_fault fault;
     enum err err = jsonwalk_run(walk, reading->json, reading, &fault);

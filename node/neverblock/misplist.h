@@ -14,7 +14,7 @@
 
 struct misplist_result {
     uint32_t taken, refused;
-    bool silent; /* the list has no effect: it covers neither names nor addresses */
+    bool silent; /* the MISP warninglist has no effect here, because it contains neither domain names nor IP addresses */
     /* "FILE:LINE: problem and fix"; if several entries were refused, it describes the first */
     char problem[MISPLIST_PROBLEM_BYTES];
 };

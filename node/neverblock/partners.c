@@ -97,7 +97,7 @@ void partners_free(struct partners *partners) {
     *partners = (struct partners){0};
 }
 
-/* The stored form of a row. Rows are concatenated. */
+/* The stored form of one partner's host, with the time when it was last linked. These records are stored one after another. */
 struct partner_kept {
     uint64_t seen_ms;
     struct observable value;

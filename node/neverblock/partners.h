@@ -1,5 +1,6 @@
-/* partners: names and addresses of agencies that this node is linked with, as one more never-block list. A flapping link must not
-   change the exports each time: a partner counts until PARTNERS_KEPT_MS after it was last linked. Pure. */
+/* partners: the names and addresses of agencies that this node is linked with, as one more never-block list. A host stays on the
+   list until PARTNERS_KEPT_MS after it was last linked, so that a link that keeps going up and down does not change the exports
+   each time. Pure. */
 #ifndef NODE_NEVERBLOCK_PARTNERS_H
 #define NODE_NEVERBLOCK_PARTNERS_H
 
@@ -11,7 +12,7 @@
 #define PARTNERS_LIST        "linked-partners"
 
 struct partner_row {
-    uint64_t seen_ms; /* wall clock: when it was last linked */
+    uint64_t seen_ms; /* wall-clock time at which this partner's host was last linked */
     uint8_t kind, size, value[PARTNERS_VALUE_BYTES];
 };
 
@@ -19,8 +20,8 @@ struct partner_row {
 struct partners {
     struct partner_row *rows;
     size_t count;
-    struct lists *lists; /* the rows in a form that can be queried */
-    bool changed;        /* `lists` must be rebuilt */
+    struct lists *lists; /* the partners' hosts as a never-block list that can be queried */
+    bool changed;        /* the partners' hosts have changed, so `lists` must be rebuilt */
 };
 
 /* Records that the host of "tcp://HOST:PORT", "HOST:PORT" or an address is linked now. True if the host is new. */
@@ -29,11 +30,13 @@ bool partners_note(struct partners *partners, const char *endpoint, uint64_t now
 void partners_expire(struct partners *partners, uint64_t now_ms, void (*gone)(void *context, struct observable value),
                      void *context);
 struct observable partners_value(const struct partners *partners, size_t index);
-/* Rebuilds `lists` if the partners have changed. Fails only with ERR_MEMORY. */
+/* If the partners' hosts have changed, rebuilds the never-block list of those hosts (partners->lists). Fails only with
+   ERR_MEMORY. */
 enum err partners_finish(struct partners *partners) MUST_USE;
 void partners_free(struct partners *partners);
 
-/* Writes the stored form. Each row has: time 8 bytes, kind 1, length 1, value. */
+/* Appends the partners' hosts in the form in which the store keeps them. Each host has: the time when it was last linked (8 bytes),
+   the value's kind (1), its length (1), and the value. */
 void partners_write(struct buf *out, const struct partners *partners);
 enum err partners_read(struct partners *out, struct bytes value) MUST_USE;
 

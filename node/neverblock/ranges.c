@@ -28,7 +28,7 @@ struct bytes range_network(uint8_t value[static ADDRESS_IPV6_BYTES], const struc
     return bytes_of(value, bytes + 1);
 }
 
-/* Is `inner`, which is no wider, inside `outer`? */
+/* True if the network `inner` lies inside the network `outer`. `inner` must not be wider than `outer`. */
 static bool range_holds(const struct range *outer, const struct range *inner) {
     size_t whole = outer->bits / 8;
     unsigned rest = outer->bits % 8;
@@ -66,8 +66,8 @@ void ranges_finish(struct ranges *ranges) {
     ranges->count = kept;
 }
 
-/* Returns a network that overlaps this one, or null. Networks are nested or disjoint, so it either contains the last network that
-   sorts before this one, or is the next one. */
+/* Returns a stored network that overlaps `asked`, or null. Networks are nested or disjoint, so only these can overlap: the last
+   network that sorts before `asked`, the networks containing that one, and the next network in order. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked) {
     size_t low = 0, high = ranges->count;
     while (low < high) {

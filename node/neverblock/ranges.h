@@ -20,13 +20,15 @@ struct ranges {
     size_t count;
 };
 
-/* Converts an observable's value, whose host bits are zero. An IPv6 address that embeds an IPv4 address counts as that address. */
+/* Converts the value of an address or network observable, whose host bits are zero, to a struct range. An IPv6 address that embeds
+   an IPv4 address is treated as that IPv4 address. */
 void range_of(struct range *out, struct bytes network);
-/* The inverse of range_of; returns a view into `value`. */
+/* Converts a struct range back to the value of an address or network observable (the inverse of range_of); returns a view into
+   `value`. */
 struct bytes range_network(uint8_t value[static ADDRESS_IPV6_BYTES], const struct range *range);
 
-/* Call after filling in the rows. Sorts them, drops duplicates (the list with the lower number wins), and links each to the network
-   that contains it. */
+/* Call after filling in the networks (`rows`). Sorts them, drops duplicates (keeping the one from the never-block list with the
+   lower number), and links each to the network that contains it. */
 void ranges_finish(struct ranges *ranges);
 /* Returns a network that overlaps this one, or null. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked);

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/neverblock/suffixes.h"
 
 #include "node/formats/values/observable.h"
@@ -35,7 +35,8 @@ void suffixes_open(void) {
 
 /* --- the file --- */
 
-/* The suffix of a rule ("name", "*.name", "!name"); empty: the line has none. */
+/* Returns the suffix that a line of the public suffix list declares. Its rules have the forms "name", "*.name" and "!name". Empty
+   if the line declares no suffix. */
 static struct bytes rule_of(struct bytes line) {
     size_t size = 0;
     while (size < line.size && line.data[size] > ' ') size++;
@@ -48,7 +49,8 @@ static struct bytes rule_of(struct bytes line) {
 struct rules {
     struct lists_writer *writer;
     struct arena arena;
-    struct lists *suffixes; /* the same entries, read back, to tell which parent domains are not suffixes */
+    /* the public suffixes, parsed as a never-block list, to check whether a parent domain is itself a suffix */
+    struct lists *suffixes;
     size_t count;
 };
 
@@ -79,8 +81,8 @@ static bool is_suffix(const struct rules *rules, struct observable name) {
     return lists_explain(rules->suffixes, name).word == LISTS_STOPPED;
 }
 
-/* Adds the parent domains of a suffix that have a dot. For "*.name" it also adds the name, which is not a suffix unless another
-   rule says so. */
+/* Adds a public suffix's parent domains to the never-block list, except those without a dot. For a rule "*.name" it also adds the
+   name, which is not a suffix unless another rule says so. */
 static void above_put(struct rules *rules, struct observable name, bool wild) {
     if (wild && memchr(name.value.data, '.', name.value.size) && !is_suffix(rules, name))
         lists_write_entry(rules->writer, LISTS_EXACT, name);

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/neverblock/textlist.h"
 
 #include "node/base/fields.h"
@@ -17,7 +17,7 @@ struct reading {
     struct lists_about about;
     unsigned line;
     uint32_t entries; /* number of entries in the current list */
-    bool begun;       /* the current list's header was written */
+    bool begun;       /* the header of the never-block list that is being converted has been written to the output */
 };
 
 static bool blank(uint8_t byte) { return byte <= ' '; }
@@ -71,7 +71,8 @@ static void put(struct reading *reading, enum lists_match match, struct observab
     reading->result->taken++;
 }
 
-/* In a row such as "1,popular.example", finds the first field that may be a name. */
+/* In a CSV row such as "1,popular.example", returns the first field that has a dot, and so may be a domain name. A line without a
+   comma is returned whole. */
 static struct bytes field_of(struct bytes line) {
     for (struct bytes left = line; memchr(line.data, ',', line.size);) {
         const uint8_t *comma = memchr(left.data, ',', left.size);

@@ -16,13 +16,14 @@
 enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
 
 struct textlist_options {
-    const char *file;     /* the file's name, for error messages */
-    const char *list;     /* the list's name until the first "# list:" */
+    const char *file; /* the file's name, for error messages */
+    /* the list's name for the entries that come before the file's first line "# list:", which starts a list with another name */
+    const char *list;
     const char *date;     /* the list's date if the file gives none; may be null */
     uint32_t entries_max; /* the most entries to read; further ones are ignored. 0: only LISTS_ENTRIES_MAX applies */
     bool exceptions;      /* the file may contain exceptions: lines "block anyway VALUE" */
     bool rows;            /* a line is a row of a table, of which only the first name counts */
-    bool own;             /* the entries belong to this agency */
+    bool own;             /* the listed names and addresses are this agency's own */
 };
 
 struct textlist_result {

@@ -12,9 +12,9 @@ struct laststop {
     char why[LASTSTOP_WHY_MAX];
 };
 
-/* Best effort: if the file cannot be written, the reason is still in the log. */
+/* Records why the node is not running. Errors are ignored: if the file cannot be written, the reason is still in the log. */
 void laststop_write(const char *dir, uint64_t at_ms, const char *why);
 void laststop_forget(const char *dir);
-bool laststop_read(const char *dir, struct laststop *out); /* false: no reason for a stop is recorded */
+bool laststop_read(const char *dir, struct laststop *out); /* reads why the node last stopped; false if no reason is recorded */
 
 #endif

@@ -5,8 +5,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* Linux sets the login uid once for a session and keeps it through sudo, su and setuid programs. For a process without a session,
-   such as a service, or one that this process may not inspect, returns `uid`. */
+/* Returns the login uid of process `pid`. Linux sets it once for a session and keeps it through sudo, su and setuid programs.
+   Returns `uid` for a process without a session, such as a service, or one that this process may not inspect. */
 uint32_t login_of(pid_t pid, uint32_t uid);
 
 #endif

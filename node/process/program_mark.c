@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* prlimit */
+#define _GNU_SOURCE /* makes the C library declare prlimit */
 #include "node/process/program_mark.h"
 
 #include <errno.h>
@@ -16,10 +16,11 @@ bool program_mark_set(void) {
 
 bool program_marked(pid_t pid) {
     struct rlimit found;
-    /* A process whose pid is not visible here is in an unrelated PID namespace, which no child of the launcher is. */
+    /* The kernel reports pid 0 for a process in an unrelated PID namespace. A program that a hook started is never in such a
+       namespace, so this process was not started by a hook. */
     if (pid == 0) return false;
     if (prlimit(pid, PROGRAM_MARK_RESOURCE, NULL, &found) == 0) return found.rlim_max == MARK;
-    /* prlimit fails with EPERM for a process with other user or group ids. Such a process is no hook's program, unless we are root:
-       only root could have changed its ids. */
+    /* prlimit fails with EPERM for a process with other user or group ids than ours. A hook's program keeps our ids, so such a
+       process is not one, unless we are root, whose programs can change their ids. After any other error, assume that it is one. */
     return errno != EPERM || geteuid() == 0;
 }

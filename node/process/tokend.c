@@ -14,7 +14,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define START_MS    60000 /* time allowed for a network token to start */
+#define START_MS    60000 /* time allowed for opening the PKCS#11 token at startup; long enough for an HSM on the network */
 #define LOOK_MS     1000  /* interval for checking whether the token is present */
 #define WAITING_MAX 1024
 #define PIN_BYTES   1024
@@ -33,8 +33,8 @@ struct holder {
     struct keyref ref;
     struct pkcs11_key key;
     bool open, patient;
-    bool pin_refused; /* the PIN is not tried again, so that the token is not locked */
-    bool gone;        /* the token is absent, and that was reported */
+    bool pin_refused; /* the token refused the PIN; it is not tried again, so that the token does not lock itself */
+    bool gone;        /* the PKCS#11 token is absent, and its absence has been reported */
     uint8_t *pin;     /* the token's PIN, in guarded memory */
     size_t pin_bytes;
     uint64_t look_ms;
@@ -77,7 +77,8 @@ static enum err refuse(struct holder *holder, uint64_t tag, enum err why) {
     return channel_queue(&holder->parent, FRAME_KEY_REFUSED, tag, bytes_of(code, sizeof code));
 }
 
-/* Reports that the token is gone or back. While it is gone, the engine queues publications in its outbox. */
+/* Tells the key process that the PKCS#11 token was removed or is back. While the token is absent, the engine queues publications in
+   its outbox. */
 static void news_tell(struct holder *holder, enum err news) {
     if (!holder->patient && refuse(holder, TOKEND_NEWS_TAG, news) != OK) log_debug("the key process exited");
 }
@@ -93,7 +94,8 @@ static void key_gone(struct holder *holder, const char *problem) {
               holder->patient ? "no certificate is renewed" : "this node signs nothing, and publications wait,");
 }
 
-/* Runs once a second, to notice a removed or reinserted token before a signature is requested. */
+/* Checks once a second whether the PKCS#11 hardware token is present, to notice that it was removed or reinserted before a
+   signature is requested. */
 static void look(struct holder *holder) {
     char problem[PKCS11_PROBLEM_MAX] = "";
     if (clock_monotonic_ms() < holder->look_ms) return;

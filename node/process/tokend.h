@@ -17,13 +17,15 @@
 int tokend_main(int parent_fd);
 
 #define TOKEND_WHY_BYTES 600
-/* The tag of an unsolicited FRAME_KEY_REFUSED, which the signing process sends unless it has the option `patient`: the token was
-   removed (ERR_CLOSED), or is back (OK). The key process forwards it to the engine. */
+/* The tag of a FRAME_KEY_REFUSED that answers no request, but reports that the PKCS#11 token was removed (ERR_CLOSED) or is back
+   (OK). The process that signs with the token sends it, unless started with the option `patient`. The key process forwards it to
+   the engine. */
 #define TOKEND_NEWS_TAG ((uint64_t)10 << 56)
 
 /* The key process's handle of a child process that signs with a PKCS#11 token; there is one for each key in a token. */
 struct tokend {
-    struct channel channel; /* connection to the signing process; fd -1: none is running */
+    /* connection to the child process that signs with the PKCS#11 token; fd -1: no such process is running */
+    struct channel channel;
     struct keyref ref;
 };
 

@@ -1,5 +1,5 @@
-/* keyring: everything in a store that comes from the store key: its check value, the index key, the record tags, and the sealing of
-   small secrets. Lives in guarded memory. */
+/* keyring: the keys and operations that are derived from a store's key: a value that verifies that key, the key that hashes the
+   index, the keyed checksums of records, and the sealing of small secrets. The keys are kept in guarded memory. */
 #ifndef NODE_KEYRING_H
 #define NODE_KEYRING_H
 
@@ -13,18 +13,21 @@
 struct keyring {
     uint8_t seal_key[32];                      /* XChaCha20-Poly1305 key that seals small secrets */
     uint8_t index_key[KEYRING_HASH_KEY_BYTES]; /* SipHash-2-4 key that hashes the values and ids in the index */
-    /* SipHash-2-4 key for a record's checksum: it hashes the value, and place_key then hashes the record's key with that result */
+    /* First of two SipHash-2-4 keys for a store record's checksum. This one hashes the record's value; place_key then hashes that
+       result together with the record's database key. */
     uint8_t value_key[KEYRING_HASH_KEY_BYTES];
     uint8_t place_key[KEYRING_HASH_KEY_BYTES];
     uint8_t check[KEYRING_CHECK_BYTES]; /* saved in the store, to detect a wrong store key before anything is read with it */
 };
 
-struct keyring *keyring_new(const uint8_t store_key[static 32], struct bytes instance); /* null if out of memory */
+/* derives a store's keys from `store_key`; null if out of memory */
+struct keyring *keyring_new(const uint8_t store_key[static 32], struct bytes instance);
 void keyring_free(struct keyring *vault);
 
 /* Appends nonce and ciphertext to `out`; `name` is bound as additional data. */
 void keyring_seal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes plain);
-/* Appends the plaintext. ERR_CORRUPT when it was not sealed under this name and key. */
+/* Decrypts `sealed` and appends the plaintext to `out`. ERR_CORRUPT if the data was not sealed under this `name` with this
+   keyring's key. */
 enum err keyring_unseal(const struct keyring *vault, struct buf *out, struct bytes name, struct bytes sealed) MUST_USE;
 
 /* A keyed 64-bit checksum of a value that is stored in the clear, bound to its key (at most 64 bytes). It detects errors that

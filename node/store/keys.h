@@ -23,7 +23,8 @@
 #define NODE_STORE_KEYS_H
 
 #define META_SEALED "secret/"
-/* An erasure of objects rewrites the sealed keys before this one. Keys with a '~' sort after it, and are not rewritten. */
+/* The end of the range of "secret/" keys whose database files are rewritten when objects are erased, so that no old copy of an
+   object stays on disk. Keys that begin with "secret/~" sort after this one, so an erasure does not rewrite them. */
 #define META_SEALED_END "secret/~"
 
 /* clang-format off */
@@ -33,27 +34,33 @@
 #define META_COUNTS            "store/counts"             /* the next cursor, and the totals of objects, pages and entries */
 /* per node id: the counts and sizes of that node's entries, payloads and objects */
 #define META_USAGE             "store/usage/"
-#define META_INDEX_MARK        "store/mark"               /* the cursor up to which the index has been flushed to disk */
+/* the position in the objects' arrival order (cursor) up to which the index has been flushed to disk */
+#define META_INDEX_MARK        "store/mark"
 #define META_BUCKET_PAGES      "store/bucket/"            /* per month N: the number of pages that expire in month N */
 #define META_BUCKET_KEY        "secret/bucket/"           /* per month N: the key that seals the pages that expire in month N */
-#define META_LEDGER_ROW        "ledger/"                  /* numbered; each is a row of the disclosure ledger, without details */
-#define META_LEDGER_DETAILS    "secret/ledger/"           /* numbered; each is the salt and details of a row of the ledger */
-/* numbered; each is this node's signature over the ledger up to that row */
+/* followed by a row number; stores that row of the disclosure ledger, without its details */
+#define META_LEDGER_ROW        "ledger/"
+/* followed by a row number; stores the salt and details of that row of the ledger */
+#define META_LEDGER_DETAILS    "secret/ledger/"
+/* followed by a row number; stores this node's signature over the ledger up to that row */
 #define META_LEDGER_END        "ledger-end/"
 
 /* --- This node (node/engine/, runtime/, admin/, matters/, nodes/) --- */
 #define META_OWN_NODE          "own-node"                 /* the id of the node that last used this store */
-#define META_BLOCKS_READ       "blocks-read"              /* the number of blocks read so far */
-#define META_CLOCK_CHECK       "clock-check"              /* the state of the check against a wrong clock */
-/* time (8 bytes) and row number (8) of the ledger state last sent to partners */
+#define META_BLOCKS_READ       "blocks-read"              /* a counter of the blocks that this node has opened and read */
+/* what the check for a wrong system clock remembers across restarts: the last clock readings, and how long it has waited */
+#define META_CLOCK_CHECK       "clock-check"
+/* when this node last sent its ledger's state to the partners that witness it (8 bytes), and the number of the ledger's last row
+   then (8 bytes) */
 #define META_LEDGER_WITNESS    "ledger-witness"
-/* per node id: where the log of that other node of this agency ended in the restored backup */
+/* per node id of a sibling: where that sibling's log ended in the backup from which this node was restored */
 #define META_REPLAY            "replay/"
 #define META_POST_STATUS       "secret/post/"             /* per UUID: the status of a TAXII POST */
-/* numbered; each is an action that waits for a second person's approval */
+/* followed by a serial number; stores an action that waits for a second person's approval */
 #define META_PENDING_ACT       "secret/act/"
-#define META_MATTER            "secret/matter/"           /* per hash: the acknowledgement of an open matter */
-/* numbered; each is an erasure that this agency's other nodes have yet to confirm */
+/* per hash of a matter's id: the record that somebody has acknowledged that open matter */
+#define META_MATTER            "secret/matter/"
+/* followed by a serial number; stores an erasure that this agency's other nodes have yet to confirm */
 #define META_ERASURE           "secret/erasure/"
 
 /* --- Agencies and their logs (trust/, ingest/) --- */
@@ -63,9 +70,10 @@
 #define META_RIVAL_CHAIN       "rival/"
 /* per node id: the proof that the node's log has two entries with one number */
 #define META_FORK              "fork/"
-/* signed records of this agency's keys and nodes that were made elsewhere */
+/* which records of this agency's own chain were made by another node; each is an open matter until a person acknowledges it */
 #define META_OWN_RECORDS       "own-records"
-#define META_INTRODUCTION      "secret/introduction/"     /* numbered; each is an agency that a partner introduced */
+/* followed by a serial number; stores an agency that a partner introduced */
+#define META_INTRODUCTION      "secret/introduction/"
 #define META_ALLOWANCES        "allowances"               /* how much of its daily quota each member of the mesh has used */
 /* per node id: the protocol features that the node last said it supports */
 #define META_FEATURES          "announced/"
@@ -77,24 +85,30 @@
 #define META_PREKEY_TIME       "prekey-time"              /* the ages of this node's prekeys */
 #define META_PREKEY_GONE       "prekey-gone"              /* when this node last deleted a prekey */
 #define META_KEM_KEY           "kem/"                     /* per node id: that node's newest ML-KEM key */
-#define META_PAIR_SECRET       "secret/pair/"             /* per node id: the ML-KEM secret shared with that reader */
-/* per node id, entry number: an author's ML-KEM ciphertext for this node */
+/* followed by a node's id; stores the ML-KEM secret that this node shares with that node, for sealing epochs to it */
+#define META_PAIR_SECRET       "secret/pair/"
+/* followed by another node's id and the number of an entry in its log; stores the ML-KEM ciphertext that this entry addresses to
+   this node */
 #define META_PAIR_TEXT         "pair/"
-/* per node id, entry number: the key process is searching that entry for a ciphertext */
+/* per node id and entry number: a flag that the key process was asked whether that log entry has an ML-KEM ciphertext addressed to
+   this node, and has not answered yet */
 #define META_PAIR_ASKED        "pair-asked/"
 #define META_PRESHARED         "secret/preshared/"        /* per agency id: the pre-shared keys with that partner */
 #define META_PRESHARED_PROOF   "secret/preshared-told/"   /* per node id: that node's proof that it holds the pre-shared key */
-/* per node id, entry number: "0" if we are no recipient of that epoch, else "1" and its secret */
+/* followed by a node's id and the number of an EPOCH entry in its log; stores "0" if this node is not a reader of that epoch, and
+   otherwise "1" followed by the epoch's secret */
 #define META_EPOCH             "secret/ours/"
-/* per entry number: the ids of the nodes that can read this node's epoch */
+/* per entry number of one of this node's epochs: the ids of the nodes that can read that epoch */
 #define META_AUDIENCE          "secret/audience/"
-/* per entry number: which keys (ML-KEM, pre-shared) protect our epoch for its least protected recipient */
+/* per entry number of one of this node's epochs: which extra keys (ML-KEM, pre-shared) protect it for its least protected
+   recipient */
 #define META_STRENGTH          "secret/strength/"
 /* per node id: a flag that we still have to send that node epoch secrets */
 #define META_GRANT_OWED        "grant/"
-/* per node id, time: an epoch of that node has arrived late, and its secret must be requested */
+/* per node id and time: an epoch of that node arrived too late for this node to open it, so its secret must be requested from that
+   node */
 #define META_GRANT_ASK         "grant-ask/"
-/* per node id, entry number: a received epoch secret, until its blocks are read */
+/* per node id and entry number: an epoch's secret that another node sent to this one, kept until the epoch's blocks are read */
 #define META_GRANTED           "secret/granted/"
 /* per node id: a flag that the node replaces a lost one and still awaits its epoch secrets */
 #define META_HEIR              "heir/"
@@ -102,129 +116,179 @@
 #define META_LOST_EPOCHS_ASK   "lost-ask/"                /* per node id: that node's request for the epoch secrets that it lost */
 
 /* --- Publishing (publish/, ownlog/, objects/) --- */
-#define META_OUTBOX            "secret/outbox/"           /* numbered; each holds accepted objects that are not yet in a block */
-#define META_STATEMENT         "secret/statement/"        /* numbered; each is a statement that is not yet in a block */
-/* per node id, number: a statement sent directly to that node, until it has stored it */
+/* followed by a serial number; stores part of the outbox: accepted objects that are not yet in a block */
+#define META_OUTBOX            "secret/outbox/"
+/* followed by a serial number; stores a statement that is not yet in a block */
+#define META_STATEMENT         "secret/statement/"
+/* per node id and serial number: a statement sent to that node over the direct link, kept until that node has stored it */
 #define META_LINK_STATEMENT    "secret/say/"
-/* per agency id, number: objects that are yet to be sealed to that agency */
+/* per agency id and serial number: this node's objects that the agency should have but that are not yet sealed to it */
 #define META_OWED              "secret/owed/"
 #define META_WITHHELD          "secret/withheld/"         /* per block number: the group members that this block excludes */
-/* per entry number: a block after a fork of this node's log, which can be published again */
+/* per entry number: a block that this node wrote after its log forked, and whose objects can be published again */
 #define META_FORKED            "secret/forked/"
-/* per node id, block number: the key for proofs that an object is in that block */
+/* per node id and block number: the key that is needed to make a proof that an object is part of that block */
 #define META_LEAF_KEY          "secret/leaf/"
 
 /* --- Recall, expiry and legal holds (recall/) --- */
 #define META_RECALL            "recall/"                  /* per node id, block number: the state of a recalled block */
-/* per node id, block number: which stored objects a replacement block carries */
+/* per node id and block number, for a block in which the author sends again the objects that remain after part of an earlier block
+   was recalled: which objects already stored here it carries */
 #define META_ALIAS             "alias/"
-/* per node id, block number: its author has confirmed a future-dated recall */
+/* per node id and block number: a flag that the author has confirmed that block's recall, although the recall is dated in the
+   future */
 #define META_RECALL_MEANT      "meant/"
-/* per node id, block number: a flag that this node also removed items itself from a block recalled for a lost node */
+/* per node id and block number: a flag for a block of a lost node. It says that, besides the items that the lost node's agency
+   recalled, this node has removed other items of the block by its own decision */
 #define META_RECALL_ENDED      "ended/"
-/* per block number: the block of ours that now carries this block's objects */
+/* per number of a partly recalled block of this node: the number of the later block that now carries its remaining objects */
 #define META_RECALL_CARRIER    "recall-now/"
-/* per keyed hash, block number: a flag that this agency recalled that object */
+/* followed by a keyed hash of an object's id and a block number; stores when and why this agency recalled that object from that
+   block */
 #define META_RECALLED          "secret/recalled/"
-/* per block number: the label and group of the objects recalled from it */
+/* per block number: the label and group of the objects that were recalled from that block */
 #define META_RECALL_SECRECY    "secret/recall-label/"
-/* per block number, node id: that reader's receipt: it erased, withdrew (/w) or kept (/k) the recalled block */
+/* per block number and node id: that reader's receipt for the block's recall. The key's suffix says what the reader did: none for
+   erased, /w for withdrawn, /k for kept */
 #define META_RECEIPT           "receipt/"
-/* per block number, node id, index: a recall receipt from a node to which the object was re-shared */
+/* per block number, node id and item index: a recall receipt from a node that got the object by a re-share */
 #define META_RELAYED_RECEIPT   "third/"
-/* per node id, block number: re-shared objects whose authors await a receipt */
+/* followed by the node id and number of a recalled block; lists the re-shared objects in that block, for which this node still owes
+   a recall receipt to their original authors */
 #define META_RECEIPT_OWED      "secret/third/"
-#define META_RECALL_NOTICE     "secret/notice/"           /* numbered; each says who recalled an object, and why */
-/* numbered; each is a recall that another node of this agency has to carry out */
+#define META_RECALL_NOTICE     "secret/notice/"           /* followed by a serial number; stores who recalled an object, and why */
+/* followed by a serial number; stores a recall that another node of this agency has to carry out */
 #define META_RECALL_ORDER      "secret/order/"
-/* per block number: older versions to recall because this block has fewer readers */
+/* per block number: older versions of the block's objects that must be recalled, because the block's newer versions have fewer
+   readers */
 #define META_NARROWED          "secret/narrowed/"
-/* per keyed hash: a recalled version, not to be published again by accident */
+/* per keyed hash: a recalled version of an object, remembered so that it is not published again by accident */
 #define META_RECALLED_VERSION  "secret/returning/"
-/* a flag that recalls from earlier releases were imported into META_RECALLED_VERSION */
+/* a flag that the recalls made under earlier releases were copied into META_RECALLED_VERSION, the list of object versions that must
+   not be published again by accident */
 #define META_RECALLED_IMPORTED "returning"
-/* per node id, block number, keyed hash: a recall that waits for a lost node's block */
+/* per node id, block number and keyed hash: a recall of objects in a lost node's block, kept until that block arrives here */
 #define META_LOST_RECALL       "lost/"
-/* per keyed hash: a lost node's block from which this node recalled objects */
+/* per keyed hash: the node id and number of a lost node's block from which this node recalled objects */
 #define META_LOST_RECALLED     "lost-recalled/"
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */
-#define META_HOLD              "secret/hold/"             /* numbered; each is a legal hold */
-#define META_HOLD_COPY         "secret/evidence/"         /* per number, cursor: a legal hold's copy of an object */
-/* per number, cursor: when and why an object under legal hold was removed from the store */
+/* followed by a serial number; stores an evidence hold, which keeps objects for a court */
+#define META_HOLD              "secret/hold/"
+/* per number of an evidence hold and an object's arrival number (cursor): the hold's copy of that object */
+#define META_HOLD_COPY         "secret/evidence/"
+/* per number of an evidence hold and an object's arrival number (cursor): when and why that object was removed from the store */
 #define META_HOLD_REMOVAL      "secret/gone/"
-/* per node id, block number, index: the legal hold that keeps a removed object */
+/* per node id, block number and an item's index in that block: the evidence hold that keeps a copy of that removed item */
 #define META_HOLD_OF_ITEM      "kept/"
 /* per node id, block number: the legal holds that keep objects of a recalled block */
 #define META_HOLDS_OF_BLOCK    "held/"
 
 /* --- What consumers are told (recall/, query/) --- */
-/* numbered; each holds the tombstones of removed objects, up to that number */
+/* followed by a serial number; stores a batch of tombstones (records of removed objects, for consumers), of which the last has that
+   number */
 #define META_TOMBSTONES        "secret/~gone/"
-#define META_TOMBSTONE_RANGE   "gone"                     /* the first and the last tombstone's number */
-/* for each output channel, the tombstone number at which its consumers last had to start over */
+/* the serial numbers of the first and the last stored tombstone (record of a removed object) */
+#define META_TOMBSTONE_RANGE   "gone"
+/* for each exit, the number of the tombstone (record of a removed object) at which its consumers were last reset */
 #define META_FENCES            "gone-fences"
-/* the policy, pins and groups that applied when consumers were last notified of changes */
+/* the policy, pins and groups as they were when consumers were last told of changes; a comparison shows whether other objects are
+   visible now */
 #define META_VISIBILITY        "gone-terms"
-#define META_AWAITED           "gone-awaited"             /* unknown agencies and groups for which objects are waiting */
-#define META_REVOKED_CUT       "gone-cut/"                /* per node id: the last valid entry of a revoked node */
+/* the ids of agencies that are not pinned and of groups that are not known, whose objects are stored here but stay hidden until
+   that changes */
+#define META_AWAITED           "gone-awaited"
+/* per node id: the last entry of that revoked node's log that is still valid */
+#define META_REVOKED_CUT       "gone-cut/"
 /* per node id: a suspended node's last valid entry, and the date from which later ones are hidden */
 #define META_SUSPENDED_CUT     "gone-doubt/"
-#define META_CONSUMER          "secret/~consumer/"        /* per hash: the permissions with which a hook or feed last read */
-#define META_SUBSCRIPTION      "secret/subscription/"     /* numbered; each is a subscription's definition */
-#define META_SUBSCRIPTION_AT   "subscription/"            /* numbered; each is a subscription's read position and counters */
+/* per hash of a consumer: the labels, groups and filter under which it last received objects */
+#define META_CONSUMER          "secret/~consumer/"
+#define META_SUBSCRIPTION      "secret/subscription/"     /* followed by a serial number; stores a subscription's definition */
+/* followed by a subscription's number; stores its read position and counters */
+#define META_SUBSCRIPTION_AT   "subscription/"
 
 /* --- What MISP servers were offered (misp/) --- */
-#define META_MISP_SINCE        "misp-since"               /* the first cursor that no release before 0.3 has offered */
-#define META_MISP_CATALOGUE    "secret/~misp/"            /* per hash of a reader's rights: how far its catalogue is current */
-#define META_MISP_EVENT        "secret/~misp-event/"      /* per hash, number: an event of that catalogue */
-#define META_MISP_ROWS         "secret/~misp-rows/"       /* per hash, number: the UUIDs and times of that event's attributes */
+/* the cursor of the first object stored by release 0.3 or later, which records what its MISP feed has offered; earlier objects may
+   have been offered without such a record */
+#define META_MISP_SINCE        "misp-since"
+/* one record per MISP catalogue (the events that the MISP feed has offered to readers with the same rights), under a hash of those
+   rights: how far the catalogue is up to date */
+#define META_MISP_CATALOGUE    "secret/~misp/"
+/* one record per event that the MISP feed has offered, under the hash of the readers' rights (which identifies their catalogue) and
+   the event's number */
+#define META_MISP_EVENT        "secret/~misp-event/"
+/* the UUIDs and times of the attributes of one event that the MISP feed has offered, under the hash of the readers' rights and the
+   event's number */
+#define META_MISP_ROWS         "secret/~misp-rows/"
 
 /* --- Exports that block (blocking/) --- */
-#define META_QUARANTINE        "secret/~held/"            /* numbered; each is a quarantine entry */
+#define META_QUARANTINE        "secret/~held/"            /* followed by a serial number; stores an entry of the quarantine */
 #define META_QUARANTINE_LAST   "held-number"              /* the last number given to a quarantine entry */
 #define META_VOLUME            "held-volume/"             /* per agency id: how many values that agency sends a day */
 /* a flag that each agency's daily volume has been computed from the stored objects */
 #define META_VOLUME_SEEDED     "held-seeded"
 /* a hash of the never-block lists that stored objects were checked against */
 #define META_QUARANTINE_LISTS  "held-lists"
-/* the policy on sources that applied when consumers last had to start over */
+/* the policy's min_sources (how many agencies must report a value before it may be blocked) and the agencies' weights in that
+   count, as they were when consumers were last reset */
 #define META_QUARANTINE_TERMS  "held-sources"
-/* the cursor up to which consumers know of benign verdicts and of this agency's revocations */
+/* the position in the objects' arrival order (cursor) up to which consumers were told about indicators that call a value benign or
+   revoked, and so cancel other reports of that value */
 #define META_OVERRULED_AT      "overruled-at"
 #define META_PARTNER_ADDRESSES "neverblock-partners"      /* partners' addresses, which no export may block */
 
 /* --- Groups, agreements and exchanges (policy/, sharing/) --- */
 #define META_GROUP             "secret/group/"            /* per id: a group's roster */
-#define META_GROUP_MORE        "secret/group-more/"       /* per id: a group's data other than its roster */
+/* followed by a group's id; stores what this node knows about the group apart from its member list, such as its default case and
+   when this agency left it */
+#define META_GROUP_MORE        "secret/group-more/"
 #define META_GROUP_NAME        "secret/group-name/"       /* per keyed hash: the group that a name in a token or filter means */
 #define META_AGREEMENT         "secret/agreement/"        /* per id: a sharing agreement and its signatures */
-#define META_LAPSE_SINCE       "agreements-lapse-since"   /* since when this node enforces the end of agreements */
-#define META_PERMISSION        "secret/permission/"       /* numbered; each is a permission to re-share, asked for or given */
-#define META_SHARE             "secret/share/"            /* numbered; each is a re-share of an object */
-#define META_SIGHTING          "secret/sighting/"         /* numbered; each is one agency's sightings of one object */
-#define META_RENEWAL           "secret/renewal/"          /* numbered; each says when the items of one block were last renewed */
-#define META_INQUIRY           "secret/inquiry/"          /* numbered; each is a request for information */
-#define META_ALERT             "secret/alert/"            /* numbered; each is a partner's alert that nobody here has seen */
-#define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* numbered; each is an alert's receipt */
+/* the time at which this node began to enforce the expiry of agreements. An agreement that expires later stops the sharing that it
+   covered; one that expired earlier stops nothing */
+#define META_LAPSE_SINCE       "agreements-lapse-since"
+/* followed by a serial number; stores a permission to re-share, asked for or given */
+#define META_PERMISSION        "secret/permission/"
+#define META_SHARE             "secret/share/"            /* followed by a serial number; stores a re-share of an object */
+/* followed by a serial number; stores one agency's sightings of one object */
+#define META_SIGHTING          "secret/sighting/"
+/* prefix of numbered rows; each row says when the author last renewed (published again unchanged) each item of one block */
+#define META_RENEWAL           "secret/renewal/"
+#define META_INQUIRY           "secret/inquiry/"          /* followed by a serial number; stores a request for information */
+/* followed by a serial number; stores a partner's alert that nobody here has seen yet */
+#define META_ALERT             "secret/alert/"
+#define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* followed by a serial number; stores the receipt for an alert */
 
 /* --- Users, and state that all nodes of this agency share (policy/, sharing/) --- */
-#define META_SESSION           "secret/session/"          /* per slot: a console session */
-/* numbered; each is a user, token or live client shared by this agency's nodes */
+/* per index in the engine's table of sessions: a console user's session */
+#define META_SESSION           "secret/session/"
+/* followed by a serial number; stores a user, token or live client shared by this agency's nodes */
 #define META_ACCESS            "secret/access/"
-#define META_PIN               "secret/pinned/"           /* numbered; each is a pinned partner shared by this agency's nodes */
-#define META_ORIGIN "secret/grant-origin/" /* numbered; each is a change that widened access, with its node and principal */
+/* followed by a serial number; stores a pinned partner shared by this agency's nodes */
+#define META_PIN               "secret/pinned/"
+/* followed by a serial number; stores a grant (a change that widened access), with the node and principal that made it */
+#define META_ORIGIN "secret/grant-origin/"
 #define META_TWO_PERSONS "secret/two-persons" /* the actions that need a second person's approval, whatever the policy file says */
-#define META_POLICY_HASH       "secret/policy-here"       /* the hash of the policy file last sent or accepted */
-#define META_SHOWN             "secret/shown/"            /* per client: how far a client that may change nodes has read here */
-/* per node id, entry number: a block that another node of this agency sends directly, and that waits for its readers */
+/* the hash of the policy file that this node last sent to, or accepted from, its siblings */
+#define META_POLICY_HASH       "secret/policy-here"
+/* per TAXII client: the position (cursor) up to which this node has shown it every object. Later objects are sent to it whatever
+   its `added_after` says, because that time may come from another node of this agency */
+#define META_SHOWN             "secret/shown/"
+/* per node id and entry number: a direct block of another node of this agency that some readers still lack, remembered so that this
+   node can deliver it too */
 #define META_SISTER_BLOCK      "secret/sister/"
 
 /* --- Values seen in this agency's own logs (observed/); the values are in files beside the store --- */
 #define META_OBSERVED_SETTINGS "secret/observed/settings" /* the settings for remembering values seen in logs */
-#define META_OBSERVED_DAY      "secret/observed/day/"     /* per day: the key of that day's files of values seen in logs */
-#define META_OBSERVED_SEEN     "secret/observed/seen/"    /* numbered; each is an indicator whose value was seen here */
-#define META_OBSERVED_PLACE    "secret/observed/place/"   /* numbered; each is the read position in a log file */
-#define META_OBSERVED_AT       "observed-at"              /* the cursor up to which indicators were looked up */
+/* per day: the key that protects that day's files of values seen in this agency's own log files */
+#define META_OBSERVED_DAY      "secret/observed/day/"
+/* followed by a serial number; stores an indicator whose value was seen in this agency's own log files */
+#define META_OBSERVED_SEEN     "secret/observed/seen/"
+/* followed by a serial number; stores how far one of this agency's own log files has been read */
+#define META_OBSERVED_PLACE    "secret/observed/place/"
+/* the position in the objects' arrival order (cursor) up to which indicators were looked up among the values seen in this agency's
+   own log files */
+#define META_OBSERVED_AT       "observed-at"
 /* clang-format on */
 
 #endif

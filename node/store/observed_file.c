@@ -9,24 +9,30 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* File layout: the blocks; an index with each block's offset and the upper half of its first fingerprint, kept in memory while the
-   file is open; then an unencrypted tail. Each part is sealed under its own number, with a key derived from the day's key and the
-   file's nonce, as in XChaCha20. */
+/* File layout: the blocks of fingerprints; an index with each block's offset and the upper half of its first fingerprint, kept in
+   memory while the file is open; then an unencrypted tail. Each block, and the index, is encrypted with its own number as the
+   nonce, under a key derived from the day's key and the file's nonce, as in XChaCha20. */
 
-#define BLOCK_SMALL     256 /* fingerprints in a small block */
+/* number of fingerprints in each block of a file, unless the file has so many that it uses BLOCK_LARGE */
+#define BLOCK_SMALL     256
 #define BLOCK_LARGE     1024
-#define COUNT_LARGE     (20ull << 20) /* from this many entries on, large blocks keep the index small */
+#define COUNT_LARGE     (20ull << 20) /* a file with at least this many fingerprints uses large blocks, to keep its index small */
 #define BLOCK_BYTES_MAX (BLOCK_LARGE * 9 + 16)
-#define HEAD_BYTES      12 /* block header: entry count, bits of the remainder, trailing zeros of all gaps, first fingerprint */
-#define TAG_BYTES       crypto_aead_chacha20poly1305_ietf_ABYTES
-#define MAGIC           "comity-observed1"
-#define MAGIC_BYTES     16
-#define NONCE_BYTES     16
-#define TAIL_BYTES      (MAGIC_BYTES + NONCE_BYTES + 1 + 2 * 8)
+/* size of a block's header, which has: the number of entries, the bits of each Rice code's remainder, the trailing zero bits common
+   to all gaps between fingerprints, and the first fingerprint */
+#define HEAD_BYTES  12
+#define TAG_BYTES   crypto_aead_chacha20poly1305_ietf_ABYTES
+#define MAGIC       "comity-observed1"
+#define MAGIC_BYTES 16
+#define NONCE_BYTES 16
+#define TAIL_BYTES  (MAGIC_BYTES + NONCE_BYTES + 1 + 2 * 8)
 /* the number from which the nonce of the file's index is made; the blocks use numbers from 0 */
 #define INDEX_NUMBER (1ull << 63)
-#define GROWS_COUNT  (1ull << 26) /* a file that will be merged keeps enough bits for a day with this many fingerprints */
-#define OUT_BYTES    (256 * 1024)
+/* A file of fingerprints (hashes of values seen in logs) shortens each one, and the more it holds, the more bits it must keep. A
+   merge cannot restore bits that were cut. So a file that will be merged later is written as if it held at least this many
+   fingerprints. */
+#define GROWS_COUNT (1ull << 26)
+#define OUT_BYTES   (256 * 1024)
 
 struct place {
     uint32_t first, at;
@@ -112,7 +118,9 @@ static uint64_t bits_get(struct bits *bits, unsigned count) {
     return value;
 }
 
-#define REST_LOW 32 /* a gap's remainder may have 63 bits, so it is written in two parts */
+/* the Rice code's remainder of a gap between fingerprints may have 63 bits, too many for one write; this many low bits are written
+   separately */
+#define REST_LOW 32
 
 static void distance_put(struct bits *bits, uint64_t distance, unsigned rest) {
     for (uint64_t ones = distance >> rest; ones > 0; ones -= ones < REST_LOW ? ones : REST_LOW)
@@ -137,10 +145,12 @@ static uint64_t distance_get(struct bits *bits, unsigned rest, size_t end) {
     return ones << rest | bits_get(bits, rest - low) << low | value;
 }
 
-/* Returns the encoded size. `out` must be all zeros. */
+/* Compresses a block of fingerprints into `out`, which must be all zeros. Returns the encoded size. */
 static size_t block_write(uint8_t out[static BLOCK_BYTES_MAX + 8], const struct block *block) {
     struct bits bits = {out, 8 * HEAD_BYTES};
-    unsigned zeros = 0; /* trailing zero bits common to all gaps; addresses have many, being shorter than hashes */
+    /* number of trailing zero bits common to all gaps between consecutive fingerprints; those of IPv4 addresses have many, being
+       shorter than hashes */
+    unsigned zeros = 0;
     uint64_t span = block->keys[block->count - 1] - block->keys[0], ends = 0;
     for (size_t i = 1; i < block->count; i++) ends |= block->keys[i] - block->keys[i - 1];
     if (ends) zeros = (unsigned)__builtin_ctzll(ends);
@@ -157,7 +167,8 @@ static size_t block_write(uint8_t out[static BLOCK_BYTES_MAX + 8], const struct 
     return (bits.at + 7) / 8;
 }
 
-/* Decodes a block up to the first fingerprint after `until`. */
+/* Decodes one compressed block of a file of sorted fingerprints, and stops after the first fingerprint that is greater than
+   `until`. */
 static enum err block_read(struct block *block, uint64_t until, uint8_t *in, size_t size) {
     struct bits bits = {in, 8 * HEAD_BYTES};
     block->count = get_be16(in);
@@ -230,7 +241,7 @@ void observed_file_close(struct observed_file *file) {
 uint64_t observed_file_count(const struct observed_file *file) { return file->count; }
 uint64_t observed_file_bytes(const struct observed_file *file) { return file->bytes; }
 
-/* The last block that begins before this fingerprint; 0: none does. */
+/* Returns the number of the file's last block that begins before this fingerprint; 0 if none does. */
 static uint64_t block_before(const struct observed_file *file, uint64_t fingerprint) {
     uint32_t upper = (uint32_t)(fingerprint >> 32);
     uint64_t low = 0, high = file->blocks;
@@ -244,7 +255,8 @@ static uint64_t block_before(const struct observed_file *file, uint64_t fingerpr
     return low;
 }
 
-#define FIND_BLOCKS 64 /* the most blocks that one lookup reads; only the range of a large network reaches it */
+/* the most blocks of the file that one lookup reads; only a lookup of a large IP network reaches this limit */
+#define FIND_BLOCKS 64
 
 enum err observed_file_find(const struct observed_file *file, uint64_t first, uint64_t last, uint64_t *times) {
     struct block block;
@@ -262,13 +274,14 @@ enum err observed_file_find(const struct observed_file *file, uint64_t first, ui
 
 /* --- writing --- */
 
-/* One input of a merge: entries in memory, or a file from its first block on. */
+/* One input from which a new file of observed values is merged: either entries in memory, or an existing file, which is read block
+   by block. */
 struct source {
     const uint64_t *entries;
     size_t left;
     const struct observed_file *file;
     struct block block;
-    uint64_t next; /* number of the next block to read */
+    uint64_t next; /* number of the next block of fingerprints to read from the file that is being merged */
     size_t at;
     uint64_t key; /* the current fingerprint, widened to 64 bits however many its file keeps */
     uint64_t times;
@@ -305,7 +318,7 @@ struct writing {
     size_t block_entries;
     struct block block;
     uint64_t count, blocks, bytes;
-    struct buf out, index; /* index: an array of struct place */
+    struct buf out, index; /* out: bytes not yet written to the file; index: a struct place for each block written so far */
 };
 
 static enum err out_flush(struct writing *writing) {
@@ -377,7 +390,7 @@ static enum err join(struct writing *writing, struct source *sources, size_t cou
     }
 }
 
-/* Chooses the number of bits to keep, and the block size. */
+/* Chooses, for a new file, how many bits of each fingerprint to keep, and how many fingerprints a block holds. */
 static void form_choose(struct writing *writing, const struct observed_sources *sources) {
     uint64_t count = sources->entry_count;
     unsigned bits = 0, width;
@@ -385,8 +398,10 @@ static void form_choose(struct writing *writing, const struct observed_sources *
     writing->block_entries = count < COUNT_LARGE ? BLOCK_SMALL : BLOCK_LARGE;
     if (sources->grows && count < GROWS_COUNT) count = GROWS_COUNT;
     while (bits < 34 && 1ull << bits < count) bits++;
-    width = 1 + bits + OBSERVED_MISS_BITS; /* the first bit tells hashes from addresses */
-    if (width < 33) width = 33;            /* addresses are kept in full */
+    /* Each logged value's fingerprint is truncated to `width` bits in the file: one bit that tells hashes from IPv4 addresses, log2
+       of the number of fingerprints, and extra bits that make false matches rare. */
+    width = 1 + bits + OBSERVED_MISS_BITS;
+    if (width < 33) width = 33; /* keep at least 33 bits, so that the flag bit and a whole IPv4 address fit */
     for (size_t i = 0; i < sources->file_count; i++)
         if (sources->files[i]->width < width) width = sources->files[i]->width;
     writing->width = width;

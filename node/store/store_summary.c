@@ -1,11 +1,13 @@
-/* store: summaries of spans of pages. They are kept in the family "blocks", whose other records are never erased: an erasure
-   rewrites one range of each family, and a range in meta would take all sealed keys with it. */
+/* store_summary: stores, for each span of 1,024 objects, a summary of what its indicators say about their values. An erasure must
+   remove old summaries from the disk, and rewrites one contiguous key range in each column family. So summaries are kept in the
+   family "blocks", whose other records are never erased; in the family "meta" the range would include all sealed keys. */
 #include "node/store/store_private.h"
 
 #include <string.h>
 
-#define PREFIX    "summary:"
-#define KEY_BYTES (sizeof PREFIX - 1 + 8) /* shorter than the key of a block */
+#define PREFIX "summary:"
+/* size of a summary's key; shorter than a block's key in the same column family, so the two cannot collide */
+#define KEY_BYTES (sizeof PREFIX - 1 + 8)
 
 static struct bytes key_of(uint8_t out[static KEY_BYTES], uint64_t span) {
     memcpy(out, PREFIX, sizeof PREFIX - 1);

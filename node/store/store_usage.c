@@ -28,8 +28,8 @@ struct store_usage *store_batch_usage(struct store_batch *batch, const uint8_t n
     return row ? &row->usage : &lost;
 }
 
-/* Adds `change`, which may be negative in two's complement. The sum stops at zero, because a recount leaves out the index and so
-   can be too low. */
+/* Adds `change`, which may be negative in two's complement, to a counter of a node's disk usage. The counter stops at zero, because
+   it can be too low: when usage is recounted from the store, index entries are left out. */
 static void sum_change(uint64_t *sum, uint64_t change) { *sum = (*sum + change) >> 63 ? 0 : *sum + change; }
 
 static void row_write(struct store_batch *batch, const struct usage_row *row) {
@@ -75,7 +75,8 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     struct cursor cursor = cursor_of(value);
     struct usage_row *row =
         hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_USAGE))) ? row_of(context, node_id) : NULL;
-    if (!row) return true; /* skip the record; the per-node sums then differ from the store's totals */
+    /* skip a usage record with a bad key, or if out of memory; the per-node sums then differ from the store's totals */
+    if (!row) return true;
     row->usage.entries = cursor_u64(&cursor);
     row->usage.entry_bytes = cursor_u64(&cursor);
     row->usage.payloads = cursor_u64(&cursor);
@@ -116,7 +117,8 @@ enum err store_usage_open(struct store *store) {
         payloads += store->usage.list[i].usage.payloads;
     }
     if (read && entries == store->totals.entries && payloads == store->totals.payloads) return OK;
-    /* An earlier release wrote this store, so recount from zero. Index entries name no author, and stay uncounted. */
+    /* The per-node usage counters do not add up to the store's totals, as when an earlier release wrote this store, so recount them
+       from zero. Index entries name no author, and stay uncounted. */
     for (size_t i = 0; i < store->usage.count; i++) store->usage.list[i].usage = (struct store_usage){0};
     store->usage_recounted = true;
     enum err error = family_count(store, ROCKS_ENTRIES);

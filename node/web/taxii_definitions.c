@@ -31,13 +31,16 @@ unsigned taxii_labels_weaker(const struct web_user *user, unsigned labels) {
     return weaker & ~labels & token_labels_any(&user->token);
 }
 
-/* The published markings that were found for a page. */
+/* The marking-definitions, published as objects, that were found in the store for a page of a TAXII response. */
 struct found {
     struct taxii_filter filter;
-    bool taken[TAXII_VALUES_MAX]; /* by the index of the id in the filter: several agencies may have published one */
-    struct buf text;              /* JSON, with a comma after each */
+    /* for each marking id that is looked up: a marking-definition with that id was already added to the response, so further ones
+       are skipped; several agencies may have published the same id */
+    bool taken[TAXII_VALUES_MAX];
+    struct buf text; /* the JSON of the marking-definitions found, each followed by a comma */
     size_t count, count_max;
-    unsigned definitions; /* those of markdefs.h that they refer to in turn */
+    /* bit set of the well-known marking-definitions (markdefs.h) to which the found definitions themselves refer */
+    unsigned definitions;
 };
 
 static bool on_found(void *context, const struct web_record *record) {
@@ -71,8 +74,8 @@ static enum err published_find(struct found *found, const struct taxii_definitio
     return err == OK ? buf_result(&found->text) : err;
 }
 
-/* Keeps as many objects as fit into `room` together with their definitions, except those that were `sent`. Returns these
-   definitions. */
+/* Shortens a TAXII page so that its objects and the well-known marking-definitions that they need number at most `room`.
+   Definitions in the bit set `sent` are not needed again. Returns the bit set of the definitions to append. */
 static unsigned objects_fit(struct taxii_page *page, unsigned definitions, unsigned sent, size_t room, struct told_page_end *end) {
     size_t kept = 1;
     definitions = (definitions | page->entries[0].definitions) & ~sent;

@@ -40,7 +40,7 @@ static bool on_copy(void *context, const struct web_record *record) {
     return true;
 }
 
-/* Finds all copies that the collection shows, page by page. */
+/* Finds all stored copies of the object with this id that the TAXII collection shows, asking the engine page by page. */
 static enum err copies_find(struct web_request *request, const char *id, const struct web_collection *collection,
                             struct deletion *deletion) {
     struct taxii_filter *scan = &deletion->scan;
@@ -59,7 +59,8 @@ static enum err copies_find(struct web_request *request, const char *id, const s
     return err;
 }
 
-/* A version is deleted with all its copies, or the next GET would still show it. */
+/* Selects the stored copies to recall: all copies of each version that the DELETE names, because the next GET would show a version
+   if one copy remained. */
 static void copies_choose(struct deletion *deletion) {
     taxii_versions_choose(deletion->copies, deletion->count, &deletion->wanted, false);
     for (size_t i = 0; i < deletion->count; i++) {

@@ -7,13 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The versions of some objects, as the collection shows them. */
+/* A lookup of all stored versions of some objects, as far as the TAXII collection shows them. */
 struct lookup {
     struct taxii_filter scan;
     struct {
         struct taxii_copy *items;
         size_t count, room;
-    } copies[TAXII_VALUES_MAX]; /* the stored copies of each object, indexed like the ids in `scan` */
+        /* for each object id that is looked up, the stored versions and duplicates found; in the same order as the ids in `scan` */
+    } copies[TAXII_VALUES_MAX];
     bool failed;
 };
 
@@ -105,10 +106,13 @@ static bool chosen(const struct lookup *lookup, const struct taxii_page *page, c
     if (!entry->doubtful || at == lookup->scan.id_count) return !entry->doubtful;
     for (size_t i = 0; i < lookup->copies[at].count; i++)
         if (lookup->copies[at].items[i].cursor == entry->cursor) return lookup->copies[at].items[i].chosen;
-    return false; /* the object was withdrawn in the meantime */
+    /* the lookup of the object's versions no longer found this stored copy, so the object was withdrawn in the meantime: leave it
+       out of the TAXII page */
+    return false;
 }
 
-/* Puts the ids of the next entries into the scan, as many as fit into one request. Returns the index of the entry after them. */
+/* Collects into the lookup's filter the ids of the page's entries, from index `from` on, whose other versions must be looked up: as
+   many as fit into one request to the engine. Returns the index of the first entry not handled. */
 static size_t ids_gather(struct lookup *lookup, const struct taxii_page *page, size_t from) {
     struct taxii_filter *scan = &lookup->scan;
     scan->id_count = 0;

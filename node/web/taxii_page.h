@@ -1,6 +1,6 @@
-/* taxii_page: the entries of a response under construction, some of which may be removed again. The engine reports whether a
-   version is its author's first or last, but not whether it is the last of its spec_version, nor which of several copies came
-   first. */
+/* taxii_page: the entries of a TAXII response under construction. Some are removed again once their object's other versions have
+   been looked up. That lookup is needed because the engine reports whether a version is its author's first or last, but not whether
+   it is the last of its spec_version, nor which of several stored copies came first. */
 #ifndef NODE_TAXII_PAGE_H
 #define NODE_TAXII_PAGE_H
 
@@ -11,25 +11,27 @@ struct taxii_entry {
     size_t id;    /* offset of the object's id in `ids`; set only if its other versions have to be looked up */
     uint64_t cursor, added_us;
     bool doubtful;
-    unsigned definitions; /* those of markdefs.h that the object refers to */
+    unsigned definitions; /* bit set of the well-known marking-definitions (markdefs.h) that the object refers to */
     enum verdict_reason verdict;
 };
 
 /* A TAXII response under construction. Zero-initialise it; release it with taxii_page_free, unless the caller took over `text`. */
 struct taxii_page {
-    struct buf text; /* JSON, with a comma after each entry */
+    struct buf text; /* the JSON of the response's entries, each followed by a comma */
     struct buf ids;
     struct taxii_entry *entries;
     size_t count, room;
 };
 
 void taxii_page_free(struct taxii_page *page);
-/* Call after writing an entry's text, which began at `start`. If memory runs out, the text is marked as failed. */
+/* Records an entry of the response; call it after writing the entry's JSON, which began at offset `start`. `doubtful`: the object's
+   other versions must be looked up to decide whether the entry stays. If memory runs out, the page's text is marked as failed. */
 void taxii_page_add(struct taxii_page *page, const struct web_record *record, size_t start, bool doubtful);
-/* Appends the envelope's member "x_comity_verdicts" and a comma, if the page has an indicator: a word or null for each entry. */
+/* If the page has an indicator, appends the TAXII envelope's member "x_comity_verdicts" and a comma. The member lists each entry's
+   verdict as a word, or null. */
 void taxii_page_verdicts(const struct taxii_page *page, struct buf *out);
-/* For entries that may not match the filter's choice of versions, looks up the object's other versions, and removes the entries
-   that the filter excludes. Returns the errors of web_page. */
+/* Removes from a page of TAXII results the object versions that the request's version filter excludes. Where that is not yet known
+   for an entry, looks up the object's other versions. Returns the errors of web_page. */
 enum err taxii_page_settle(struct taxii_page *page, struct web *web, const struct taxii_filter *filter, unsigned labels) MUST_USE;
 
 #endif

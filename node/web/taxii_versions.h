@@ -8,13 +8,14 @@
 
 /* A copy of one version of the object. A version that was published again is in the store more than once. */
 struct taxii_copy {
-    uint64_t cursor, modified_us; /* modified_us 0: the object has no timestamp */
+    /* cursor: the copy's number in the store's arrival order; modified_us: the version's timestamp, 0 if it has none */
+    uint64_t cursor, modified_us;
     char author[TRUST_NAME_BYTES_MAX + 1];
     bool chosen;
 };
 
-/* Sorts the copies and marks those that the filter selects; each author has a first and a last version. `once`: of several copies
-   of a version, select only the first. */
+/* Sorts the stored copies of one object, and sets `chosen` on those whose version the TAXII filter asks for. "First" and "last"
+   version are determined separately for each author. `once`: if a version is stored several times, choose only its first copy. */
 void taxii_versions_choose(struct taxii_copy *copies, size_t count, const struct taxii_filter *filter, bool once);
 
 #endif

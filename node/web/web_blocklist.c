@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #define TRIES    3
-#define KIND_AT  8 /* offsets in an encoded struct blocklist_change */
+#define KIND_AT  8 /* offsets of the value's kind, size and bytes in an encoded struct blocklist_change */
 #define SIZE_AT  9
 #define VALUE_AT 11
 
@@ -22,9 +22,12 @@ static enum err changes_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_VALUES ? buf_result(context) : ERR_FORMAT;
 }
 
-/* A whole list that changed while it was sent is asked for again, since most firewalls cannot take the difference later. */
+/* Asks the engine for the values to block. If the reply is a whole list that changed while it was being sent, asks again, up to
+   TRIES times in all, because most firewalls cannot fetch the remaining changes later. */
 enum err web_blocklist_ask(struct web_blocklist *out, struct web_request *request, unsigned kinds, uint64_t position) {
-    const struct ask_blocklist ask = {kinds | 1, position}; /* bit 0 is no kind, and keeps "none" from meaning "all" */
+    /* `kinds` is a bit set of the wanted kinds of value. The engine reads an empty set as "all kinds", so always set bit 0, which
+       stands for no kind. */
+    const struct ask_blocklist ask = {kinds | 1, position};
     enum err err = OK;
     for (int i = 0; i < TRIES && err == OK && (i == 0 || (out->told.reset && out->told.more)); i++) {
         buf_clear(&out->changes);

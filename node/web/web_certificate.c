@@ -10,10 +10,12 @@
 
 #define DAY_SECONDS       (24 * 3600ull)
 #define AUTHORITY_SECONDS (3650 * DAY_SECONDS)
-#define SERVER_SECONDS    (824 * DAY_SECONDS) /* Apple's programs accept at most 825 days, counting the first and the last */
-#define EARLIER_SECONDS   DAY_SECONDS         /* backdating, because clients' clocks differ */
-#define AUTHORITY_NAME    "CN=Comity"
-#define KEY_PEM_BYTES     1024 /* a P-256 key needs 230 */
+/* lifetime of the server's certificate; Apple's programs accept at most 825 days, counting the first and the last */
+#define SERVER_SECONDS (824 * DAY_SECONDS)
+/* a new certificate's validity begins this long before now, because clients' clocks may be behind */
+#define EARLIER_SECONDS DAY_SECONDS
+#define AUTHORITY_NAME  "CN=Comity"
+#define KEY_PEM_BYTES   1024 /* buffer size for a private key in PEM; a P-256 key needs 230 bytes */
 
 /* GnuTLS takes a non-const pointer even for data that it only reads. */
 static gnutls_datum_t datum_of(struct bytes bytes) {
@@ -53,7 +55,8 @@ static bool crt_begin(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key, const ch
 
 static bool pem_put(struct buf *out, gnutls_x509_crt_t crt) {
     size_t size = 0;
-    gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, NULL, &size); /* only returns the required size */
+    /* with a null buffer, this call only sets `size` to the size needed */
+    gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, NULL, &size);
     uint8_t *pem = malloc(size);
     bool good = pem && gnutls_x509_crt_export(crt, GNUTLS_X509_FMT_PEM, pem, &size) == 0;
     if (good) buf_put_raw(out, pem, size);

@@ -14,20 +14,23 @@ struct web_names {
     size_t count;
 };
 
-/* Creates a key and the authority's certificate. ERR_MEMORY, ERR_INTERNAL. */
+/* Creates the certificate authority that issues the web server's TLS certificates: its private key and its certificate. ERR_MEMORY,
+   ERR_INTERNAL. */
 enum err web_certificate_authority(struct buf *authority, struct buf *key, uint64_t now_s) MUST_USE;
 
 enum web_certificate {
     WEB_CERTIFICATE_GOOD,
-    WEB_CERTIFICATE_DUE,     /* half of its lifetime has passed, a name is missing, or there is no server certificate yet */
-    WEB_CERTIFICATE_FOREIGN, /* not created by this node, so it is not renewed */
+    /* the server's certificate must be issued anew: half of its lifetime has passed, it lacks one of the node's names, or there is
+       none yet */
+    WEB_CERTIFICATE_DUE,
+    WEB_CERTIFICATE_FOREIGN, /* this node did not create the certificate, and so does not renew it */
 };
 /* Checks a certificate file. If a renewal is due, `authority` gets the file's last certificate. */
 enum web_certificate web_certificate_check(struct bytes certificates, const struct web_names *names, uint64_t now_s,
                                            struct buf *authority);
 
-/* Appends a new server certificate, followed by its authority. ERR_FORMAT: the key is not the authority's. ERR_MEMORY,
-   ERR_INTERNAL. */
+/* Issues a new TLS certificate for the web server, and appends it to `out`, followed by the certificate of the issuing authority.
+   ERR_FORMAT: `key` is not the authority's key. ERR_MEMORY, ERR_INTERNAL. */
 enum err web_certificate_renew(struct buf *out, struct bytes authority, struct bytes key, const struct web_names *names,
                                uint64_t now_s) MUST_USE;
 

@@ -16,23 +16,23 @@
 #define DURATION        "4h"
 #define RENEW_MS        3600000
 #define BOUNCERS_MAX    64
-#define DECISIONS_MAX   500000           /* of one bouncer */
+#define DECISIONS_MAX   500000           /* the most decisions (blocked addresses and networks) for one CrowdSec bouncer */
 #define REMEMBERED_MAX  2000000          /* of all bouncers together */
 #define FORGET_MS       (4 * 3600000ull) /* without a request: the bouncer's decisions have ended by then */
-#define VALUE_BYTES_MAX 17               /* an IPv6 address and a prefix length */
+#define VALUE_BYTES_MAX 17               /* size of the longest blocked value: an IPv6 address (16 bytes) and a prefix length (1) */
 
 struct decision {
-    uint64_t key; /* as in struct blocklist_change */
+    uint64_t key; /* identifies the blocked value; the same number as in struct blocklist_change */
     uint8_t kind, size, value[VALUE_BYTES_MAX];
 };
 
 struct decisions {
-    struct decision *list; /* by key */
+    struct decision *list; /* the CrowdSec decisions (blocked addresses and networks), sorted by their `key` */
     size_t count, room;
 };
 
 static struct bouncer {
-    uint64_t key; /* of its token and address; 0: the place is free */
+    uint64_t key; /* identifies the bouncer: a hash of its token and address; 0: this element of the table is free */
     uint64_t position, asked_ms, renewed_ms;
     struct decisions held;
 } bouncers[BOUNCERS_MAX];
@@ -40,7 +40,8 @@ static pthread_mutex_t bouncers_lock = PTHREAD_MUTEX_INITIALIZER;
 
 /* --- what a bouncer holds --- */
 
-/* Takes the bouncer out of the table while its request is answered. All zero but the key: it is not known. */
+/* Removes the bouncer from the table while its request is answered, and returns it. An unknown bouncer is returned with all fields
+   zero except `key`. */
 static struct bouncer bouncer_take(uint64_t key) {
     struct bouncer found = {.key = key};
     pthread_mutex_lock(&bouncers_lock);
@@ -103,7 +104,7 @@ static bool decision_add(struct decisions *decisions, const struct decision *dec
     return true;
 }
 
-/* Reads the engine's changes, in the order of their keys. One of size 0 is a removal. */
+/* Decodes the engine's changes to the block list into `out`, sorted by `key`. A change with an empty value is a removal. */
 static enum err changes_read(struct decisions *out, const struct web_blocklist *list) {
     struct blocklist_change change;
     for (struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes)); reader.cursor.left > 0;) {
@@ -120,7 +121,7 @@ static enum err changes_read(struct decisions *out, const struct web_blocklist *
 /* --- decisions as JSON --- */
 
 struct writing {
-    bool addresses, ranges; /* the scopes that the bouncer asks for */
+    bool addresses, ranges; /* whether the bouncer asks for single addresses, and for address ranges */
     struct buf added, deleted, value;
 };
 
@@ -132,7 +133,7 @@ static void decision_write(struct writing *writing, struct buf *out, uint64_t ke
     const bool range = writing->value.size > 0 && memchr(writing->value.data, '/', writing->value.size);
     if (range ? !writing->ranges : !writing->addresses) return;
     json.comma = out->size > 0;
-    json_out_map(&json, KEY("id", key >> 11), /* exact in JavaScript */
+    json_out_map(&json, KEY("id", key >> 11), /* 53 bits, so that a JavaScript number holds the id exactly */
                  KEY("origin", "comity"), KEY("scenario", "comity/indicator"), KEY("scope", range ? "Range" : "Ip"),
                  KEY("type", "ban"), KEY("value", bytes_of_buf(&writing->value)),
                  KEY("duration", out == &writing->deleted ? "0s" : DURATION));
@@ -143,8 +144,8 @@ static void held_write(struct writing *writing, struct buf *out, const struct de
     decision_write(writing, out, decision->key, value);
 }
 
-/* Merges the changes into what the bouncer holds, and writes the difference. With `whole`, the changes are all values. A renewal
-   deletes and adds, because bouncers do not extend an entry that they have. */
+/* Merges the changes into the decisions that the bouncer holds, and writes the difference. `whole`: `changes` is the complete list.
+   `renew`: every decision is deleted and added again, because bouncers do not extend an entry that they already have. */
 static enum err changes_apply(struct writing *writing, struct bouncer *bouncer, const struct decisions *changes, bool whole,
                               bool renew) {
     const struct decisions *held = &bouncer->held;
@@ -182,7 +183,7 @@ static bool listed(const char *list, const char *word) {
     return false;
 }
 
-/* Does a word of the list occur in the decisions' scenario? */
+/* Does a word of the comma-separated list occur in "comity/indicator", the CrowdSec scenario name of all decisions of this node? */
 static bool scenario_has(const char *list) {
     for (struct bytes rest = bytes_of_text(list); rest.size > 0;) {
         const struct bytes each = fields_split(&rest, ',');
@@ -248,7 +249,8 @@ static enum MHD_Result stream_answer(struct web_request *request) {
         if (renew || list.told.reset || changes.count > 0)
             err = changes_apply(&writing, &bouncer, &changes, list.told.reset, renew);
         if (renew || !known) bouncer.renewed_ms = now_ms;
-        /* If this answer fails, the next one renews everything. */
+        /* Remember the position in the block list that the bouncer has reached. After an error the bouncer is forgotten instead, so
+           that the next answer sends it all decisions again. */
         bouncer.position = err == OK ? list.told.position : 0;
         bouncer.asked_ms = err == OK ? now_ms : 0;
     }
@@ -260,7 +262,8 @@ static enum MHD_Result stream_answer(struct web_request *request) {
     return writing_send(request, &writing, err, true);
 }
 
-/* The look-up of one address, which bouncers in live mode make for each client. */
+/* Answers a CrowdSec bouncer's question whether one address is blocked. Bouncers in live mode ask this for each of their
+   clients. */
 static enum MHD_Result address_answer(struct web_request *request) {
     const char *text = argument(request, "ip"), *reason;
     struct writing writing = writing_of(request);

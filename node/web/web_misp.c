@@ -12,13 +12,13 @@
 #define LIST_WAIT_MS  10000
 #define EVENT_WAIT_MS 100
 
-/* A manifest or a list of hashes that is being sent. */
+/* The state of a response that is streamed in pieces: the MISP feed's manifest, or its list of hashes. */
 struct pieces {
     struct web *web;
     struct web_proof proof;
     struct ask_misp_feed ask;
     struct told_misp_feed told;
-    struct buf text; /* the current piece */
+    struct buf text; /* the piece of the response that is being sent */
     size_t sent;
 };
 
@@ -53,7 +53,7 @@ static void pieces_free(void *context) {
     free(pieces);
 }
 
-/* Takes `first` over. */
+/* Answers the request with a body that is streamed piece by piece, beginning with `first`. Takes ownership of `first`. */
 static enum MHD_Result pieces_answer(struct web_request *request, struct pieces *first, const struct web_answer *answer) {
     struct pieces *pieces = malloc(sizeof *pieces);
     if (pieces) *pieces = *first;

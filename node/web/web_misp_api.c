@@ -11,8 +11,8 @@
 #include <string.h>
 
 #define JSON_MEDIA   "application/json; charset=UTF-8"
-#define MISP_VERSION "2.5.0"       /* of the API that clients may assume */
-#define WHOLE_BYTES  (1024 * 1024) /* a longer answer is sent while it is made */
+#define MISP_VERSION "2.5.0"       /* the version of MISP whose API clients may assume */
+#define WHOLE_BYTES  (1024 * 1024) /* an answer longer than this is streamed while it is being made */
 #define WHOLE_MS     250           /* and so is a slower one */
 #define SLICE_MS     50
 #define SIGHTING_MS  5000
@@ -70,7 +70,8 @@ static enum MHD_Result search_failed(struct web_request *request, struct web_sea
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "No answer at this moment: %s", why);
 }
 
-/* `path`: the parameters in the path, as misp_query_path reads them. */
+/* Begins a MISP search with the parameters from the request's URL path, query string and body. `path`: the part of the path that
+   holds parameters, as misp_query_path reads them. */
 static enum err search_begin(struct web_search *search, struct web_request *request, enum misp_query_kind kind, const char *path) {
     struct buf address = {0};
     struct json_out json = json_out_of(&address);
@@ -84,7 +85,8 @@ static enum err search_begin(struct web_search *search, struct web_request *requ
     return ERR_SYNTAX;
 }
 
-/* An answer that fails halfway breaks off, so that no client takes it for complete. */
+/* Gives the HTTP server the next bytes of a streamed search result. If the search fails halfway, the response is broken off, so
+   that no client takes it for complete. */
 static ssize_t stream_read(void *context, uint64_t position, char *out, size_t room) {
     struct web_search *search = context;
     (void)position;
@@ -144,7 +146,7 @@ static enum MHD_Result events_answer(struct web_request *request, const char *pa
 
 /* --- sightings --- */
 
-/* `uuids`: those of an attribute and its event. */
+/* Writes a sighting as JSON. `uuids`: the UUID of the sighted attribute, followed by that of its event. */
 static void sighting_write(struct json_out *json, const uint8_t uuids[static 2 * UUID_BYTES]) {
     char uuid[UUID_CHARS + 1];
     uuid_text(uuid, uuids);

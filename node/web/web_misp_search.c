@@ -12,7 +12,8 @@
 #define BOOKMARKS       256
 #define BOOKMARK_MS     600000
 
-/* Where a page ended. MISP's clients ask for page after page by number; without this, each would search through all before it. */
+/* Remembers where a page of search results ended. MISP's clients ask for page after page by number; without a bookmark, each
+   request would have to search through all earlier pages again. */
 static struct bookmark {
     uint64_t key, passed, made_ms;
     struct misp_place after;
@@ -52,7 +53,8 @@ enum err web_search_begin(struct web_search *search, struct web_request *request
     search->key = query->fingerprint ^ get_be64(request->user.token.hash);
     search->ask.take = query->limit;
     search->ask.skip = err == OK ? (query->page - 1) * query->limit : 0;
-    /* Without a limit everything is on the first page. A client that pages until one is empty must come to an end. */
+    /* If the query has no limit, all results are on page 1. Later pages must be empty, or a client that fetches pages until one is
+       empty would never stop. */
     if (query->limit == 0 && query->page > 1) search->more = false;
     if (search->ask.skip > 0) bookmark_use(search);
     search->event = (struct ask_misp_feed){.file = MISP_FEED_EVENT, .others = true, .published = true, .api = MISP_API};
@@ -95,7 +97,8 @@ enum err web_search_piece(struct web_search *search) {
     return buf_result(&search->found);
 }
 
-/* An event that left the catalogue since it was found is passed over. */
+/* Fetches the next event of the search results from the engine, and appends it to the answer. An event that has left the feed since
+   the search found it is skipped. */
 static enum err event_write(struct web_search *search) {
     struct told_misp_feed told;
     const size_t start = search->text.size;
@@ -111,7 +114,8 @@ static enum err event_write(struct web_search *search) {
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
-/* The engine writes a comma in front of each attribute. */
+/* Appends the attributes that the engine found to the answer. The engine writes a comma before each, which is dropped for the
+   answer's first attribute. */
 static void attributes_write(struct web_search *search) {
     const size_t from = search->any ? 0 : 1;
     buf_put(&search->text, bytes_of(search->found.data + from, search->found.size - from));

@@ -9,25 +9,28 @@
 struct web_search {
     struct web *web;
     struct web_proof proof;
-    struct buf address, body; /* the query's two JSON texts; `ask` points into them */
+    /* the search parameters from the URL and from the request's body, each as JSON; the engine request `ask` points into them */
+    struct buf address, body;
     struct ask_misp_search ask;
-    struct ask_misp_feed event; /* how events are asked for */
-    uint64_t key;               /* names the token and the query, whatever its page */
-    uint64_t passed;            /* results before ask.after */
+    struct ask_misp_feed event; /* the template for the requests that fetch each found event from the engine */
+    uint64_t key;               /* a hash of the token and the query, the same for all pages of the query */
+    /* how many results of the MISP search come before ask.after, the position from which the engine continues the search */
+    uint64_t passed;
     uint64_t reported;
     uint64_t begun_ms;
     struct web_share *share; /* of the token; null until the answer is streamed */
     size_t charged;          /* bytes that are counted there */
     bool more, any;
-    struct buf found; /* what the engine gave last: see ASK_MISP_SEARCH */
+    struct buf found; /* the results in the engine's last reply to ASK_MISP_SEARCH */
     size_t found_at;
-    struct buf text; /* the answer's next bytes, from `sent` on */
+    struct buf text; /* buffered bytes of the answer; those from offset `sent` on are not sent yet */
     size_t sent;
-    bool ended; /* the answer's last bytes are in `text` */
+    bool ended; /* the whole answer has been generated; its last bytes are in `text` */
     struct link_end end;
 };
 
-/* Takes `address` and the request's body over. ERR_SYNTAX and ERR_LIMIT with a reason in end.why; ERR_MEMORY. */
+/* Begins a search. Takes ownership of `address` (the URL's parameters as JSON) and of the request's body. ERR_SYNTAX and ERR_LIMIT
+   come with a reason in search->end.why; ERR_MEMORY. */
 enum err web_search_begin(struct web_search *search, struct web_request *request, enum misp_query_kind kind,
                           struct buf *address) MUST_USE;
 /* Replaces `found` by the next piece. It is empty while the token's catalogue lacks objects, because a miss would mean nothing

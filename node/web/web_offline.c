@@ -6,7 +6,7 @@
 #include <string.h>
 
 #define BEFORE     "published; these recipients are offline and receive it when they are back: "
-#define MORE_BYTES 24 /* room for " and 1000 more" */
+#define MORE_BYTES 24 /* bytes reserved at the end of the message for a count of omitted recipients, such as " and 1000 more" */
 
 void web_offline(char out[static WEB_OFFLINE_BYTES], struct bytes audience) {
     struct audience_rows rows = audience_rows_of(audience);

@@ -6,8 +6,8 @@
 
 #define WEB_OFFLINE_BYTES 400
 
-/* Builds the message from ANSWER_AUDIENCE (node/control/protocol.h); "": no recipient is offline. Names that do not fit are
-   counted. */
+/* Writes the message that tells a publisher which recipients are offline and will get the publication later; "": none is offline.
+   `audience` is the body of ANSWER_AUDIENCE (node/control/protocol.h). Names that do not fit are given as a count. */
 void web_offline(char out[static WEB_OFFLINE_BYTES], struct bytes audience);
 
 #endif

@@ -19,8 +19,9 @@ enum outcome access_change_open(const struct invocation *invocation, struct acce
                                 bool write);
 void access_change_end(struct access_change *change);
 
-/* Rewrites the file without the lines of the name `without` (null: keeps all lines), and adds `added` (null: none), which ends with
-   a newline. Then sends `question` to the node, if one is running, and waits for the answer. */
+/* Rewrites an access file (of tokens, clients or users): drops the lines for the name `without` (null: none), and appends the text
+   `added` (null: none), which ends with a newline. Then sends `question` to the node, if one is running, and waits for the
+   answer. */
 enum outcome access_change_save(const struct invocation *invocation, struct access_change *change, struct bytes without,
                                 struct bytes added, const struct link_question *question);
 

@@ -18,7 +18,8 @@ struct listing {
     struct document_rows rows;
 };
 
-/* Adds a grant to the listing if the wanted node made it, or may have: a grant without a recorded origin may be from any node. */
+/* Adds a grant to the listing, unless the listing is limited to one node and another node made the grant. A grant without a
+   recorded origin is always listed, because any node may have made it. */
 static enum err row_take(void *context, const struct frame *frame) {
     struct listing *listing = context;
     const struct bytes node = document_string(frame->body, "node");

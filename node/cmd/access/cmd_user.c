@@ -34,7 +34,8 @@ static void address_put(struct buf *out, const struct config *config) {
         buf_put_format(out, "%s:", name);
         listen += size;
     }
-    buf_put_text(out, *listen ? listen : "HOST:PORT"); /* a placeholder if web_listen is not set; a note tells the user */
+    /* if no web address is configured, print the placeholder HOST:PORT in the login link; a note tells the user so */
+    buf_put_text(out, *listen ? listen : "HOST:PORT");
 }
 
 static enum outcome link_say(const struct invocation *invocation, struct bytes done) {
@@ -68,7 +69,8 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
 
 /* --- requests to the node --- */
 
-/* Converts --groups ("*": all; "-": none; or names) to a token's collections. Null if out of memory. */
+/* Converts a console user's option --groups ("*": all groups; "-": none; or group names) to the list of readable collections in the
+   form that tokens use, such as "all,group:NAME". The caller frees the result; null if out of memory. */
 static char *collections_of(const char *groups) {
     struct buf out = {0};
     if (strcmp(groups, "*") == 0) return strdup("*");

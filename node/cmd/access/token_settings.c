@@ -7,8 +7,9 @@
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
 
-/* In a text, $U stands for the node's address, $N for the token's name, $T for the token, $S for whether it may report sightings
-   (true or false), and $! for a line that says so if it may not. */
+/* Configuration templates for tools that connect to this node with a token. In a template, $U stands for the node's address, $N for
+   the token's name, $T for the token, $S for whether the token may report sightings (true or false), and $! for a line that says so
+   if it may not. */
 static const struct token_tool {
     const char *name, *text;
 } tools[] = {
@@ -91,7 +92,8 @@ void token_settings_address(struct buf *out, const struct config *config) {
     } else if (!port) {
         buf_put_text(out, "https://HOST:PORT");
     } else if (strncmp(listen, "0.0.0.0:", 8) == 0 || strncmp(listen, "[::]:", 5) == 0 || strncmp(listen, "*:", 2) == 0) {
-        /* The certificate that the node makes has the machine's name. */
+        /* The web process listens on all addresses, so use the machine's host name in the URL: the TLS certificate that the node
+           makes is for that name. */
         buf_put_format(out, "https://%s%s", gethostname(host, sizeof host - 1) == 0 ? host : "HOST", port);
     } else {
         buf_put_format(out, "https://%s", listen);

@@ -8,7 +8,8 @@
 #define TOKEN_SETTINGS_TOOLS "wazuh graylog splunk elastic cortex intelmq misp2sentinel zeek pymisp misp opencti crowdsec firewall"
 
 struct token_tool;
-const struct token_tool *token_tool_find(const char *name); /* null: it is not known */
+/* Finds the settings template for the tool with this name; null: the tool is unknown. */
+const struct token_tool *token_tool_find(const char *name);
 
 /* Appends the address under which tools reach the web process, without a final slash. */
 void token_settings_address(struct buf *out, const struct config *config);

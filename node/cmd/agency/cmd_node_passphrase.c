@@ -8,8 +8,8 @@
 
 #include <unistd.h>
 
-/* The node's own key comes last, so that an interrupted change resumes when the command is repeated with the same two
-   passphrases. */
+/* The key files whose passphrase is changed, in this order. The node's own key comes last, so that an interrupted change resumes
+   when the command is repeated with the same two passphrases. */
 static const char *const files[] = {DIR_ROOT_KEY, DIR_OPS_KEY, DIR_NODE_NEXT, DIR_NODE_KEY};
 #define FILES (sizeof files / sizeof *files)
 
@@ -30,7 +30,8 @@ static void change_free(struct change *change) {
 static enum outcome file_seal(const struct invocation *invocation, struct change *change, const char *name) {
     struct buf file = {0}, sealed = {0};
     enum err err = dir_read(&file, invocation->dir, name, KEYFILE_BYTES_MAX);
-    bool there = err != ERR_NOT_FOUND && !keyref_is(bytes_of_buf(&file)), open = false; /* a key in a token has a PIN instead */
+    /* skip a key that is in a hardware token: it has a PIN instead of a passphrase */
+    bool there = err != ERR_NOT_FOUND && !keyref_is(bytes_of_buf(&file)), open = false;
     if (err == OK && there) err = keyfile_open(change->keys, bytes_of_buf(&file), passphrase_bytes(&change->before));
     if (err == OK && there) open = true;
     if (open) err = keyfile_seal(&sealed, change->keys, passphrase_bytes(&change->after), change->random);

@@ -4,7 +4,8 @@
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/cli/setup.h"
 
-/* Builds the list of nodes that the root keys will sign: all nodes unchanged, except those that the command restores or ends. */
+/* Builds the list of nodes that the root keys will sign. Nodes with a bit in `restored` are no longer revoked or suspended, nodes
+   named by --end are left out, and all others stay unchanged. */
 static void nodes_settle(const struct invocation *invocation, struct agency *agency, unsigned restored) {
     size_t kept = 0;
     for (size_t i = 0; i < agency->node_count; i++) {

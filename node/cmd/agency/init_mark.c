@@ -32,7 +32,7 @@ void init_files_remove(const char *dir) {
     if (!folder) return;
     for (const struct dirent *entry; (entry = readdir(folder));)
         if (init_writes(entry->d_name)) (void)unlinkat(dirfd(folder), entry->d_name, 0);
-    (void)unlinkat(dirfd(folder), DIR_TRUST, AT_REMOVEDIR); /* only if it is empty */
+    (void)unlinkat(dirfd(folder), DIR_TRUST, AT_REMOVEDIR); /* removes the trust folder only if it is empty */
     (void)fsync(dirfd(folder));
     closedir(folder);
 }
@@ -64,7 +64,8 @@ enum err init_mark_set(int *fd, const char *dir) {
 
 void init_mark_remove(int fd, const char *dir) {
     if (fd < 0) return;
-    /* A mark that stays is harmless: the next init finds the node finished. */
+    /* A failure to remove the marker file is harmless: the next `comity init` sees that the node is complete, and keeps its
+       files. */
     const enum err err = dir_remove(dir, DIR_INIT);
     (void)err;
     close(fd);

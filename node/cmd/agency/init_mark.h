@@ -8,11 +8,11 @@
 
 /* Removes the files of an init that was killed, if there was one. ERR_BUSY: an init is running there. */
 enum err init_mark_recover(const char *dir) MUST_USE;
-/* Sets the mark; *fd holds its lock. ERR_EXISTS: another init has set it. */
+/* Creates the marker file that shows that `comity init` is running; *fd holds its lock. ERR_EXISTS: another init has created it. */
 enum err init_mark_set(int *fd, const char *dir) MUST_USE;
 void init_mark_remove(int fd, const char *dir);
 
-/* Removes the keys and the card that init writes, with their temporary files. */
+/* Removes the key files and the card that `comity init` writes into `dir`, with their temporary files. */
 void init_files_remove(const char *dir);
 
 #endif

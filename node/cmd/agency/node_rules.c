@@ -13,8 +13,8 @@
 #define FILE_MAX  (4u << 20)
 #define ANSWER_MS 30000
 
-/* The files copied to the new node: the policy, and the keys by which tools recognise the first node, so that they accept the new
-   one too. */
+/* The files copied from the agency's existing node to its new node: the policy, and the web and live keys by which tools recognise
+   the existing node, so that they accept the new one too. */
 static const char *const brought[] = {DIR_POLICY, DIR_WEB_CERT, DIR_WEB_KEY, DIR_LIVE_KEY};
 
 static enum err files_bring(const char *dir, const char *from, const char **name) {
@@ -31,7 +31,8 @@ static enum err files_bring(const char *dir, const char *from, const char **name
     return err;
 }
 
-/* Copies the agency's pre-shared key to the new node. The first node has none yet if it has never run this version. */
+/* Copies the agency's own pre-shared key from its existing node to the new node. The existing node has no such key yet if it has
+   never run this version. */
 static enum err secret_bring(const char *dir, const char *from, const char **name) {
     struct random random;
     uint8_t key[PRESHARED_BYTES];
@@ -64,7 +65,8 @@ static enum err value_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_DOCUMENT ? buf_result(copying->values) : ERR_FORMAT;
 }
 
-/* Asks the running first node for its agreements. False if it is not running, does not know them yet, or is too old to answer. */
+/* Asks the agency's existing node, in the directory `from`, for its agreements. False if that node is not running, does not know
+   them yet, or runs a version without this request. */
 static bool agreements_ask(const char *from, struct buf *values, uint32_t *count) {
     struct copying copying = {.values = values};
     copying.count = count;

@@ -5,7 +5,7 @@
 #include "crypto/agency.h"
 #include "node/cmd/cli/command.h"
 
-/* Notes in DIR that the node was stolen. The note has no effect until the node is revoked. */
+/* Records in this node's directory that the node `node_id` was stolen. The record has no effect until that node is revoked. */
 enum outcome revoke_note_stolen(const struct invocation *invocation, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 /* Asks the running node to review the access that revoked nodes granted. False: no node answers. */
 bool revoke_review_ask(const struct invocation *invocation);

@@ -7,10 +7,11 @@
 #include <string.h>
 #include <unistd.h>
 
-/* The pending key in FILE.next. */
+/* A new root key that waits for a rotation to finish. It is kept beside the current key file, under that file's name plus
+   ".next". */
 struct waiting {
     char path[DIR_PATH_MAX + sizeof ".next"];
-    struct keyfile *keys; /* in guarded memory; kind 0: no key is pending */
+    struct keyfile *keys; /* the contents of the waiting root key's file, in guarded memory; kind 0: no key is waiting */
     struct keyref ref;
 };
 
@@ -57,7 +58,7 @@ static void committed_public(uint8_t out[static SIGN_PUBLIC_BYTES], const struct
 
 /* --- creating the root key that will follow the next one --- */
 
-/* Creates the key in a token, and writes its reference to PATH.next. */
+/* Creates a new key in the PKCS#11 token that `url` names, and writes a reference to it to the file `path` plus ".next". */
 static enum outcome in_token(const struct invocation *invocation, const struct agency *agency, const char *url, const char *path,
                              struct keyref *out) {
     struct token_key token;
@@ -88,7 +89,8 @@ enum outcome root_in_token_ops(const struct invocation *invocation, const struct
     return outcome;
 }
 
-/* Creates the key as a file, sealed with FILE's passphrase, or with a new passphrase if FILE has none. */
+/* Creates a new root key as a file. It is sealed with the passphrase of the key file that `signer` has opened, or with a new
+   passphrase if that file has none. */
 static enum outcome in_file(const struct invocation *invocation, struct signer *signer, const struct agency *agency,
                             struct waiting *out) {
     char problem[PASSPHRASE_PROBLEM_MAX] = "";
@@ -110,7 +112,8 @@ static enum outcome in_file(const struct invocation *invocation, struct signer *
                         problem[0] ? problem : err_text(err));
 }
 
-/* A pending key from an earlier attempt is reused if it is in the requested place. */
+/* Creates the root key that the next rotation will switch to, in a hardware token or a file as --next-root-key says. If an
+   interrupted rotation has left such a key, it is reused if it is where the option asks for it; otherwise the function fails. */
 static enum outcome waiting_make(const struct invocation *invocation, struct signer *signer, const struct agency *agency,
                                  struct waiting *waiting) {
     const char *url = command_value(invocation, "next-root-key");
@@ -128,8 +131,9 @@ static enum outcome waiting_make(const struct invocation *invocation, struct sig
 
 /* --- the rotation --- */
 
-/* Finishes an interrupted rotation: the chain already has FILE's key in force and commits to the key in FILE.next, so only the
-   files must be moved. */
+/* Finishes a rotation of the root key that was interrupted after the chain was updated. The key in the signer's file is already the
+   root key, and the key in that file's ".next" companion is already announced as its successor, so only the two files must be moved
+   into place. */
 static enum outcome finish(const struct invocation *invocation, struct signer *signer) {
     struct signer sealing = {0};
     char root[DIR_PATH_MAX], next[DIR_PATH_MAX];

@@ -20,11 +20,12 @@ struct token_key {
    (node/identity/passphrase.h). token_key_open opens the key that a file refers to, and accepts only the key whose public half is
    in that file. It prints an error on failure; release with token_key_close. */
 enum outcome token_key_open(struct token_key *out, const struct invocation *invocation, const struct keyref *ref) MUST_USE;
-/* Opens the key that a URL names, or creates it if the token has none. The resulting keyref has no agency yet. */
+/* Opens the key that a PKCS#11 URL names, or creates it if the hardware token has none. The agency id in out->ref is not filled
+   in. */
 enum outcome token_key_make(struct token_key *out, const struct invocation *invocation, const char *url,
                             enum keyfile_kind kind) MUST_USE;
-/* Gets the token's PIN for a process that will use the key in this file of the directory. The PIN is empty if the key is not in a
-   token, or none is given. */
+/* Gets the PIN of the PKCS#11 token that the key file `name` in the node's directory refers to, for the process that will sign with
+   the key. The PIN is empty if the key is not in a token, or if no PIN is given. */
 enum outcome token_pin_get(const struct invocation *invocation, const char *name, struct passphrase *out) MUST_USE;
 /* Writes a reference to the token's key in place of a key file. ERR_EXISTS: the file exists. */
 enum err token_key_write(struct token_key *key, const char *dir, const char *name,

@@ -9,15 +9,18 @@
 
 struct agency_nodes {
     struct buf list
-        /* One document per node, this node's first: {answered, here, node, why}, plus the keys of that node's summary. */
+        /* One document for each node of the agency, this node's first. It says whether the node answered and, if not, why:
+           {answered, here, node, why}, plus the keys of the summary that ended the node's answer. */
         [AGENCY_NODES_MAX];
     size_t count;
-    /* callback for the frames of a node's answer that precede its summary; that node is then the last one in the list */
+    /* callback for each frame of a node's answer, except the summary that ends the answer; during the call, the last entry of
+       `list` describes the node that is answering */
     link_part *part;
     void *context;
 };
 
-/* Sends a FRAME_ASK_NODES request. Release with agency_nodes_free, also after a failure. */
+/* Sends a query to all nodes of this agency (FRAME_ASK_NODES), and collects their answers in `nodes`. Release with
+   agency_nodes_free, also after a failure. */
 enum outcome agency_nodes_ask(struct agency_nodes *nodes, struct client *client, const struct link_question *question) MUST_USE;
 /* For when this node is not running: lists all other nodes in the agency's card as not having answered. */
 void agency_nodes_unasked(struct agency_nodes *nodes, const struct agency *own, const uint8_t node_id[static NODE_ID_BYTES]);
@@ -27,7 +30,7 @@ void agency_nodes_free(struct agency_nodes *nodes);
 #define AGENCY_NODE_TEXT_BYTES 160
 void agency_node_name(char out[static AGENCY_NODE_TEXT_BYTES], const struct buf *node);
 struct bytes agency_node_silent(const struct buf *node);
-/* Writes the JSON key "nodes" and its array. */
+/* Writes the JSON key "nodes" with an array that says which of the agency's nodes answered the query. */
 void agency_nodes_json(struct json_out *json, const struct agency_nodes *nodes);
 
 /* Prints the result of an erasure at the other nodes, one line each. */

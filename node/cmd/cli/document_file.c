@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* pipe2, execvpe */
+#define _GNU_SOURCE /* needed for pipe2 and execvpe */
 #include "node/cmd/cli/document_file.h"
 
 #include "node/process/sandbox_program.h"
@@ -15,7 +15,7 @@
 #define PIECE_BYTES            65536
 #define NOT_INSTALLED          127
 #define NO_SANDBOX             126
-#define CONVERTER_SECONDS      600 /* of processor time */
+#define CONVERTER_SECONDS      600 /* limit on the processor time of a program that converts a document to text */
 #define CONVERTER_MEMORY_BYTES (UINT64_C(4) << 30)
 #define SHEET_MARK             '\f' /* xlsx2csv writes this before each sheet's name; it cannot occur in XML */
 
@@ -68,8 +68,8 @@ static bool blank(struct bytes text) {
     return true;
 }
 
-/* In the child. The converter can read installed software and nothing else, write no file, and open no socket. It starts in the
-   root folder, because docx2txt runs the file docx2txt.config of the current one as a program. */
+/* Runs a document converter in the forked child, in a sandbox: it can read only installed software, write no file, and open no
+   socket. It starts in the root folder, because docx2txt would run a file docx2txt.config in the current folder as a program. */
 static _Noreturn void converter_run(const struct converter *converter, int input, int output) {
     static const struct landlock_path paths[] = {
         {"/usr", LANDLOCK_READ | LANDLOCK_RUN, true},  {"/bin", LANDLOCK_READ | LANDLOCK_RUN, true},
@@ -85,7 +85,8 @@ static _Noreturn void converter_run(const struct converter *converter, int input
     if (dup2(input, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(NO_SANDBOX);
     closefrom(3);
     if (sandbox_program_enter(&wish, why) != OK) _exit(NO_SANDBOX);
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){CONVERTER_MEMORY_BYTES, CONVERTER_MEMORY_BYTES}); /* fails if it is lower already */
+    /* a failure is harmless: it means that the memory limit is lower already */
+    (void)setrlimit(RLIMIT_AS, &(struct rlimit){CONVERTER_MEMORY_BYTES, CONVERTER_MEMORY_BYTES});
     execvpe(converter->arguments[0], (char *const *)(uintptr_t)converter->arguments, environment);
     _exit(NOT_INSTALLED);
 }
@@ -119,7 +120,8 @@ static enum err convert(const struct job *job, const struct converter *converter
     return ERR_FORMAT;
 }
 
-/* Removes the lines that name sheets, and empty sheets. Returns how many sheets are left. */
+/* Removes empty sheets, and the lines with the sheets' names, from the CSV text of a converted workbook. Returns how many sheets
+   are left. */
 static size_t sheets_bare(struct buf *text) {
     size_t count = 0, kept = 0;
     for (size_t at = 0; at < text->size;) {
@@ -155,7 +157,7 @@ static enum err report_read(const struct job *job, const struct converter *conve
 
 struct listing {
     size_t files;
-    unz64_file_pos last; /* position in the archive of the last file counted */
+    unz64_file_pos last; /* position in the ZIP archive of its last file, ignoring folders and macOS metadata */
     uint64_t bytes;      /* the file's unpacked size, as the archive claims it */
     bool workbook, word, open_document, locked;
 };
@@ -178,7 +180,8 @@ static bool zip_list(unzFile zip, struct listing *out) {
     return result == UNZ_END_OF_LIST_OF_FILE;
 }
 
-/* The library stops at the size that the archive claims, and checks the CRC at the end. */
+/* Unpacks the only file of a ZIP archive into job->out. The ZIP library stops at the size that the archive claims, and checks the
+   CRC at the end. */
 static enum err member_read(const struct job *job, unzFile zip, const struct listing *listing) {
     int got = unzGoToFilePos64(zip, &listing->last) == UNZ_OK && unzOpenCurrentFile(zip) == UNZ_OK ? 1 : -1;
     while (got > 0) {

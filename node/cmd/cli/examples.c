@@ -2,7 +2,8 @@
 
 #include <string.h>
 
-/* The test runs a command's examples in this order. A word in capitals is one that the user must replace. */
+/* The examples shown in the commands' help. tests/e2e/test_guide.py runs a command's examples in this order. A word in capitals is
+   one that the user must replace. */
 static const struct example examples[] = {
     {"Create an agency and its first node, which partners can dial",
      "init --agency cert.example --listen tcp://0.0.0.0:7447 --advertise tcp://node.cert.example:7447 --passphrase-file "

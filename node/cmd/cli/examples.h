@@ -6,11 +6,11 @@
 #include "node/cmd/cli/command.h"
 
 struct example {
-    const char *what; /* a sentence without its full stop */
-    const char *line; /* for a shell, without the word "comity"; it begins with the command's name */
+    const char *what; /* what the example does, as a sentence without its full stop */
+    const char *line; /* the example's shell command line, without the leading word "comity" */
 };
 
-/* The command's first example if `after` is null, else the next one; null behind the last. */
+/* Returns the command's first example if `after` is null, and otherwise the one that follows `after`; null if there are no more. */
 const struct example *example_next(const struct command *command, const struct example *after);
 
 #endif

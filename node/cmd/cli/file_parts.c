@@ -25,7 +25,7 @@ static void id_new(char out[static 64], const char *type) {
     char text[UUID_CHARS + 1];
     randombytes_buf(uuid, sizeof uuid);
     uuid[6] = (uint8_t)((uuid[6] & 0x0f) | 0x40);
-    uuid[8] = (uint8_t)((uuid[8] & 0x3f) | 0x80); /* version 4 */
+    uuid[8] = (uint8_t)((uuid[8] & 0x3f) | 0x80); /* mark the UUID as random: version 4, RFC 4122 variant */
     uuid_text(text, uuid);
     snprintf(out, 64, "%s--%s", type, text);
 }
@@ -87,7 +87,9 @@ static void bundle_put(struct buf *out, const char *path, struct bytes content) 
     if (count == 1) {
         json_out_key(&json, "content_ref");
         json_out_text(&json, ids[0]);
-    } /* every STIX reader understands this key */
+        /* if the file's content fits into one artifact object, also name that artifact under the standard key content_ref, which
+           every STIX reader understands */
+    }
     json_out_key(&json, PARTS_KEY);
     json_out_array(&json);
     for (size_t i = 0; i < count; i++) json_out_text(&json, ids[i]);

@@ -8,7 +8,8 @@
 #define FILE_PARTS_BYTES_MAX (32u * 1024 * 1024)
 #define FILE_PART_BYTES      (128u * 1024)
 
-/* With --file, appends a bundle of the file's objects. On failure, prints the reason and appends nothing. */
+/* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the
+   reason and appends nothing. */
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) MUST_USE;
 /* Reassembles the file with this id, checks it, and writes it to `path`, readable only by the user. `from`: its author's name;
    null: any author. */

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* strcasestr */
+#define _GNU_SOURCE /* needed for strcasestr */
 #include "node/cmd/cli/guide.h"
 
 #include <ctype.h>
@@ -6,7 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-/* The steps, in the order of a typical operation. `words`: further search terms. tests/e2e/test_guide.py checks the commands. */
+/* The tasks that `comity help WORDS` finds, each with its command, in the order of a typical operation. `words`: further search
+   terms. tests/e2e/test_guide.py checks the commands. */
 static const struct step {
     const char *what, *words, *command;
 } STEPS[] = {
@@ -176,7 +177,8 @@ bool guide_knows(const char *word) {
     return false;
 }
 
-/* Counts the query's words, without stop words, that a step contains. *asked: the number of such words in the query. */
+/* Counts how many of the query's words occur in this step of the guide, ignoring stop words. *asked: the number of words in the
+   query that are not stop words. */
 static int hits(const struct step *step, int count, char **words, int *asked) {
     int found = 0;
     *asked = 0;
@@ -188,7 +190,8 @@ static int hits(const struct step *step, int count, char **words, int *asked) {
     return found;
 }
 
-/* Prints the steps that have all words; or else those that have the most, if that is at least half. */
+/* Prints the guide's steps that contain all the search words; or else the steps that contain the most of them, if that is at least
+   half. */
 bool guide_print(FILE *out, int count, char **words) {
     int best = 0, asked = 0;
     for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {

@@ -6,8 +6,9 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Prints the steps that contain all these words in some form ("agencies"), or else the steps that contain the most. False if no
-   step has even half of them. Without words, prints all steps. */
+/* For `comity help WORDS`: prints the steps of the task guide that contain all these words, also in inflected forms ("agencies" for
+   "agency"), or else the steps that contain the most of them. False if no step has even half of the words. Without words, prints
+   all steps. */
 bool guide_print(FILE *out, int count, char **words);
 
 /* Is this whole word one of the search terms of a step? */

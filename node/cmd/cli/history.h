@@ -4,8 +4,8 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Asks the running node to send the history to a pinned agency. *objects: the most objects that will be sent. Prints any error, and
-   returns the exit code. */
+/* Asks the running node to send the pinned agency `name` the objects that were published for everybody before it was pinned.
+   *objects: the most objects that will be sent. Prints any error, and returns the exit code. */
 enum outcome history_give(const struct invocation *invocation, const char *name, uint64_t *objects) MUST_USE;
 /* Checks that the node is running, and prints an error if it is not. */
 enum outcome history_ready(const struct invocation *invocation) MUST_USE;

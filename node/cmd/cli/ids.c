@@ -15,24 +15,24 @@
 #include <string.h>
 #include <strings.h>
 
-#define DIGITS_MIN     8  /* with fewer, a typing error would often name another object */
-#define CANDIDATES_MAX 10 /* that are listed */
+#define DIGITS_MIN     8  /* the fewest digits of an abbreviated id; with fewer, a typing error would often name another object */
+#define CANDIDATES_MAX 10 /* the most matching ids that are listed when an abbreviation is ambiguous */
 #define HEX            "0123456789abcdefABCDEF"
 
-/* What belongs at one place of a command line. */
+/* The kinds of id that one argument or option of a command accepts. */
 struct wanted {
     bool object, own;
-    bool or_value;       /* a value is welcome there as itself */
-    const char *type;    /* of the object; null: any */
-    const char *command; /* the command whose own kind of id fits, such as "request"; null: none */
+    bool or_value;       /* the argument may also be a plain value, such as an address, which is then not replaced by an id */
+    const char *type;    /* the STIX type that the named object must have; null: any */
+    const char *command; /* the argument accepts the ids that this command lists, such as those of "request"; null: no such ids */
 };
 
-/* The different ids that a text may stand for. */
+/* The different whole ids that an abbreviation or a value on the command line may stand for. */
 struct candidates {
     const struct invocation *invocation;
     struct wanted wanted;
     const char *typed;
-    bool exact; /* the text itself is an id */
+    bool exact; /* the typed text is itself a whole id */
     size_t count;
     char ids[CANDIDATES_MAX][ITEM_ID_BYTES_MAX + 1];
     struct buf lines;
@@ -42,13 +42,15 @@ static bool command_is(const struct invocation *invocation, const char *name) {
     return strcmp(invocation->command->name, name) == 0;
 }
 
-/* Only its author recalls an object, or gives permission for it. */
+/* True if the command applies only to this agency's own objects: only the author recalls an object, or gives permission to share
+   it. */
 static bool only_own(const struct invocation *invocation) {
     return command_is(invocation, "recall") ||
            (command_is(invocation, "permission") && strcmp(invocation->arguments[0], "ask") != 0);
 }
 
-/* Reads a placeholder of the help, such as "OBJECT-ID|REQUEST-ID" or "ID...". False: it takes no id. */
+/* Finds which kinds of id an argument accepts from its placeholder in the command's help, such as "OBJECT-ID|REQUEST-ID" or
+   "ID...". Returns false if it accepts no id. */
 static bool wanted_read(struct wanted *out, const struct invocation *invocation, const char *owner, struct bytes placeholder) {
     *out = (struct wanted){0};
     for (struct bytes word; synopsis_word(&word, &placeholder, "|.");) {
@@ -74,7 +76,8 @@ static void candidate_add(struct candidates *found, struct bytes id, struct byte
     buf_put_format(&found->lines, "%.*s  %.*s", (int)id.size, (const char *)id.data, (int)about.size,
                    about.size > 0 ? (const char *)about.data : "");
     for (size_t i = start; i < found->lines.size; i++)
-        if (found->lines.data[i] == '\n') found->lines.data[i] = ' '; /* a partner's text must not forge a candidate */
+        /* replace newlines, so that a partner's text cannot add a false line to the list of matching ids */
+        if (found->lines.data[i] == '\n') found->lines.data[i] = ' ';
 }
 
 /* --- matters --- */
@@ -84,7 +87,8 @@ static bool is_matter(const char *text) {
     return text[kind] == '-' && matter_kind_of(bytes_of(text, kind)) != MATTER_NONE;
 }
 
-/* Is `typed` the beginning of this id, with enough of its final digits? A matter's number, as in request-17, has no short form. */
+/* True if `typed` is the beginning of this matter's id, with at least DIGITS_MIN digits after its last dash. A short numbered id,
+   such as request-17, cannot be abbreviated. */
 static bool matter_begins(struct bytes id, const char *typed) {
     const char *digits = strrchr(typed, '-') + 1;
     const size_t size = strlen(typed);
@@ -94,8 +98,8 @@ static bool matter_begins(struct bytes id, const char *typed) {
 
 struct matter_look {
     struct candidates *found;
-    struct bytes command; /* of the matter that was found */
-    size_t alike;         /* matters with that command */
+    struct bytes command; /* the command that settles the matter whose id the user typed */
+    size_t alike;         /* number of open matters that are settled by the same command as the matter whose id the user typed */
 };
 
 static void matter_take(void *context, struct bytes matter) {
@@ -111,7 +115,8 @@ static void alike_count(void *context, struct bytes matter) {
     look->alike += bytes_equal(document_string(matter, "command"), look->command);
 }
 
-/* Replaces the matter that was found by the id in its command: "comity request answer ID FILE". */
+/* The user typed a matter's id: replaces it with the id that the matter's settling command contains, such as the ID of "comity
+   request answer ID FILE". */
 static enum outcome subject_take(struct candidates *found, const struct matter_look *look) {
     const struct invocation *invocation = found->invocation;
     struct bytes words[4] = {0}, left = look->command;
@@ -123,7 +128,8 @@ static enum outcome subject_take(struct candidates *found, const struct matter_l
     if (!fits)
         return command_fail(invocation, OUTCOME_REFUSED, "the matter %s has no id for this command; its own command is `%.*s`",
                             found->typed, (int)look->command.size, (const char *)look->command.data);
-    /* An answer for the object alone would cover all who asked for it, and all their recipients. */
+    /* Refuse if several requests for permission wait for this object: an answer that names only the object would apply to every
+       agency that asked, and to all their recipients. */
     if (command_is(invocation, "permission") && look->alike > 1 && !command_has(invocation, "to"))
         return command_fail(invocation, OUTCOME_REFUSED,
                             "%zu permissions for this object wait, and nothing was done: name one with --for and --to. `comity "
@@ -153,7 +159,7 @@ static enum outcome matters_look(struct client *client, struct candidates *found
 
 /* --- objects --- */
 
-/* "indicator--3f1c9a52", or only "3f1c9a52-7b0e". */
+/* True if the text looks like the beginning of a STIX id, with or without its type: "indicator--3f1c9a52", or "3f1c9a52-7b0e". */
 static bool may_begin_id(const char *text) {
     const char *dashes = strstr(text, "--"), *uuid = dashes ? dashes + 2 : text;
     return strspn(uuid, HEX) == DIGITS_MIN && uuid[strspn(uuid, HEX "-")] == 0;
@@ -200,7 +206,8 @@ static enum outcome objects_look(struct client *client, struct candidates *found
 
 /* --- one text --- */
 
-/* Without a node the command itself says what is wrong, which may be its options. */
+/* True if a node is running. If none is, ids are left as typed, so that the command itself reports the error, which may be in its
+   options. */
 static bool node_answers(const struct invocation *invocation) {
     struct channel channel;
     if (control_connect(&channel, invocation->dir) != OK) return false;
@@ -222,18 +229,20 @@ static enum outcome candidates_find(struct candidates *found) {
     return outcome;
 }
 
-/* The texts that replace those of a command line. */
+/* The whole ids that replace abbreviations on a command line, kept here so that they can be freed. */
 struct replaced {
     char **texts;
     size_t count;
 };
 
-/* Sets `*out` to the whole id if `typed` stands for one at a place with this placeholder, and leaves it otherwise. */
+/* If the argument `typed` stands for one id of a kind that its placeholder in the help accepts, sets `*out` to that whole id.
+   Otherwise leaves `*out` unchanged. */
 static enum outcome text_resolve(const struct invocation *invocation, const char *owner, struct bytes placeholder,
                                  const char *typed, struct replaced *replaced, char **out) {
     struct candidates found = {.invocation = invocation, .typed = typed};
     if (!wanted_read(&found.wanted, invocation, owner, placeholder)) return OUTCOME_SUCCESS;
-    /* Digits without a type may be a telephone number. */
+    /* Where a plain value is allowed too, complete only a text that begins with a STIX type: bare digits may be a telephone
+       number. */
     if (found.wanted.or_value && !(strstr(typed, "--") && may_begin_id(typed))) return OUTCOME_SUCCESS;
     enum outcome outcome = candidates_find(&found);
     /* The command itself completes the digits of its own kind of id. */
@@ -254,7 +263,8 @@ static enum outcome text_resolve(const struct invocation *invocation, const char
 
 /* --- the command line --- */
 
-/* The placeholder of an argument, from the first form of the synopsis that fits the verb and has such an argument. */
+/* Returns the placeholder, such as "OBJECT-ID", that the command's help has for argument `index`. It comes from the first usage
+   line that fits the given verb and has such an argument. */
 static struct bytes placeholder_at(const struct invocation *invocation, size_t index) {
     const struct command *command = invocation->command;
     const struct bytes verb = bytes_of_text(invocation->arguments[0]);
@@ -268,7 +278,8 @@ static struct bytes placeholder_at(const struct invocation *invocation, size_t i
     return bytes_of(NULL, 0);
 }
 
-/* An option that takes an ID is named after the command that lists these: --agreement ID. */
+/* Replaces abbreviated ids in the options' values with whole ids. An option's name says which kind of id it takes: --agreement ID
+   takes the ids that `comity agreement` lists. */
 static enum outcome options_resolve(struct invocation *whole, struct replaced *replaced) {
     const struct command_option *options = whole->command->options;
     enum outcome outcome = OUTCOME_SUCCESS;

@@ -11,7 +11,8 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Runs a command, or one of its verbs, with whole ids. */
+/* Replaces abbreviated ids on the command line with whole ids, then calls `run`, the function of the command or of one of its
+   verbs. */
 enum outcome ids_run(const struct invocation *invocation, enum outcome (*run)(const struct invocation *invocation));
 
 /* A paragraph for the command's help about the ways to name a thing; null if the command takes no id. */

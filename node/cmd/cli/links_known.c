@@ -52,7 +52,8 @@ static void awaited_each(const struct invocation *invocation, struct bytes audie
     struct audience_row row;
     char why[LINKS_WHY_BYTES];
     links_ask(&links, invocation, false);
-    while (audience_rows_next(&rows, &row)) /* offline recipients were reported already */
+    /* skip recipients that are marked as away: the publication's report has named them already */
+    while (audience_rows_next(&rows, &row))
         if (row.away.size == 0 && links_of(&links, row.name, why) == LINKS_MISSING) visit(context, row.name, why);
     links_free(&links);
 }

@@ -7,7 +7,8 @@
 #include "node/formats/json/json_out.h"
 
 struct links_known {
-    /* the node's report on missing links (node/engine/admin/missing.h); empty: it was not asked, or did not answer */
+    /* the node's report on missing links (node/engine/admin/missing.h); empty if the node was not asked for the report, or did not
+       answer */
     struct buf document;
 };
 
@@ -22,8 +23,9 @@ enum links_state { LINKS_UNKNOWN, LINKS_OPEN, LINKS_MISSING };
 /* Tells whether any node of the named agency is linked. If none is, `why` gets the first known reason, escaped. */
 enum links_state links_of(const struct links_known *links, struct bytes agency, char why[static LINKS_WHY_BYTES]);
 
-/* For a stored publication: appends the recipients (as named in ANSWER_AUDIENCE) that have no link with this node, so that the
-   publication waits for them. Skips those already reported as offline, and all if other nodes relay it. */
+/* For a publication that was just stored: appends the names of the recipients in `audience` (the body of ANSWER_AUDIENCE) that have
+   no link with this node, and so get the publication later. Recipients already reported as offline are left out. Appends nothing if
+   other nodes relay the publication. */
 void links_awaited_text(struct buf *out, const struct invocation *invocation, struct bytes audience);
 /* writes the recipients that have no link as a JSON array of names */
 void links_awaited_json(struct json_out *json, const struct invocation *invocation, struct bytes audience);

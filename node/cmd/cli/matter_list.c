@@ -31,7 +31,7 @@ static enum err part_take(void *context, const struct frame *frame) {
     return OK;
 }
 
-/* Requests the batch after the position and id in `next`, and updates `next` to that batch's end. */
+/* Requests the next batch of open matters, starting after the position and id in `next`, and updates `next` to that batch's end. */
 static enum outcome part_ask(struct client *client, const char *kind, uint64_t limit, struct told_matters *next,
                              struct listing *listing) {
     const struct ask_matters ask = {bytes_of_text(kind), limit, next->place, bytes_of_text(next->id)};

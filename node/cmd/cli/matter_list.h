@@ -12,7 +12,8 @@ enum outcome matter_list(struct client *client, const char *kind, uint64_t limit
 
 /* Formats one matter as lines of text. */
 void matter_words(struct buf *out, struct bytes matter);
-/* Formats the most urgent matters of a status document, and the number of others. Returns how many are unacknowledged. */
+/* Formats the most urgent open matters for `comity status`, followed by the number of those not shown. Returns how many matters are
+   unacknowledged. */
 size_t matter_status(struct buf *out, struct bytes document);
 
 #endif

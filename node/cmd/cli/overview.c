@@ -19,7 +19,7 @@ static const struct group {
     {"Operate", "status"},
 };
 
-/* A long summary wraps, indented to its own start. */
+/* Prints one command's name and summary in the overview. A long summary continues on further lines, in the same column. */
 static void row_print(FILE *out, const char *name, const char *summary) {
     for (; *summary; name = "") {
         size_t size = strlen(summary);

@@ -4,7 +4,8 @@
 
 #include "node/cmd/cli/command.h"
 
-/* Appends the names as an array, without `except` (may be null). A null list is empty. Prints an error if the list is invalid. */
+/* Parses `list`, the comma-separated partner names given to `option`, and appends them as an array, without the name `except` (may
+   be null). A null list gives an empty array. Prints an error if the list is invalid. */
 enum outcome partner_names_put(const struct invocation *invocation, const char *option, const char *list, const char *except,
                                struct buf *out) MUST_USE;
 

@@ -13,16 +13,17 @@ struct print_own {
     print_cell *cell;
 };
 
-/* The parameters `columns` and `facts` below are format strings: "id 16, state, answer: reason" shows 16 characters of the key
-   "id", then "state", and "reason" under the heading "answer". */
+/* The parameters `columns` and `facts` of the print_ functions list the document's keys to show. For example, "id 16, state,
+   answer: reason" shows 16 characters of the key "id", then the key "state", then the key "reason" under the heading "answer". */
 
 /* Prints the document's array with the key `array` as a table with a heading, or nothing if it is empty. A column that is empty in
    every row is left out. `own` (computed columns) may be null. Returns the number of rows. */
 size_t print_table(struct buf *out, struct bytes document, const char *array, const char *columns, const struct print_own *own);
 
-/* Prints "heading value", unless the value is empty. */
+/* Prints a line with `heading` and the value of the document's `key`, unless that value is empty. */
 void print_fact(struct buf *out, const char *heading, struct bytes document, const char *key);
-/* Prints a line "heading value" for each key of the document that `facts` lists, unless its value is empty. */
+/* Prints selected keys of the document, each as a line with a heading and the key's value. `facts` lists the keys with their
+   headings. Empty values are skipped. */
 void print_facts(struct buf *out, struct bytes document, const char *facts);
 /* Prints each text of an array as "  * TEXT". */
 void print_items(struct buf *out, struct bytes document, const char *array);

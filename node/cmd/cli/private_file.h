@@ -16,9 +16,10 @@ struct private_file {
     bool failed; /* something could not be written */
 };
 
-/* On failure, prints the reason and returns the exit code. */
+/* Opens an output file that only the user can read; the path "-" means standard output. On failure, prints the reason and returns
+   the exit code. */
 enum outcome private_file_open(struct private_file *out, const struct invocation *invocation, const char *path) MUST_USE;
-void private_file_write(struct private_file *file, struct buf *text); /* also clears `text` */
+void private_file_write(struct private_file *file, struct buf *text); /* writes `text` to the file, then clears `text` */
 /* Gives the file its name if `outcome` is success, and deletes it otherwise. Returns `outcome`, or the new failure. May be called
    for a file that was never opened. */
 enum outcome private_file_finish(struct private_file *file, enum outcome outcome) MUST_USE;

@@ -15,13 +15,16 @@
 
 #define FILE_BYTES_MAX ((size_t)64 << 20)
 
-/* The order is fixed: DIR_SOURCE begins with a digit for each file, 1 if it was copied. A space and the source's path follow. */
+/* The settings files that are copied from the --config source. Do not reorder them: the file DIR_SOURCE has one digit for each, in
+   this order (1: it was copied), then a space and the source's path. */
 enum { FILE_CONFIG, FILE_POLICY, FILE_HOOKS, FILE_NEVER_BLOCK, FILE_COUNT };
 static const char *const names[FILE_COUNT] = {DIR_CONFIG, DIR_POLICY, DIR_HOOKS, COLLECT_OWN};
 
 struct source {
-    char path[DIR_PATH_MAX]; /* absolute; its links are not resolved, since a ConfigMap is updated by changing them */
-    bool copied[FILE_COUNT]; /* at the last start or reload */
+    /* the absolute path given by --config; symbolic links in it are not resolved, because Kubernetes updates a ConfigMap by
+       changing such links */
+    char path[DIR_PATH_MAX];
+    bool copied[FILE_COUNT]; /* for each settings file: was it copied from the --config source at the last start or reload? */
     struct source_file {
         char path[DIR_PATH_MAX];
         struct buf text;
@@ -163,7 +166,8 @@ enum outcome settings_source_take(const struct invocation *invocation) {
         return command_fail(invocation, command_outcome(err), "%s/" DIR_SOURCE ": %s", invocation->dir, err_text(err));
     }
     if (!path_absolute(source.path, given)) return command_usage(invocation, "--config: the path is empty or too long");
-    /* Naming another source does not remove files: without its policy the node would disclose more. */
+    /* A copied settings file is deleted when its original is gone, but only if --config still names the same path. So a changed
+       path cannot delete the policy file, without which the node would disclose more. */
     if (strcmp(before.path, source.path) == 0) memcpy(source.copied, before.copied, sizeof source.copied);
     return source_apply(invocation, &source, false);
 }

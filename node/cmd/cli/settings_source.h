@@ -11,12 +11,12 @@
 #define SETTINGS_SOURCE_OPTION                                                                                                     \
     { "config", "PATH", "take the settings from this file, or this folder with comity.yaml, policy.yaml, hooks.yaml" }
 
-/* --config, else $COMITY_CONFIG; null: neither is given. */
+/* Returns the path of the external settings: the option --config, or else $COMITY_CONFIG; null if neither is given. */
 const char *settings_source_given(const struct invocation *invocation);
 
-/* For a start: copies the given source's files into the directory, and notes the source there. Without a source, the directory's
-   own files count from now on. If a file is invalid, nothing is copied. The caller holds the directory's lock, or makes the node.
-   */
+/* At a start of the node: copies the settings files from the --config source into the node's directory, and records the source's
+   path there. Without a source, the directory's own files apply from now on. If a file is invalid, nothing is copied. The caller
+   holds the directory's lock, or is creating the node. */
 enum outcome settings_source_take(const struct invocation *invocation) MUST_USE;
 
 /* For a reload: the same from the source that the start noted, if any. comity.yaml is left as the running node has it; a note

@@ -9,7 +9,7 @@
 const char *spelling_earlier(const struct command *command, const struct command_option *option);
 
 #define SPELLING_HELP_BYTES 64
-/* Writes the help of an option's earlier name, and returns `out`. */
+/* Writes into `out` the help text for an option's earlier name, which is still accepted, and returns `out`. */
 const char *spelling_help(char out[static SPELLING_HELP_BYTES], const struct command_option *option);
 
 #endif

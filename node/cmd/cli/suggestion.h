@@ -13,7 +13,8 @@ struct suggestion {
     char text[64];    /* " (did you mean 'best'?)", to be appended to a message; or "" */
 };
 
-/* `prefix` is printed before the word, such as the dashes of an option. */
+/* Compares a known word with the mistyped one, and keeps it if it is the closest so far. `prefix` is printed before the suggested
+   word, such as the dashes of an option. */
 void suggestion_offer(struct suggestion *suggestion, const char *prefix, const char *word);
 
 #endif

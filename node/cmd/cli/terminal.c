@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Parameters of ECMA-48's SGR. */
+/* The terminal's codes for bold text and colours: parameters of the escape sequence SGR (ECMA-48). */
 #define BOLD   "1"
 #define RED    "31"
 #define GREEN  "32"
@@ -16,8 +16,8 @@
 
 static struct {
     bool present, colour;
-    const char *columns; /* of the table; null: none */
-    bool headed;         /* its headings are printed */
+    const char *columns; /* headings and widths of the columns of the table being printed; null: there is no table */
+    bool headed;         /* the current table's headings have been printed already */
 } terminal;
 
 void terminal_begin(bool json) {
@@ -59,7 +59,7 @@ void terminal_cell(struct buf *out, const char *text) { styled_put(out, style_of
 
 /* --- documents --- */
 
-/* Keys that say too little once their underscores are spaces. */
+/* Display names for JSON keys that would be unclear if only their underscores were replaced by spaces. */
 static const char *const names[][2] = {
     {"tlp", "label"},    {"tlp_max", "labels up to"},       {"label_max", "labels up to"}, {"max_label", "labels up to"},
     {"made", "created"}, {"link_ends", "link valid until"},
@@ -83,7 +83,8 @@ void terminal_table(const char *columns) {
     terminal.headed = false;
 }
 
-/* Takes the next column off the list, and returns its width; 0 for the last one and behind it. */
+/* Takes the next column off a list such as "cursor 8, author 20, object", and returns its width. Returns 0 for the last column, and
+   when none is left. */
 static size_t column_next(struct bytes *heading, const char **columns) {
     const char *at = *columns + strspn(*columns, ", ");
     const size_t size = strcspn(at, ",0123456789");

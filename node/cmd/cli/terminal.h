@@ -12,16 +12,19 @@ bool terminal_present(void);
 
 /* Appends a heading, in bold. */
 void terminal_heading(struct buf *out, const char *text);
-/* Appends a whole cell of a table. A label, or a word that tells of a good or bad state, gets its colour. */
+/* Appends one cell of a table. If its whole text is a TLP label, or a word for a good or bad state, it is coloured. */
 void terminal_cell(struct buf *out, const char *text);
-/* Appends a document that has no layout of its own. ERR_FORMAT. */
+/* Appends a document from the node (a map of keys and values) in a generic format, for commands that have no layout of their own
+   for it. ERR_FORMAT: the document is malformed. */
 enum err terminal_document(struct buf *out, struct bytes document) MUST_USE;
 
 /* Declares that the lines with tabs that the command prints from now on are rows of one table. `columns` has each heading with the
    width of its column: "cursor 8, author 20, object". A longer cell is not cut. */
 void terminal_table(const char *columns);
-#define TERMINAL_OBJECTS "cursor 7, author 20, label 16, object" /* the lines of answer_line */
-/* Appends whole lines as that table shows them, the first row under the headings. False: there is no table. */
+/* headings and column widths, for terminal_table, of a listing of objects printed by answer_line */
+#define TERMINAL_OBJECTS "cursor 7, author 20, label 16, object"
+/* Appends tab-separated lines as aligned rows of the table that terminal_table declared, with the headings before the first row.
+   Returns false if there is no such table. */
 bool terminal_rows(struct buf *out, struct bytes lines);
 
 #endif

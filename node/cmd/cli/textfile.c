@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memfd_create */
+#define _GNU_SOURCE /* needed for memfd_create */
 #include "node/cmd/cli/textfile.h"
 
 #include "node/formats/text/decompress.h"
@@ -42,7 +42,7 @@ static enum err fd_read(struct textfile *file, uint8_t *out, size_t room, size_t
     return size < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
 }
 
-/* Reads more input into `raw`, all of which is then unconsumed. */
+/* Appends more input to the buffer `raw`, and marks the whole buffer as not yet consumed. */
 static enum err raw_fill(struct textfile *file, size_t *got) {
     *got = 0;
     if (!buf_reserve(&file->raw, RAW_BYTES)) return fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
@@ -52,7 +52,8 @@ static enum err raw_fill(struct textfile *file, size_t *got) {
     return err;
 }
 
-/* Copies the input into a file in memory, and replaces `raw` with the document's text. */
+/* Reads an input that is a document or ZIP archive: copies it into a file in memory, extracts its text, and puts that text into the
+   buffer `raw`. */
 static enum err document_read(struct textfile *file) {
     int copy = memfd_create("document", MFD_CLOEXEC);
     enum err err = copy < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
@@ -128,7 +129,7 @@ static enum err unpacked_read(struct textfile *file, uint8_t *out, size_t room, 
 
 /* --- text --- */
 
-/* Finds the encoding from the first piece, and converts that piece. */
+/* Detects the character encoding from the first chunk of the input, and converts that chunk to UTF-8. */
 static enum err decoding_begin(struct textfile *file, struct bytes head) {
     struct encoding *encoding = &file->encoding;
     if (foreign_binary(head)) return fail(file, ERR_FORMAT, foreign_binary(head));
@@ -163,7 +164,8 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
         if (file->encoding.text.failed) err = fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
         if (err != OK) return file->error = err;
     }
-    /* Text that needed no conversion is in `out` already, and is taken at once. */
+    /* Copy the converted text to `out`. Text that needed no conversion to UTF-8 was read directly into `out`, so this call takes
+       all of it and none is left over. */
     *got = take(&file->text_left, out, room);
     return OK;
 }

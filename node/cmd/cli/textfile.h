@@ -7,13 +7,14 @@
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/text/encoding.h"
 
-/* A reader that turns a file or pipe into UTF-8 text. Set the first three fields and zero the others; release it with
-   textfile_close. */
+/* A reader that turns a file or pipe into UTF-8 text. The caller sets the first three fields and zeroes the others, and releases
+   the reader with textfile_close. */
 struct textfile {
     int fd; /* the input; the caller closes it */
     /* the input is to be published as a table: refuse prose documents, and workbooks with several sheets */
     bool table;
-    uint64_t bytes_max;                      /* the most that compressed input may expand to; 0: any size, with a plausible ratio */
+    /* the most bytes that compressed input may expand to; 0: no size limit, but the compression ratio must be plausible */
+    uint64_t bytes_max;
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* the message of the last error */
 
     enum err error; /* the first error; every later read returns it again */
@@ -38,7 +39,8 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
 /* Appends the whole text. */
 enum err textfile_read_all(struct textfile *file, struct buf *out) MUST_USE;
 
-/* True if a file with this beginning needs no unpacking, only perhaps a change of encoding. */
+/* True if a file that begins with these bytes is neither compressed nor a document. It may still need a change of character
+   encoding. */
 bool textfile_plain(struct bytes head);
 
 #endif

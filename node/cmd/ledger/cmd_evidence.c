@@ -32,7 +32,8 @@ struct exporting {
     uint64_t count, unproved;
 };
 
-/* Writes the object as its author wrote it, or null if it is not JSON, as with requests between agencies. */
+/* Writes one version of the object into the JSON export, as its author wrote it. Writes null if its text is not JSON, as with
+   requests between agencies. */
 static enum err object_put(struct exporting *exporting, struct bytes document) {
     struct bytes encoded = document_bin(document, "item"), proved = document_bin(document, "proof");
     struct json_out *json = &exporting->versions_json;
@@ -148,7 +149,7 @@ static enum outcome export_object(const struct invocation *invocation) {
 
 /* --- legal holds --- */
 
-/* Sends the node an evidence request with a verb, an object's id and a text. */
+/* Asks the node to place or lift an evidence hold on the object, as `verb` says, and prints the result. */
 static enum outcome tell(const struct invocation *invocation, struct client *client, const char *verb, struct bytes id,
                          const char *text) {
     enum outcome outcome =

@@ -20,7 +20,7 @@ struct letter {
     struct jsonwalk *walk;
     struct buf out;
     char key[64];       /* the key of the JSON value that comes next */
-    bool passed_over;   /* this key is technical and is not shown */
+    bool passed_over;   /* the current JSON key is a technical one, so its value is left out of the answer to the person */
     const char *reason; /* why the object's content may have to be withheld; null: no reason */
 };
 
@@ -37,7 +37,8 @@ static void text_put(struct buf *out, struct bytes text) {
     }
 }
 
-/* Writes one line. With a `reason`, it is marked for the officer to decide whether to withhold it. */
+/* Writes one named value as a line of the HTML answer to a person's request for their data. With a `reason`, the line is marked, so
+   that the officer decides whether to withhold it. */
 static void line_put(struct buf *out, const char *name, struct bytes text, const char *reason) {
     if (text.size == 0) return;
     buf_put_format(out, "<tr><th>%s<td>%s", name, reason ? "<mark>" : "");

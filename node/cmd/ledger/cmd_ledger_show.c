@@ -24,11 +24,11 @@ struct showing {
     struct ledger_source source;
     struct ledger_names names;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes to; /* the recipient to select; empty: any */
+    struct bytes to; /* show only ledger rows about disclosures to this agency; empty: any recipient */
     struct buf out;
     uint64_t shown;
     bool with_objects;
-    struct buf objects; /* the objects received for the ledger row that comes next */
+    struct buf objects; /* the disclosed objects that the node has sent ahead of their ledger row, kept until that row arrives */
     uint64_t held, gone;
     struct disclosure_record record;
 };
@@ -84,7 +84,8 @@ static bool row_show(void *context, uint64_t number, const struct disclosure_rec
 
 /* --- objects --- */
 
-/* A disclosed object. Another agency's object that was passed on is wrapped in a statement. */
+/* An object that this node disclosed according to its ledger. If it is another agency's object that this node passed on, it is
+   wrapped in a statement. */
 struct left_object {
     const struct item *item;
     struct bytes name;

@@ -33,14 +33,14 @@ static bool named_is(struct bytes encoded, struct bytes value) {
     return named;
 }
 
-/* Personal data first, then by age. */
+/* Sort order of the objects found: those with personal data first, then the oldest first. */
 static int held_compare(const void *a, const void *b) {
     const struct held *x = a, *y = b;
     if (x->personal != y->personal) return x->personal ? -1 : 1;
     return x->cursor < y->cursor ? -1 : x->cursor > y->cursor;
 }
 
-/* Appends an empty entry; null if out of memory. */
+/* Makes room for one more found object and returns its place, without counting it yet; null if out of memory. */
 static struct held *held_new(struct subject *subject) {
     if (subject->held_count == subject->held_capacity) {
         size_t capacity = subject->held_capacity ? 2 * subject->held_capacity : 16;
@@ -56,7 +56,9 @@ static struct held *held_new(struct subject *subject) {
 /* True if the object is listed already. The text scan finds each object once, but also finds those that the index returned. */
 static bool held_already(const struct subject *subject, uint64_t cursor) {
     const size_t count = subject->scanning ? subject->indexed_count : subject->held_count;
-    for (size_t i = 0; i < count; i++) /* an object may also be listed because it matched another interpretation of the value */
+    /* search even among the results from the index: the object may be listed already because it matched another interpretation of
+       the searched value */
+    for (size_t i = 0; i < count; i++)
         if (subject->held[i].cursor == cursor) return true;
     return false;
 }
@@ -117,7 +119,8 @@ static enum err kept_take(void *context, const struct frame *frame) {
     struct held held = {.kept = true, .on_hold = true};
     struct bytes encoded = document_bin(frame->body, "item"), author = document_string(frame->body, "author");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    /* skip the agencies' certificate chains, and objects that are not withdrawn: the search has found those */
+    /* Only withdrawn objects that an evidence hold keeps are wanted here. Skip the reply's other documents: those with an agency's
+       chain, and those of objects that the ordinary search has found already. */
     if (document_number(frame->body, "withdrawn_ms") == 0) return OK;
     if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
     if (item_decode(&item, encoded) != OK) return ERR_FORMAT;
@@ -211,8 +214,8 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
     json_out_object_end(&json);
 }
 
-/* Adds a ledger row's recipients to each object that it disclosed. The row names the object's block, or has a keyed hash of the
-   object's id. */
+/* Finds the objects about the subject that this ledger row disclosed, and adds the row's recipients to each of them. The row
+   identifies an object by naming its block, or by a keyed hash of its id. */
 static void readers_note(struct subject *subject, const struct disclosure_record *record) {
     struct item item;
     struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
@@ -242,7 +245,9 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return true;
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return true;
     if (subject->readers_wanted && row.kind == DISCLOSURE_OUT) readers_note(subject, record);
-    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true; /* another node has already matched its own rows */
+    /* skip a row of this node's own ledger unless it concerns the subject; rows from a sibling node need no check, because the
+       sibling sends only rows that do */
+    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true;
     if (subject->found_count == subject->found_capacity) {
         size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
         struct found *grown = realloc(subject->found, capacity * sizeof *grown);
@@ -260,7 +265,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
 
 /* --- the other nodes --- */
 
-/* True if this version of the object is listed already; another node may store it in different blocks. */
+/* True if this version of the object is already among the search results. Versions are compared by `mark`, a hash of the object's
+   id and modification time, because a sibling may store the same version in another block. */
 static bool version_known(const struct subject *subject, uint64_t mark) {
     struct item item;
     for (size_t i = 0; i < subject->held_count; i++)
@@ -281,7 +287,9 @@ static enum err elsewhere_held(struct subject *subject, const struct frame *fram
     if (version_known(subject, question_version_mark(&item))) return OK;
     const size_t before = subject->held_count;
     subject->scanning = true;
-    subject->indexed_count = 0; /* cursors differ from node to node */
+    /* this object comes from a sibling node, whose cursors are unrelated to this node's, so turn off the check that detects
+       duplicates by cursor */
+    subject->indexed_count = 0;
     held_take(subject, frame->body);
     if (subject->held_count == before) return OK;
     struct held *held = &subject->held[before];

@@ -10,17 +10,18 @@
 
 #define SUBJECT_HELD_MAX 10000 /* the most objects listed; with more, the name is too common to mean one person */
 
-/* A stored object, or the block that carried it. */
+/* A stored object that concerns the subject, with the log entry of the block that carried it. */
 struct held {
     uint64_t cursor, seq, arrived_ms;
     uint8_t node_id[NODE_ID_BYTES];
     char author[TRUST_NAME_BYTES_MAX + 1];
-    bool personal;                  /* the object is marked as personal or police data */
-    bool by_text;                   /* found by the text scan, not by the index */
-    bool named;                     /* the object contains the value itself, not just a similar name */
-    bool on_hold;                   /* a court order will keep a copy even after an erasure */
-    bool kept;                      /* no longer searchable, but kept under a court order */
-    char at[2 * NODE_ID_BYTES + 1]; /* the node of this agency that holds it; empty: this one, perhaps others too */
+    bool personal; /* the object is marked as personal or police data */
+    bool by_text;  /* found by the text scan, not by the index */
+    bool named;    /* the object contains the value itself, not just a similar name */
+    bool on_hold;  /* a court order will keep a copy even after an erasure */
+    bool kept;     /* no longer searchable, but kept under a court order */
+    /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
+    char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;
     struct buf readers; /* ids of the agencies that the object was disclosed to according to the ledger, each once */
 };
@@ -29,7 +30,7 @@ struct held {
 struct found {
     uint64_t number;
     enum disclosure_kind kind;
-    bool details; /* the row's details still exist */
+    bool details; /* the details of this ledger row have not been erased */
     struct buf line;
 };
 
@@ -44,16 +45,20 @@ struct subject {
     struct found *found;
     size_t found_count, found_capacity;
     bool more;     /* more objects are stored than are listed */
-    uint64_t read; /* number of texts scanned */
+    uint64_t read; /* number of stored objects whose text was scanned for the subject */
     bool memory_failed;
-    bool scanning;                  /* the text scan is running; the index's results came before it */
-    size_t indexed_count;           /* number of results from the index */
-    bool readers_wanted;            /* also look up the recipients of each object */
-    struct agency_nodes nodes;      /* the agency's other nodes and whether they answered; filled in by subject_nodes */
-    char at[2 * NODE_ID_BYTES + 1]; /* the node whose answer is being read; empty: this node */
+    /* the objects now arriving come from the scan of all texts, which follows the search in the index */
+    bool scanning;
+    /* number of objects that were found through the index of values, before the scan of all texts */
+    size_t indexed_count;
+    bool readers_wanted;       /* for each object found about the subject, also look up which agencies received it */
+    struct agency_nodes nodes; /* the agency's other nodes and whether they answered; filled in by subject_nodes */
+    /* hexadecimal id of the sibling node whose search results are being read; empty: the results are this node's own */
+    char at[2 * NODE_ID_BYTES + 1];
 };
 
-/* Queries the running node, and prints any error. Release with subject_close, also after a failure. */
+/* Asks the running node for the objects and ledger rows about `value`, a value or a person's name, and prints any error. With
+   `readers`, also finds the recipients of each object. Release with subject_close, also after a failure. */
 enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) MUST_USE;
 /* Adds the objects and ledger rows of this agency's other nodes. A node that does not answer is listed as not searched. */
 enum outcome subject_nodes(struct subject *subject) MUST_USE;

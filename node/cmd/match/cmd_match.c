@@ -30,11 +30,13 @@ struct matching {
     struct match_scan *scan;
     struct match_logs logs;
     struct buf out, value;
-    struct buf last; /* kind, value and line of the previous hit: a line reports each value once */
+    struct buf last; /* the kind and value of the previous match, so that a value is reported only once for each log line */
     uint64_t last_line, found;
-    uint64_t quiet;                      /* hits that were not printed because of their verdict */
-    uint64_t active_ms;                  /* when a log last had new lines (monotonic clock) */
-    bool exact, remembers, tells, again; /* again: an earlier run with --remember has already recorded these lines */
+    uint64_t quiet;     /* number of matches that were not printed because the value's verdict raises no alarm */
+    uint64_t active_ms; /* when a log last had new lines (monotonic clock) */
+    /* exact, remembers, tells: the command's options. again: the lines being scanned were already recorded by an earlier run with
+       --remember. */
+    bool exact, remembers, tells, again;
     struct match_remember remember;
     struct match_tell tell;
 };
@@ -108,7 +110,9 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         if (outcome != OUTCOME_SUCCESS) return outcome;
         const bool quiet = !matching->held.all && !verdict_alarms(answer->verdict.reason);
         matching->quiet += quiet && answer->verdict.reason > VERDICT_MENTIONED;
-        if (quiet || answer->text.size == 0) continue; /* no text: the value's objects were recalled, or may not be shown */
+        /* skip the match if its verdict raises no alarm, or if there is no text to print because the value's objects were recalled
+           or may not be shown */
+        if (quiet || answer->text.size == 0) continue;
         buf_clear(&matching->value);
         observable_text(&matching->value, hit.value);
         (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, answer);
@@ -128,7 +132,8 @@ static enum outcome open_fail(const struct matching *matching, const char *path,
                         err == ERR_MEMORY ? err_text(err) : strerror(errno));
 }
 
-/* With --follow: if the node has stopped, waits for it and fetches its new values. False: *outcome is final. */
+/* With --follow: if *outcome says that the node has stopped, waits for it, fetches its new values, and returns true so that the
+   caller retries. Otherwise returns false, and *outcome is the result. */
 static bool node_back(struct matching *matching, enum outcome *outcome) {
     while (match_logs_await(&matching->logs, &matching->held.client, *outcome)) {
         *outcome = match_held_again(&matching->held);
@@ -137,7 +142,8 @@ static bool node_back(struct matching *matching, enum outcome *outcome) {
     return false;
 }
 
-/* From time to time, sends the node the values seen in the lines and the sightings for authors. */
+/* When that is due, or if `now`, sends the node the fingerprints of the values seen in the logs (--remember) and the sightings to
+   report to authors (--tell). */
 static enum outcome hand_in(struct matching *matching, bool now) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool fresh = false;
@@ -153,7 +159,8 @@ static enum outcome hand_in(struct matching *matching, bool now) {
     return outcome;
 }
 
-/* Scans whole lines of a log. `again`: an earlier run with --remember has already recorded them. */
+/* Searches complete lines of a log for stored values, and prints the matches. `again`: an earlier run with --remember has already
+   recorded the values in these lines, so they are not recorded twice. */
 static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
     enum outcome outcome;
     uint64_t count;
@@ -205,7 +212,7 @@ static enum outcome follow(struct matching *matching) {
                                unopened, strerror(errno));
         unopened_before = unopened;
         for (size_t i = 0; i < matching->logs.count && outcome == OUTCOME_SUCCESS; i++) {
-            /* check for new data again: reading the earlier logs may have taken long */
+            /* look for new lines in this log file again, because reading the log files before it may have taken long */
             match_input_again(&matching->logs.list[i]->input);
             outcome = log_look(matching, matching->logs.list[i], &unreadable);
         }

@@ -71,7 +71,8 @@ static enum outcome look_one(const struct invocation *invocation, const char *va
     return outcome;
 }
 
-/* Several pasted values are looked up one by one. Success if any was seen. */
+/* Looks up whether the values in the command's argument were seen in this agency's logs, one value at a time. Returns success if
+   any was seen. */
 static enum outcome look(const struct invocation *invocation) {
     struct pasted pasted = {0};
     struct buf title = {0};

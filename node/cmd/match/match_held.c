@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* needed for memmem */
 #include "node/cmd/match/match_held.h"
 
 #include "gossip/codec/pack.h"
@@ -88,7 +88,8 @@ void match_held_free(struct match_held *held) {
 }
 
 enum outcome match_held_again(struct match_held *held) {
-    held->asked_count = 0; /* drop the requests of a lost connection */
+    /* forget the unanswered requests, because the connection to the node on which they were sent may have been lost */
+    held->asked_count = 0;
     answers_forget(held);
     return values_read(held);
 }
@@ -128,7 +129,8 @@ static enum err object_put(void *context, const struct answer *answer) {
     struct json_out *json = &summary->out;
     const struct item *item = &answer->item;
     const struct blockable *said = &answer->blockable;
-    /* Only the authors that stand behind a hit are named. */
+    /* Unless all matches are wanted, skip objects that do not themselves ask to block or detect the value now, so that their
+       authors are not named. */
     if (!summary->held->all &&
         !verdict_alarms(verdict_in_time(verdict_of_text(said), said->from_ms, said->until_ms, summary->now_ms)))
         return OK;
@@ -167,7 +169,7 @@ static size_t key_of(uint8_t key[static 1 + ITEM_VALUE_BYTES_MAX], struct observ
     return 1 + value.value.size;
 }
 
-/* The value's slot, or the free slot where it belongs. */
+/* Returns the value's slot in the hash table of cached answers, or the free slot where it belongs. */
 static struct match_answer *answer_at(struct match_held *held, const uint8_t *key, size_t size) {
     uint64_t hash = valueset_begin(&held->set);
     for (size_t i = 0; i < size; i++) hash = valueset_byte(hash, key[i]);
@@ -215,7 +217,7 @@ enum outcome match_held_ask(struct match_held *held, struct observable value) {
         answers_forget(held);
         answer = answer_at(held, key, size);
     }
-    assert(size > 0); /* a key has at least the byte for the value's kind */
+    assert(size > 0); /* a cache key is never empty: it begins with a byte for the value's kind */
     answer->value = malloc(size);
     if (!answer->value) return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     memcpy(answer->value, key, size);

@@ -7,8 +7,8 @@
 #include "node/control/answer.h"
 #include "node/formats/values/valueset.h"
 
-#define MATCH_ANSWERS_MAX 65536 /* the most cached answers */
-#define MATCH_ASKED_MAX   256   /* the most requests in flight */
+#define MATCH_ANSWERS_MAX 65536 /* the most matched values for which the node's answer (objects and verdict) is cached */
+#define MATCH_ASKED_MAX   256   /* the most requests for a matched value's objects that are sent to the node and not yet answered */
 
 struct match_held {
     struct client client;
@@ -26,7 +26,8 @@ struct match_held {
     size_t asked_count;
 };
 
-/* Fetches all values, and prints any error. Call match_held_free even after a failure. */
+/* Fetches from the node all stored values that logs are to be searched for, and prints any error. Call match_held_free even after a
+   failure. */
 enum outcome match_held_open(struct match_held *held, const struct invocation *invocation) MUST_USE;
 void match_held_free(struct match_held *held);
 /* Fetches the values that were stored since the last fetch, and drops the cached objects, which may have been recalled. */
@@ -34,8 +35,10 @@ enum outcome match_held_again(struct match_held *held) MUST_USE;
 /* Requests the objects with this value, unless they are cached. Many requests are pipelined before match_held_answer reads an
    answer. */
 enum outcome match_held_ask(struct match_held *held, struct observable value) MUST_USE;
-enum outcome match_held_settle(struct match_held *held) MUST_USE; /* reads the pending answers */
-/* The stored data about this value, with its text as a line's columns or JSON. Valid until the next call. */
+/* waits for the node's answers to all pending requests, and caches them */
+enum outcome match_held_settle(struct match_held *held) MUST_USE;
+/* Gets what the node knows about this value, formatted for output as the columns of a line or as JSON. *answer is valid until the
+   next call. */
 enum outcome match_held_answer(struct match_held *held, struct observable value, const struct match_answer **answer) MUST_USE;
 
 #endif

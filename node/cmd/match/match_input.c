@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memrchr */
+#define _GNU_SOURCE /* needed for memrchr */
 #include "node/cmd/match/match_input.h"
 
 #include "node/base/dir.h"
@@ -30,7 +30,7 @@ void match_input_close(struct match_input *input) {
     *input = (struct match_input){.fd = -1};
 }
 
-/* Reads the bytes just before the position where reading continues. */
+/* Reads the last bytes before the file's current offset, by which a later truncation is detected. Returns their number. */
 static size_t tail_read(const struct match_input *input, uint8_t out[static MATCH_TAIL_BYTES]) {
     off_t at = lseek(input->fd, 0, SEEK_CUR), size = at < MATCH_TAIL_BYTES ? at : MATCH_TAIL_BYTES;
     ssize_t got = at > 0 ? pread(input->fd, out, (size_t)size, at - size) : 0;

@@ -17,21 +17,24 @@ struct match_input {
     enum err err; /* a read error; it is reported only after the lines before it have been returned */
     struct textfile text;
     uint8_t *data;
-    size_t size, given;             /* size: bytes in the buffer. given: how many of them the last chunk returned. */
+    /* size: number of bytes in the buffer. given: how many of them were returned to the caller as the last chunk. */
+    size_t size, given;
     uint64_t lines;                 /* number of lines in all earlier chunks; the caller keeps it up to date */
     uint64_t at;                    /* bytes of decoded text in all earlier chunks */
     uint8_t tail[MATCH_TAIL_BYTES]; /* the last bytes that were read from a followed file */
     size_t tail_size;
 };
 
-/* Fails with ERR_IO, ERR_NOT_FOUND or ERR_DENIED, which set errno, or with ERR_MEMORY. */
+/* Opens the log file at `path` for reading lines. Fails with ERR_IO, ERR_NOT_FOUND or ERR_DENIED, which set errno, or with
+   ERR_MEMORY. */
 enum err match_input_open(struct match_input *input, const char *path) MUST_USE;
 void match_input_close(struct match_input *input);
 
-/* Returns the next whole lines; empty if none is available now. After an error, `text` has the reason. */
+/* Returns the next whole lines; empty if none is available now. After an error, input->text.reason has the message. */
 enum err match_input_next(struct match_input *input, struct bytes *lines) MUST_USE;
 
-/* For a growing file: continues at its end, unless it was truncated meanwhile (`cut`). */
+/* Lets reading continue on a followed file that had reached its end. If the file was truncated meanwhile, sets input->cut
+   instead. */
 void match_input_again(struct match_input *input);
 
 /* True if the path now names another file. */

@@ -72,8 +72,8 @@ void match_logs_prune(struct match_logs *logs) {
             log_free(log);
             continue;
         }
-        /* A log is read once more before it is closed, for a last line without a newline. The oldest logs are closed to make
-           room. */
+        /* Stop following a rotated log that was truncated or abandoned; it is read once more before it is closed, in case its last
+           line has no newline. If there are too many logs, the oldest are closed to make room. */
         if ((log->retired && log->input.cut) || abandoned(log, logs->count - i > MATCH_LOGS_MAX / 2)) log->input.follow = false;
         logs->list[kept++] = log;
     }

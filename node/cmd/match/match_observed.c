@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* needed for memmem */
 #include "node/cmd/match/match_observed.h"
 
 #include "node/base/clock.h"
@@ -32,7 +32,7 @@ struct matching {
     struct observed observed;
     struct pattern_plan plan;
     struct pattern_match match;
-    struct jsontree object; /* the indicator */
+    struct jsontree object; /* the parsed JSON of the indicator whose pattern is being matched */
     struct buf out;
     const char *path;
     struct pattern_accounts accounts;
@@ -87,7 +87,7 @@ static enum err on_shell(void *context, struct bytes text, const struct intake_p
     (void)text;
     (void)place;
     (void)complete;
-    *enter = true; /* a list of "objects": only bundles have one */
+    *enter = true; /* descend into every object that has a list of "objects": only STIX bundles have one */
     return OK;
 }
 
@@ -165,8 +165,9 @@ static void hit_text(struct matching *matching, const struct answer *answer, str
     buf_put_u8(&matching->out, '\n');
 }
 
-/* The verdict that comes with an indicator is that of its weakest value, so a reason that concerns one value decides only if the
-   pattern has no other. A window of the pattern that has passed is for the observations to meet. */
+/* True if a match of this indicator is not to be reported, because of the indicator's verdict. That verdict is the one of its
+   weakest value, so a reason that concerns a single value (such as a never-block list) suppresses the match only if the pattern has
+   no other value. An expired indicator is still reported, because the observations may date from when it was valid. */
 static bool raises_no_alarm(const struct answer *answer) {
     const enum verdict_reason text = verdict_of_text(&answer->blockable), own = answer->verdict.own;
     if (!verdict_alarms(text)) return text != VERDICT_UNSOUND;
@@ -185,7 +186,7 @@ static enum err indicator_look(void *context, const struct answer *answer) {
     if (raises_no_alarm(answer) || jsontree_add(&matching->object, item->text, &root, &json_fault) != OK) return OK;
     struct bytes pattern = jsontree_string(&matching->object, root, "pattern"),
                  type = jsontree_string(&matching->object, root, "pattern_type");
-    /* STIX 2.0 has no pattern_type, and no version. */
+    /* Recognise a STIX 2.0 indicator: it has neither pattern_type nor spec_version. */
     bool old = jsontree_string(&matching->object, root, "spec_version").size == 0 && type.size == 0;
     if (pattern.size == 0 || (type.size > 0 && !bytes_equal_text(type, "stix"))) return OK;
     struct pattern_account *account = pattern_account_of(&matching->accounts, answer->author);

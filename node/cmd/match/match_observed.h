@@ -8,7 +8,7 @@
 /* True if the file begins like a STIX bundle or observed data. Only regular files are examined. */
 bool match_observed_likely(const char *path);
 
-/* Runs the command on these files, as one set of observations. */
+/* Runs `comity match` on files of STIX observed data, treating all of them together as one set of observations. */
 enum outcome match_observed(const struct invocation *invocation, char *const *paths, size_t count) MUST_USE;
 
 #endif

@@ -8,7 +8,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* Computes the hash that identifies the log; with `whole`, from its first 4 KiB. */
+/* Computes the hash that identifies a log file: with `whole`, from its first 4 KiB; otherwise from its first line, device and
+   inode. */
 static void start_of(uint8_t out[static HASH_BYTES], const struct match_place *place, const struct match_input *input, bool whole) {
     struct stat there = {0};
     uint8_t disk[16];
@@ -48,8 +49,8 @@ enum outcome match_place_next(struct match_place *place, struct match_remember *
     memcpy(place->head + place->head_size, piece.data, more);
     place->head_size += more;
     if (begins && place->head_size == sizeof place->head) outcome = known_ask(place, remember, input, true);
-    /* No offset is stored under the hash of the first 4 KiB. The log may have been shorter when it was last read, so look it up by
-       its first line. */
+    /* The node stores each log's read offset under a hash of the log's first 4 KiB. If none was found there, the log may have been
+       shorter than that when it was last read, so look the offset up by the log's first line. */
     if (begins && outcome == OUTCOME_SUCCESS && place->known == 0) outcome = known_ask(place, remember, input, false);
     if (place->known > input->at) *known = place->known - input->at < piece.size ? (size_t)(place->known - input->at) : piece.size;
     place->at = input->at + piece.size;

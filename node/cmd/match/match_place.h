@@ -15,15 +15,17 @@ struct match_place {
     bool reads;
     uint8_t head[MATCH_PLACE_HEAD]; /* the log's first bytes, which identify it */
     size_t head_size;
-    uint64_t known;    /* number of bytes that an earlier run has already recorded */
-    uint64_t at, kept; /* the current offset; the offset that the node has stored */
+    /* number of bytes at the start of the log whose values an earlier run of `comity match --remember` has already recorded */
+    uint64_t known;
+    uint64_t at, kept; /* at: the offset up to which the log file has been read. kept: the offset that the node has stored for it */
 };
 
-/* Accounts for the next chunk of the log, and reports how many of its bytes an earlier run has already recorded: whole lines,
-   unless the log was truncated. */
+/* Advances the read offset past `piece`, the next chunk of the log. *known: how many of its first bytes an earlier run of `comity
+   match --remember` has already recorded. These are whole lines, unless the log was truncated. */
 enum outcome match_place_next(struct match_place *place, struct match_remember *remember, const struct match_input *input,
                               struct bytes piece, size_t *known) MUST_USE;
-/* Has the node store the current offset. Call it once the values of all chunks so far are stored. */
+/* Asks the node to store the offset up to which the log file has been read. Call it only after the node has stored the values found
+   before that offset. */
 enum outcome match_place_keep(struct match_place *place, struct match_remember *remember, const struct match_input *input) MUST_USE;
 
 #endif

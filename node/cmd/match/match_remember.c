@@ -52,7 +52,8 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* Sorts the fingerprints to the front of `places`, each with its count in the last byte. */
+/* Moves the fingerprints to the front of the hash table `places` and sorts them. Each gets a code for how often it was seen in its
+   last byte. */
 static void sort(struct match_remember *remember) {
     size_t count = 0;
     for (size_t i = 0; i < PLACES; i++)
@@ -108,7 +109,7 @@ enum outcome match_remember_add(struct match_remember *remember, struct bytes fi
     for (size_t i = 0; i + 8 <= fingerprints.size; i += 8) {
         uint64_t fingerprint;
         memcpy(&fingerprint, fingerprints.data + i, sizeof fingerprint);
-        /* 0 marks a free slot; it is the fingerprint of 0.0.0.0, which we skip */
+        /* skip the fingerprint 0 (that of the address 0.0.0.0), because 0 marks a free slot in the hash table */
         if (fingerprint == 0) continue;
         /* multiplicative hash: keep the top 21 bits, because the table has 2^21 slots */
         size_t at = (fingerprint * 0x9e3779b97f4a7c15ull) >> 43;
@@ -117,7 +118,9 @@ enum outcome match_remember_add(struct match_remember *remember, struct bytes fi
         remember->places[at] = fingerprint;
         if (remember->counts[at] < UINT32_MAX) remember->counts[at]++;
         if (remember->count < PLACES / 2) continue;
-        bool fresh; /* ignored here: a change of day is noticed between two chunks of a log */
+        /* set if the daily key for hashing values has changed; ignored here, because a change of day is handled between two chunks
+           of a log */
+        bool fresh;
         uint32_t wanted = remember->wanted_day;
         remember->wanted_day = remember->day;
         enum outcome outcome = match_remember_hand(remember, true, &fresh);

@@ -16,7 +16,9 @@ struct match_remember {
     /* the logs being read, set by the caller after opening; while they are followed, we wait for a stopped node instead of
        failing */
     struct match_logs *logs;
-    uint32_t wanted_day, day; /* the day to record values under, as requested (0: today) and as in effect; in days since 1970 */
+    /* the day under which seen values are recorded, in days since 1970. wanted_day: as the user asked, 0 for today. day: the one in
+       use. */
+    uint32_t wanted_day, day;
     uint8_t key[FINGERPRINT_KEY_BYTES];
     uint64_t *places; /* hash table of fingerprints; 0 marks a free slot */
     uint32_t *counts;
@@ -24,12 +26,14 @@ struct match_remember {
     uint64_t due_ms; /* when the fingerprints have to be sent to the node (monotonic clock) */
 };
 
-/* Fetches the day's key from the node, and prints any error. Call match_remember_close even after a failure. */
+/* Prepares to record the values seen in logs: fetches from the node the key with which that day's values are hashed, and prints any
+   error. Call match_remember_close even after a failure. */
 enum outcome match_remember_open(struct match_remember *remember, const struct invocation *invocation, uint32_t day) MUST_USE;
 void match_remember_close(struct match_remember *remember);
-/* Adds fingerprints, given as an array of uint64_t. */
+/* Counts the fingerprints (keyed hashes) of values seen in a log, given as an array of uint64_t, for sending to the node later. */
 enum outcome match_remember_add(struct match_remember *remember, struct bytes fingerprints) MUST_USE;
-/* Sends the fingerprints to the node if that is due, or if `now`. *fresh: the day's key has changed. */
+/* Sends the node the collected fingerprints (keyed hashes) of the values seen in logs, if the time for that has come or `now` is
+   set. Sets *fresh if the key with which values are hashed has changed, as it does each day. */
 enum outcome match_remember_hand(struct match_remember *remember, bool now, bool *fresh) MUST_USE;
 
 #endif

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memrchr */
+#define _GNU_SOURCE /* needed for memrchr */
 #include "node/cmd/match/match_scan.h"
 
 #include "node/formats/values/fingerprint.h"
@@ -8,7 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOOK_AHEAD_MAX   64          /* the most later matches that match_scan_sure_follows examines */
+/* the most following matches that are examined to find out whether a possible match is followed by a certain one of the same value
+   in the same line */
+#define LOOK_AHEAD_MAX   64
 #define PART_BYTES_LEAST (64 * 1024) /* the least text worth giving to a thread: less is scanned faster than a thread wakes up */
 
 struct worker {
@@ -16,7 +18,7 @@ struct worker {
     struct logscan logscan;
     struct bytes lines;
     uint64_t first;   /* number of lines before this worker's share of the text */
-    struct buf found; /* struct found records, each followed by its value and padding */
+    struct buf found; /* this worker's matches: each is a struct found, followed by the matched value and padding */
     struct buf met;   /* fingerprints of all values that this worker saw, as uint64_t */
     pthread_t thread;
     bool started;
@@ -32,10 +34,11 @@ struct found {
 struct match_scan {
     struct worker workers[MATCH_WORKERS_MAX];
     size_t worker_count;
-    size_t reading, read; /* position of the next hit: the worker, and the offset in its `found` */
-    pthread_mutex_t lock; /* protects all following members */
+    /* where the next match is read: the index of a worker, and the offset in that worker's buffer of matches */
+    size_t reading, read;
+    pthread_mutex_t lock; /* mutex that protects the members of this struct after it, which the worker threads share */
     pthread_cond_t changed;
-    uint64_t run; /* number of the current run */
+    uint64_t run; /* counts the calls of match_scan_run that use the worker threads, so that a worker notices new work */
     size_t parts, busy;
     bool over;
     uint8_t key[FINGERPRINT_KEY_BYTES];

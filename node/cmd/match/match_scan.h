@@ -15,16 +15,19 @@ struct match_hit {
     enum logscan_doubt doubt;
 };
 
-/* Null if out of memory. The caller owns the set, and may change it only between calls. */
+/* Creates a scanner that searches log lines for the values in `set`; null if out of memory. The caller owns the set, and may change
+   it only between calls to the scanner. */
 struct match_scan *match_scan_new(const struct valueset *set);
-void match_scan_free(struct match_scan *scan); /* null is ignored */
+void match_scan_free(struct match_scan *scan); /* frees the scanner; does nothing if `scan` is null */
 
-/* Scans whole lines and counts them. False if memory for the hits runs out. */
+/* Searches whole log lines for the stored values, and sets *count to the number of lines. Read the matches with match_scan_next.
+   False if memory for the matches runs out. */
 bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count) MUST_USE;
 /* From now on, also collects the fingerprints of all values in the lines, under this key (node/formats/values/fingerprint.h). Null
    turns that off. */
 void match_scan_remember(struct match_scan *scan, const uint8_t *key);
-/* The fingerprints that worker 0, 1, ... of MATCH_WORKERS_MAX noted in the last run: an array of uint64_t. */
+/* Returns the fingerprints of the values that one worker thread saw in the last match_scan_run, as an array of uint64_t. `worker`
+   is below MATCH_WORKERS_MAX. */
 struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 
 /* Gets the next match of the last match_scan_run; false if there is none. It points into the lines and into `scan`, and is valid
@@ -32,6 +35,6 @@ struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
 bool match_scan_next(struct match_scan *scan, struct match_hit *hit);
 /* True if one of the next matches is a certain (not merely possible) match of the same value in the same line. */
 bool match_scan_sure_follows(struct match_scan *scan, const struct match_hit *hit);
-void match_scan_again(struct match_scan *scan); /* restarts at the first hit */
+void match_scan_again(struct match_scan *scan); /* makes match_scan_next start again at the first match */
 
 #endif

@@ -6,21 +6,26 @@
 #include "node/cmd/cli/client.h"
 #include "gossip/records/item.h"
 
-#define MATCH_TELL_MS  60000 /* interval between reports while a log is followed */
-#define MATCH_TELL_MAX 4096  /* the most values counted at once; others wait until they appear again */
+#define MATCH_TELL_MS 60000 /* interval at which sightings of matched values are sent to the node while a log is followed */
+/* the most distinct values whose sightings are counted between two reports to the node; a further value is counted only if it
+   appears again later */
+#define MATCH_TELL_MAX 4096
 
 struct match_tell {
     struct match_told {
         struct observable value; /* the value that was seen; this struct owns its bytes */
         uint64_t lines;
-        bool handed; /* the count was sent to the node already, and is skipped when a failed call is repeated */
-    } * values;      /* a hash table with 2 * MATCH_TELL_MAX slots */
+        /* this value's count of log lines was already sent to the node, so it is not sent again when a failed report is repeated */
+        bool handed;
+    } * values; /* a hash table with 2 * MATCH_TELL_MAX slots */
     size_t count;
-    uint64_t due_ms; /* when the counts have to be sent to the node (monotonic clock) */
+    uint64_t due_ms; /* when the counted sightings have to be sent to the node (monotonic clock) */
 };
 
-bool match_tell_add(struct match_tell *tell, struct observable value) MUST_USE; /* false: no memory */
-/* Sends the counts if that is due, or if `now`. The client must have no other request pending. */
+/* counts one more log line that contains the value; false if out of memory */
+bool match_tell_add(struct match_tell *tell, struct observable value) MUST_USE;
+/* Sends the node the number of log lines in which each matched value appeared, as sightings for the values' authors. Does so only
+   if the time for that has come or `now` is set. The client must have no other request pending. */
 enum outcome match_tell_hand(struct match_tell *tell, struct client *client, bool now) MUST_USE;
 void match_tell_free(struct match_tell *tell);
 

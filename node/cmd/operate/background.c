@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* pipe2 */
+#define _GNU_SOURCE /* needed for pipe2 */
 #include "node/cmd/operate/background.h"
 
 #include "node/base/dir.h"

@@ -20,7 +20,7 @@
 struct listing {
     struct client client;
     struct document_rows rows;
-    struct told_quarantine end; /* the end marker of the last batch */
+    struct told_quarantine end; /* the reply that ended the last batch of quarantine entries; it says where the next batch begins */
 };
 
 static enum err entry_take(void *context, const struct frame *frame) {
@@ -29,7 +29,7 @@ static enum err entry_take(void *context, const struct frame *frame) {
     return link_document(&listing->rows.values, frame);
 }
 
-/* Fetches one batch of the list. */
+/* Fetches the next batch of quarantine entries from the node. */
 static enum outcome part_take(struct listing *listing) {
     const struct ask_verb_number ask = {asked_text("list"), listing->end.number};
     const struct link_question *question = QUESTION_OF(QUARANTINE, ask_verb_number, &ask, TOLD(told_quarantine, &listing->end));

@@ -40,7 +40,8 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- approval by a second person --- */
 
-/* A confirmed action gives the same replies that its requester would have received. */
+/* Callback for the replies to `comity matter confirm`, which are those of the approved action itself: keeps the last document among
+   them in `context`. */
 static enum err act_take(void *context, const struct frame *frame) {
     struct buf *document = context;
     if (frame->type != FRAME_ANSWER_DOCUMENT) return OK;
@@ -49,7 +50,7 @@ static enum err act_take(void *context, const struct frame *frame) {
     return buf_result(document);
 }
 
-/* An erasure that was confirmed here also runs at the agency's other nodes. */
+/* After a second person has approved an erasure at this node, asks the agency's other nodes to erase the same value. */
 static enum outcome erase_elsewhere(struct client *client, struct bytes act, struct buf *out) {
     struct agency_nodes nodes = {0};
     const struct bytes value = document_string(act, "value"), reason = document_string(act, "reason");
@@ -100,7 +101,7 @@ static enum err one_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
-/* An action that needs confirmation is shown in full. */
+/* Prints one matter. If the matter is an action that waits for a second person's approval, prints that action in full instead. */
 static enum outcome show(const struct invocation *invocation, const char *id) {
     const bool act = strncmp(id, "signature-act-", strlen("signature-act-")) == 0;
     return client_print(invocation, QUESTION(MATTER, ask_named, asked_text(act ? "act" : "show"), asked_text(id)),

@@ -48,7 +48,7 @@ static void rows_text(struct buf *out, const struct lists *lists) {
     }
 }
 
-/* Prints the lists. `reload` first reads them again and saves the result. */
+/* Prints the never-block lists. With the verb `reload`, also saves them for the running node to use. */
 static enum outcome list(const struct invocation *invocation) {
     const bool keep = strcmp(invocation->arguments[0], "reload") == 0;
     struct lists *lists = NULL;

@@ -45,7 +45,8 @@ static enum outcome run(const struct invocation *invocation) {
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     reloaded_print(invocation, told);
-    /* The policy names warninglists, which the engine may not read; it takes the list that is made here. */
+    /* The policy names warninglist files, which the engine may not read. So this command builds the never-block list from them for
+       the engine. */
     outcome = neverblock_make(invocation, NEVERBLOCK_RELOAD, NULL);
     return outcome == OUTCOME_SUCCESS ? outcome : command_fail(invocation, outcome, "the previous never-block list stays in force");
 }

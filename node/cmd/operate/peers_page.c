@@ -3,7 +3,7 @@
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
 
-/* For finding the row about the same node in another array. */
+/* The state of a search through an array of rows for the row about a given node. */
 struct wanted {
     struct bytes node, row;
 };
@@ -41,7 +41,8 @@ static void bytes_cell(struct buf *out, struct bytes document, struct bytes node
 static void in_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_in"); }
 static void out_cell(struct buf *out, struct bytes node, struct bytes document) { bytes_cell(out, document, node, "bytes_out"); }
 
-/* The "why" cell: a suspension, misbehaviour that no network fault explains, and the reason why there is no link. */
+/* Writes a node's cell in the "why" column of `comity peers`: whether it is suspended, any misbehaviour that no network fault
+   explains, and the reason why there is no link to it. */
 static void why_cell(struct buf *out, struct bytes node, struct bytes document) {
     uint64_t refused_s = document_number(node, "refused_for_s");
     struct bytes misdeed = document_string(node, "misdeed"), why = document_string(row_of(document, "unlinked", node), "why");

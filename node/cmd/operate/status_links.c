@@ -10,7 +10,9 @@
 #include <string.h>
 
 #define ROWS_SHOWN_MAX 12
-#define MOVED_S        60 /* seconds within which a node that has its agency's operational key publishes a changed address */
+/* A node that has the ops key publishes a changed address within this many seconds of its start; after that, an unpublished change
+   is reported as a problem. */
+#define MOVED_S 60
 
 struct saying {
     status_say *wrong;
@@ -26,7 +28,8 @@ static void link_say(void *context, struct bytes row) {
     if (saying->links++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, agency);
     log_escape(why, sizeof why, document_string(row, "why"));
-    /* If the agency has several nodes, name the node. */
+    /* Name the unlinked node too if the agency's name alone would mislead: another node of that agency is linked, or it is our own
+       agency. */
     if (id.size >= 8 && (document_flag(row, "agency_linked") || bytes_equal(agency, saying->own)))
         snprintf(node, sizeof node, "'s node %.8s", (const char *)id.data);
     snprintf(text, sizeof text, "no link with %s%s: %s", name, node, why);
@@ -38,7 +41,7 @@ static void wait_say(void *context, struct bytes row) {
     char name[128], why[256], text[600];
     uint64_t objects = document_number(row, "objects");
     log_escape(why, sizeof why, document_string(row, "away"));
-    if (why[0] && objects > 0) return; /* this problem is already reported as an open matter */
+    if (why[0] && objects > 0) return; /* objects that wait for an agency that is away are already reported as an open matter */
     if (saying->waits++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, document_string(row, "agency"));
     if (why[0])
@@ -72,7 +75,8 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     more_say(&saying, saying.links, "nodes without a link");
     document_each(document, "waiting_for", wait_say, &saying);
     more_say(&saying, saying.waits, "agencies with queued objects");
-    /* Mention the objects in the outbox, unless publishing is blocked: then the status page has done so already. */
+    /* Report the objects that wait in the outbox, unless publishing is blocked: in that case the status page has reported them
+       already. */
     if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
         snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);
         wrong(context, text);
@@ -105,7 +109,7 @@ void status_links_page(struct buf *out, struct bytes document) {
     if (known)
         head += strlen(wrong);
     else if (waits || lines.size > 0)
-        /* skip the "all is well" text, but keep the empty line after it if there are problems to list */
+        /* drop the page's "all is well" text, but keep the empty line after it if there are problems to list */
         head += strlen(well) - (lines.size > 0);
     buf_put_raw(out, page.data + head, page.size - head);
     buf_free(&page);

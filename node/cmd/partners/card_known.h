@@ -10,7 +10,8 @@ struct card_known {
     struct buf chain, prekeys;
 };
 
-/* False if no node runs in `dir`, or if it cannot tell. Release with card_known_free in either case. */
+/* Asks the running node for its current card of the pinned agency `name`. False if no node runs in `dir`, or if it gives no card.
+   Release with card_known_free in either case. */
 bool card_known_ask(struct card_known *out, const char *dir, const char *name) MUST_USE;
 void card_known_free(struct card_known *known);
 

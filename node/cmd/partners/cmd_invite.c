@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #define LOOK_MS   300
-#define LISTEN_MS 20 /* interval for polling whether the listener is open */
+#define LISTEN_MS 20 /* interval for polling whether the node has begun to listen for the invited agency */
 
 /* Fetches the state of the invitation from the engine; `document` is freed first. */
 static enum outcome ask(const struct invocation *invocation, const struct link_question *question, struct buf *document) {

@@ -18,7 +18,7 @@
 
 #define ANSWER_MS    20000
 #define LAST_WORD_MS 2000
-#define WAIT_SAID_MS 2000 /* delay before printing that the other side must still accept */
+#define WAIT_SAID_MS 2000 /* time after which `comity join` prints that it is waiting for the inviting agency to accept */
 #define LINES_MAX    4    /* the most lines into which a mail program may have broken the code */
 
 /* A partner that the inviting agency introduces. */
@@ -29,7 +29,9 @@ struct other {
 
 struct join {
     struct other *others;
-    uint32_t other_count, more; /* other_count: introduced agencies that we took. more: how many the inviting node offers. */
+    /* other_count: number of introduced agencies' cards kept in `others`. more: number of such cards that the inviting node
+       offers. */
+    uint32_t other_count, more;
     const struct invocation *invocation;
     struct guest_link line;
     struct card_file own, host;
@@ -89,7 +91,8 @@ static enum outcome cards_swap(struct join *join) {
     return err == OK ? OUTCOME_SUCCESS : answer_bad(join, &message, err);
 }
 
-/* Chooses a free name, because two agencies may call themselves the same. */
+/* Checks whether an introduced agency may be pinned, under a local name that is still free, because two agencies may call
+   themselves the same. */
 static enum err other_admit(const struct join *join, struct other *other, struct trust_admission *out) {
     *out = (struct trust_admission){
         .dir = join->invocation->dir, .name = other->name, .file = &other->file, .own_id = join->own.card.agency.id};
@@ -207,7 +210,8 @@ static enum outcome pin(struct join *join) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = others_pin(join);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    /* Both sides are pinned even if this message gets no answer; the invitation code then just stays valid until it expires. */
+    /* Tell the inviting node that we have pinned it. Both agencies have pinned each other even if no answer comes; the invitation
+       code then just stays valid until it expires. */
     join->confirmed = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
                       guest_link_receive(&join->line, &message, LAST_WORD_MS) == OK;
     return OUTCOME_SUCCESS;

@@ -70,7 +70,7 @@ static bool tunnel_wait(struct guest_link *line, const char *proxy) {
     return tunnel_state(line->tunnel) == TUNNEL_OPEN;
 }
 
-/* `endpoint` is the proxy's if there is one. */
+/* Tries once to connect to the inviting node. `endpoint` is the proxy's address if a proxy is used, else the inviting node's. */
 static enum attempt attempt(struct guest_link *line, const char *endpoint) {
     line_close(line);
     if (curve_socket_dealer(&line->socket, &net_limits, line->keys->guest_public, line->keys->guest_secret,

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 struct wanted {
-    const char *which; /* a fingerprint, or the name in the agency's card */
+    const char *which; /* what the user typed to name the introduced agency: its fingerprint, or the name in its card */
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], introducers[TRUST_ORIGIN_BYTES];
     struct card_file file;
     size_t count;

@@ -38,7 +38,7 @@ static void key_write(struct private_file *file, const uint8_t key[static PRESHA
 
 /* --- the node --- */
 
-/* Sends the key to the node; an empty key removes it. */
+/* Gives the running node the key pre-shared with the partner `name`; an empty key makes the node remove its stored one. */
 static enum outcome key_give(const struct invocation *invocation, const char *name, struct bytes key) {
     return client_once(invocation, QUESTION(INVITE, ask_preshared, asked_text(name), key), NULL, 0);
 }

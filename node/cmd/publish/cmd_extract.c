@@ -1,4 +1,5 @@
-/* comity extract: the indicators of a report, as a table to look through and publish. Needs no node. */
+/* comity extract: finds the indicators in a report and prints them as a table, which the user can review and then publish. Needs no
+   node. */
 #define _GNU_SOURCE /* memmem, strcasestr */
 #include "node/base/dir.h"
 #include "node/cmd/cli/cmd.h"
@@ -26,7 +27,8 @@
 
 #define TEXT_BYTES_MAX (256u * 1024 * 1024)
 #define HEAD_BYTES     4096 /* the start of a report, where its classification is looked for */
-#define LABEL_BYTES    100  /* a longer line is prose, not a label */
+/* a line of a report that is longer than this is taken for prose, not for a marking such as "TLP:AMBER" */
+#define LABEL_BYTES 100
 
 struct row {
     enum observable_kind kind;
@@ -77,7 +79,8 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     return err == OK && !text->failed ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
 }
 
-/* The table has no label, so print the report's label: the table must be published under it. */
+/* Prints the TLP label and other markings found at the start of the report. The extracted table does not carry them, so the user
+   must give them when publishing it. */
 static void labels_tell(const struct invocation *invocation, struct bytes text) {
     struct bytes told = bytes_of(NULL, 0);
     if (text.size > HEAD_BYTES) text.size = HEAD_BYTES;
@@ -144,7 +147,7 @@ static void on_found(void *context, const struct extract_value *found) {
     struct buf *texts = &extraction->texts;
     struct row row = {
         .kind = value.kind, .defanged = found->defanged, .aside = found->aside, .print = found->print, .value = texts->size};
-    /* In the table, the label makes `publish` take a fingerprint for what it is. */
+    /* In the table, prefix a TLS fingerprint with its kind, so that `comity publish` recognises it as a fingerprint. */
     if (row.print != TLSPRINT_NONE && !extraction->invocation->json) buf_put_format(texts, "%s:", tlsprint_label(row.print));
     observable_text(texts, value);
     row.value_size = texts->size - row.value;

@@ -6,7 +6,8 @@
 static const struct {
     const char *name, *source, *information, *handling;
 } SCHEMES[] = {
-    {"admiralty", "ABCDEF", "123456", NULL}, /* the default scheme */
+    /* the default grading scheme: its name, the grades of a source, and the grades of its information */
+    {"admiralty", "ABCDEF", "123456", NULL},
     {"europol-4x4", "ABCX", "1234", NULL},
     {"uk-3x5x2", "123", "ABCDE", "PC"},
 };

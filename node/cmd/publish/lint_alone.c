@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #define CHUNK_BYTES (256 * 1024)
-#define LISTED_MAX  20 /* refusals listed without --verbose */
+#define LISTED_MAX  20 /* the most refusals that are listed without --verbose */
 
 struct reading {
     const struct invocation *invocation;

@@ -8,7 +8,8 @@
 /* True if no recipients were given and the input is one file. */
 bool lint_alone_asked(const struct invocation *invocation);
 
-/* Reports how the file is read, without a node. Returns OUTCOME_REFUSED if a line, an object or a value cannot be read. */
+/* Runs `comity lint` without a node: reports how the input file would be read for publishing. Returns OUTCOME_REFUSED if a line, an
+   object or a value cannot be read. */
 enum outcome lint_alone(const struct invocation *invocation) MUST_USE;
 
 #endif

@@ -19,7 +19,7 @@
 
 #define CHUNK_BYTES   (256 * 1024)
 #define READERS_MAX   64
-#define LISTED_MAX    20 /* refusals listed without --verbose */
+#define LISTED_MAX    20 /* the most refusals that are listed without --verbose */
 #define OBJECTS_BYTES (64 * 1024 * 1024)
 
 struct linting {

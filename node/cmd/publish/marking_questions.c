@@ -282,7 +282,8 @@ enum outcome marking_talk_ask(struct marking_talk *talk, const struct invocation
     size_t answered = 0;
     *again = false;
     if (talk->questions.count == 0) return OUTCOME_SUCCESS;
-    /* The objects that use the definitions typed earlier have been published, so those no longer count as new. */
+    /* The objects whose markings the user defined in an earlier round of questions have been published, so those definitions no
+       longer count as new. */
     for (size_t i = 0; i < talk->answers.count; i++) talk->answers.list[i].fresh = false;
     enum outcome outcome = marking_questions_ask(&talk->questions, invocation, &talk->answers, &answered);
     marking_questions_free(&talk->questions);

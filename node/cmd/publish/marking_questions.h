@@ -10,7 +10,7 @@
 #include "node/formats/json/json_out.h"
 
 #define MARKING_QUESTIONS_MAX 1000 /* the most distinct markings that are reported */
-#define MARKING_SOURCES_MAX   16   /* the most sources recorded for one marking */
+#define MARKING_SOURCES_MAX   16   /* the most creators of objects that are recorded for one unknown marking */
 
 /* The command line options with which the user says what an unknown marking means, as rows for a command's table of options. */
 #define ANSWER_OPTIONS                                                                                                             \
@@ -23,7 +23,7 @@ struct marking_question {
     struct bytes name, id;
     struct bytes sources[MARKING_SOURCES_MAX];
     size_t source_count;
-    struct bytes path; /* where the marking first appears */
+    struct bytes path; /* path of the input file in which the marking first appears */
     uint64_t line;
     uint64_t objects;
 };
@@ -43,7 +43,8 @@ void marking_questions_free(struct marking_questions *questions);
 void marking_questions_add(struct marking_questions *questions, const struct intake_unsure *unsure, const char *path,
                            uint64_t line);
 
-/* Appends one line for each marking, with what is refused and the option that answers it; or the same as a list of JSON objects. */
+/* Appends a line of text for each unknown marking, with the objects that were refused for it and the option that would define it.
+   marking_questions_json writes the same as a JSON array. */
 void marking_questions_text(const struct marking_questions *questions, struct buf *out);
 void marking_questions_json(const struct marking_questions *questions, struct json_out *json);
 
@@ -73,7 +74,9 @@ struct marking_talk {
     struct marking_use {
         size_t answer; /* index of the marking's definition in `answers` */
         struct bytes source;
-    } uses[MARKING_TALK_USES_MAX]; /* where the definitions that the user has just typed were used, without duplicates */
+        /* Each element pairs a definition that the user has just typed for an unknown marking with a creator to whose objects that
+       definition was applied. Each pair is listed once. */
+    } uses[MARKING_TALK_USES_MAX];
     size_t use_count;
     uint64_t objects, others; /* numbers of objects refused for unknown markings, and for other reasons */
     struct arena texts;
@@ -89,7 +92,8 @@ void marking_talk_answered(struct marking_talk *talk, const struct answer *answe
 bool marking_talk_takes(const struct marking_talk *talk);
 void marking_talk_next(struct marking_talk *talk);
 
-/* The creator of objects that do not name one: --made-by, or the file's name. */
+/* Returns the name to use as the creator of those objects in the input that name no creator themselves: the value of --made-by, or
+   else the input file's name. */
 struct bytes marking_talk_source(const struct invocation *invocation, const char *path);
 
 /* With --remember, saves the definitions of markings that were used in DIR/markings.yaml. */

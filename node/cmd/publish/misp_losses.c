@@ -11,7 +11,7 @@ uint64_t misp_losses_source(const char *folder) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity misp feed", bytes_of_text(whole ? whole : folder), bytes_of(NULL, 0));
     free(whole);
-    return get_be64(hash) | 1; /* never 0, which means "no feed" */
+    return get_be64(hash) | 1; /* set the lowest bit, so that a feed's number is never 0, which means "no feed" */
 }
 
 /* True if a drop from `had` to `has` items is so large that the operator must confirm it. */
@@ -45,7 +45,8 @@ static uint64_t seconds_of(struct bytes text) {
 
 static int uuid_compare(const void *a, const void *b) { return memcmp(a, b, UUID_BYTES); }
 
-/* Collects all attributes of the event, including those marked as deleted: an explicit deletion is not a loss. */
+/* Collects the UUIDs of all attributes of the MISP event, to find those that have vanished since its last publication. Includes
+   attributes marked as deleted, because an explicitly deleted attribute has not vanished. */
 static bool now_read(struct misp_remembered *now, const struct misp_event *event) {
     now->timestamp = seconds_of(event->timestamp);
     now->attributes = calloc(event->attribute_count + 1, UUID_BYTES);
@@ -63,7 +64,8 @@ static size_t missing_count(const struct misp_remembered *before, const struct m
     return count;
 }
 
-/* Adds the attributes of the event's last publication to `now`, so that those missing from it stay on record. */
+/* Adds to `now` the attributes that the MISP event had at its last publication and now lacks, so that they are remembered and can
+   still be recalled later. */
 static bool merge(struct misp_remembered *now, const struct misp_remembered *before) {
     uint8_t(*all)[UUID_BYTES] = realloc(now->attributes, (now->count + before->count + 1) * UUID_BYTES);
     size_t count = now->count;

@@ -11,25 +11,32 @@
 /* up to this many items may vanish from an event or feed and be recalled without confirmation, provided that some are left */
 #define MISP_LOSSES_FEW 20
 
-/* Called for each object that may have been published from an attribute that is gone. */
+/* Callback for an attribute that has vanished from its MISP event: receives the id of each object that may have been published from
+   that attribute, and is to be recalled. */
 typedef void misp_losses_gone(void *context, const char *id);
 
 struct misp_losses {
     struct misp_memory *memory;
-    uint64_t source; /* identifies the MISP feed (misp_losses_source); 0: events are published individually */
-    bool certain;    /* the operator has confirmed that large losses are intended */
+    /* identifies the MISP feed whose events are being published (see misp_losses_source); 0: single events are published, not a
+       feed */
+    uint64_t source;
+    /* the operator has confirmed that events and attributes missing from the MISP input are to be recalled, even if very many are
+       missing */
+    bool certain;
     misp_losses_gone *gone;
     void *context;
-    bool repeated;   /* the last event's timestamp is unchanged */
+    bool repeated;   /* the MISP event compared last has the same timestamp as at its previous publication */
     uint64_t events; /* number of events that are gone from the feed, and are recalled */
     /* numbers of events and attributes that are not recalled, because so much vanished at once that the export may be broken */
     uint64_t kept_events, kept;
-    /* number of attributes missing from events whose timestamp did not change (perhaps partial exports) */
+    /* number of attributes that have vanished from MISP events although the events' timestamps did not change, which suggests a
+       partial export */
     uint64_t parts;
     char example[UUID_CHARS + 1]; /* the UUID of one event whose missing attributes were not recalled */
 };
 
-/* The number that identifies a feed's folder in misp_memory. */
+/* Returns the number that identifies the MISP feed in this folder, in the record of previously published MISP events
+   (misp_memory). */
 uint64_t misp_losses_source(const char *folder);
 
 /* Compares an event that is being published with its state at its last publication. Fails only with ERR_MEMORY. */

@@ -17,7 +17,8 @@ struct misp_remembered {
 
 struct misp_memory;
 
-struct misp_memory *misp_memory_new(const char *dir); /* `dir`: the node's directory; null if out of memory */
+/* Creates the memory of which MISP events were published, for the node directory `dir`. Returns null if out of memory. */
+struct misp_memory *misp_memory_new(const char *dir);
 void misp_memory_free(struct misp_memory *memory);
 
 /* Returns an event's state at its last publication, valid until the next call; null if it was never published. */

@@ -10,7 +10,7 @@
 struct hit {
     const char *list; /* null: this place is free */
     uint64_t count;
-    char value[128]; /* the first value that hit this list */
+    char value[128]; /* the first published value that was found on this never-block list */
 };
 
 struct neverblock_warning {

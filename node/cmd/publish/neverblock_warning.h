@@ -11,7 +11,8 @@ struct neverblock_warning;
 /* Loads DIR's never-block list as the running node has it. Returns null if there is none; nothing is reported then. */
 struct neverblock_warning *neverblock_warning_new(const char *dir);
 void neverblock_warning_item(struct neverblock_warning *neverblock_warning, const struct item *item);
-/* Prints one line for each list on standard error, with a count and the first value. Frees `neverblock_warning`. */
+/* Warns on standard error about published values that are on never-block lists: one line for each list, with the number of such
+   values and the first of them. Frees `neverblock_warning`. */
 void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const struct invocation *invocation);
 
 #endif

@@ -7,12 +7,12 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/text/uuid.h"
 
-/* Derives an id that is unique within this agency from the object's text and time. */
+/* Derives the UUID for an object that a command creates, from this agency's id, the object's text (`words`) and the time. */
 enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
                            char out[static UUID_CHARS + 1]) MUST_USE;
 /* Begins the object with its type, its id and its timestamps. Further properties and json_out_object_end follow. */
 void own_object_begin(struct json_out *json, const char *type, const char *uuid, uint64_t now_ms);
-/* Writes a property, unless its value is empty or 0. */
+/* Writes a property into the JSON object that own_object_begin began, unless its value is empty or 0. */
 void own_object_text(struct json_out *json, const char *key, const char *value);
 void own_object_time(struct json_out *json, const char *key, uint64_t ms);
 /* Publishes and frees the object. Unless `said` is null, prints that text followed by the object's id. */

@@ -7,13 +7,14 @@
 
 #define WINDOW_BYTES (512 * 1024)
 
-/* The byte range of the input that one thread scans. It reports the matches that begin in that range. */
+/* One thread's byte range in the quick scan of the input for labels and references. The thread reports those that begin in its
+   range. */
 struct part {
     const struct source *source;
     uint64_t from, end; /* offsets in the input; an `end` of UINT64_MAX means to its end */
     struct prescan prescan;
     enum err err;
-    int error; /* errno of this thread */
+    int error; /* the errno with which this thread's read of the input failed */
     pthread_t thread;
 };
 
@@ -32,7 +33,8 @@ static void *part_look(void *context) {
         }
         if (got < 0) break;
         have += (size_t)got;
-        /* Read past the range's end only as far as a match that begins inside it can reach. */
+        /* This scan covers one part of the input. Read past the part's end only as far as a match that begins inside the part can
+           reach. */
         uint64_t wanted = part->end == UINT64_MAX ? UINT64_MAX : part->end + PRESCAN_AHEAD - part->from;
         more = have < wanted && !last;
         if (have >= wanted) {
@@ -53,7 +55,8 @@ enum err prescan_source(struct prescan *prescan, const struct source *source, ui
     uint64_t size = source_size(source), middle = size / 2;
     struct part first = {.source = source, .end = UINT64_MAX}, second = {.source = source, .end = UINT64_MAX};
     if (size >= halved_min) {
-        /* The ranges overlap, because the first may leave unread as many bytes as the scan looks back. */
+        /* Let the second half begin before the middle, so that no match at the boundary is missed: the scan needs the PRESCAN_BACK
+           bytes before a match, and the first half's scan may stop that many bytes short of its end. */
         second.from = middle - 2 * PRESCAN_BACK;
         second.prescan.seen = PRESCAN_BACK;
         if (pthread_create(&second.thread, NULL, part_look, &second) == 0) first.end = middle;

@@ -8,7 +8,8 @@
 
 #define PRESCAN_HALVED_MIN (4 * 1024 * 1024) /* inputs of this size or more are scanned as two halves in parallel */
 
-/* Scans the whole input and adds the findings to *prescan. Fails with ERR_IO, which sets errno, or ERR_MEMORY. */
+/* Scans the whole input for labels and references between objects, which decide whether it must be read twice, and adds the
+   findings to *prescan. Fails with ERR_IO, which sets errno, or ERR_MEMORY. */
 enum err prescan_source(struct prescan *prescan, const struct source *source, uint64_t halved_min) MUST_USE;
 
 #endif

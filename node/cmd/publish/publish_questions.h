@@ -1,11 +1,12 @@
-/* publish_questions: the questions that `comity publish` asks on a terminal after a run, before it reads its file again; known
-   objects are not duplicated. Without a terminal, nothing is asked. */
+/* publish_questions: the questions that `comity publish` asks on a terminal after a first pass over its file. The file is then read
+   again with the answers; objects that are already published are not duplicated. Without a terminal, nothing is asked. */
 #ifndef NODE_PUBLISH_QUESTIONS_H
 #define NODE_PUBLISH_QUESTIONS_H
 
 #include "node/cmd/publish/cmd_publish.h"
 
-/* Asks for the publisher's own source of values that are stored here under a stricter label. False: none was given. */
+/* Values that this node holds under a stricter label may be published only if the agency also got them from elsewhere. Asks the
+   user to name that other source; false if none was given. */
 bool publish_source_asked(const struct invocation *invocation, const struct publish_task *task,
                           char out[static AUDIENCE_SOURCE_BYTES + 1]);
 /* Asks whether to recall the attributes that vanished from MISP events, although so many did that the export may be broken. */

@@ -13,7 +13,7 @@
 #include "node/base/progress.h"
 #include "node/formats/stix/stixcheck.h"
 
-/* One publication from its file to its report. */
+/* The state of publishing one input, from reading the file to printing the report. */
 struct work {
     const struct invocation *invocation;
     /* collects values that are on a never-block list, to warn about them; null: no warnings */
@@ -22,11 +22,12 @@ struct work {
     struct publication *publication;
     struct publication_counts counts;
     struct derived derived; /* finds objects in the input that mention other objects with a stricter label */
-    /* number of objects refused because the node holds their values under a stricter label and the user named no source of their
-       own */
+    /* number of objects refused because the node holds their values under a stricter label, and the user did not declare that the
+       agency also got those values from another source */
     uint64_t sourceless;
     bool lint;
-    /* the refused objects: with --json as comma-separated JSON objects, otherwise the line under construction */
+    /* the report on refused objects: with --json, all of them as comma-separated JSON objects; otherwise only the line of text
+       being built */
     struct buf refusals;
     uint64_t refused_here, listed, left_out;
     uint64_t bytes_read, bytes_all; /* progress through the input; bytes_all is 0 if its size is unknown */
@@ -42,7 +43,7 @@ struct work {
     struct misp_folder *folder; /* the folder of a MISP feed; null if the input is a single file */
     struct intake_options options;
     struct column_choices columns; /* the operator's choices for a table's columns */
-    struct buf layout;             /* how the columns are read, for lint */
+    struct buf layout;             /* the report, for `comity lint`, on how each column of a table is read */
     enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
     const struct publish_task *task;
@@ -52,8 +53,8 @@ struct work {
 /* Prints the publication's report as JSON. `audience`: the recipients, from audience_open. `committed`: all accepted objects are on
    disk. */
 void publish_report_json(const struct work *work, struct bytes audience, bool committed);
-void publish_report_progress(struct work *work); /* call while reading; prints at intervals */
-/* callback of intake_options, with which lint shows how a table is read */
+void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
+/* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
 void publish_report_text(const struct work *work, struct bytes audience, const struct audience_request *request, bool committed);
 

@@ -5,7 +5,8 @@
 
 #include "node/cmd/publish/publish_report.h"
 
-/* Returns false, with a reason, if the object is refused. Objects built here from lists, tables and MISP events are not checked. */
+/* Validates a STIX object before it is published. Returns false, with a reason, if the object is refused. Objects that Comity built
+   from lists, tables and MISP events are not checked. */
 bool publish_validate(struct work *work, const struct item *item, const struct intake_place *place,
                       char reason[static STIXCHECK_REASON_BYTES]);
 

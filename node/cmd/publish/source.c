@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* O_TMPFILE */
+#define _GNU_SOURCE /* needed for O_TMPFILE */
 #include "node/cmd/publish/source.h"
 
 #include "node/base/dir.h"
@@ -45,7 +45,8 @@ static int temporary(const char *dir) {
     char name[] = "/tmp/comity-XXXXXX";
     int fd = open(dir, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
     if (fd >= 0) return fd;
-    fd = mkostemp(name, O_CLOEXEC); /* the file system does not support unnamed files, or the directory is not ours */
+    /* fall back to /tmp: the file system does not support unnamed files, or we may not write to the directory */
+    fd = mkostemp(name, O_CLOEXEC);
     if (fd >= 0) unlink(name);
     return fd;
 }
@@ -53,7 +54,7 @@ static int temporary(const char *dir) {
 static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t size) {
     uint8_t block[CIPHER_BLOCK] = {0};
     size_t skip = at % CIPHER_BLOCK, part = CIPHER_BLOCK - skip < size ? CIPHER_BLOCK - skip : size;
-    if (skip > 0 && size > 0) { /* the rest of a partly read block */
+    if (skip > 0 && size > 0) { /* the data begins in the middle of a cipher block: process the rest of that block first */
         memcpy(block + skip, data, part);
         crypto_stream_xchacha20_xor_ic(block, block, sizeof block, source->nonce, at / CIPHER_BLOCK, source->key);
         memcpy(data, block + skip, part);

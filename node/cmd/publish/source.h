@@ -19,7 +19,8 @@ struct source {
 
 #define SOURCE_UNPACKED_MAX (4ull << 30) /* the most bytes that gzip input may expand to */
 
-/* Reads a pipe or a compressed file to its end, into a temporary file in `dir`. Any error comes with `reason`. */
+/* Opens an input so that it can be read more than once. A pipe or a compressed file is first read to its end, into a temporary file
+   in `dir`. After any error, source->reason has the message. */
 enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
 void source_close(struct source *source);
 

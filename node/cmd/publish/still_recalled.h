@@ -12,7 +12,8 @@
 #define STILL_RECALLED_OPTION                                                                                                      \
     { "again", "ID[,ID...]", "publish this object although it was recalled; may be repeated" }
 
-/* The previously recalled objects that a publication meets. Zero-initialise. */
+/* The objects in a publication's input that were recalled earlier: those to skip, and those that --again allows to be published.
+   Zero-initialise. */
 struct still_recalled {
     struct buf again; /* the ids given to --again, each with a 2-byte length prefix */
     uint64_t count;
@@ -20,14 +21,15 @@ struct still_recalled {
     uint64_t named;
 };
 
-/* Reads --again. */
+/* Parses the option --again: the ids of recalled objects that are to be published again. */
 enum outcome still_recalled_options(struct still_recalled *recalled, const struct invocation *invocation) MUST_USE;
 void still_recalled_free(struct still_recalled *recalled);
 
 bool still_recalled_again(const struct still_recalled *recalled, struct bytes id);
 void still_recalled_add(struct still_recalled *recalled, struct bytes id);
 
-/* The report: as text, a line for each object and how to publish it; as JSON, two members of an open object. */
+/* Report the objects that were skipped because they had been recalled. The text form has a line for each, and says how to publish
+   it anyway. The JSON form writes two members into a JSON object that the caller has begun. */
 void still_recalled_text(const struct still_recalled *recalled, struct buf *out);
 void still_recalled_json(const struct still_recalled *recalled, struct json_out *json);
 

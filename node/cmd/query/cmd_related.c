@@ -21,7 +21,7 @@ static void text_put(struct buf *out, struct bytes text) {
     buf_put_text(out, safe);
 }
 
-/* Collects the path from the start to the node. */
+/* Writes into `way` the chain of graph nodes from the value searched for to `node`, and returns its length. */
 static size_t way_of(const struct related *related, uint32_t node, uint32_t way[static STEPS_MAX]) {
     size_t count = 0;
     for (uint32_t at = node; at != 0 && count < STEPS_MAX; at = related->nodes[at].from) way[count++] = at;

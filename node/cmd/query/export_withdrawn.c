@@ -31,7 +31,7 @@ enum outcome export_withdrawn(struct export *work, struct client *client, enum p
     enum outcome outcome = taking.item ? OUTCOME_SUCCESS : client_lost(client, ERR_MEMORY);
     while (outcome == OUTCOME_SUCCESS && end.more) {
         const struct ask_page ask = {.after = end.after,
-                                     .labels = UINT8_MAX, /* all labels */
+                                     .labels = UINT8_MAX, /* request the withdrawals of objects with any TLP label */
                                      .versions = CONTROL_VERSION_GONE,
                                      .limit = PAGE_ROWS,
                                      .exit = exit};

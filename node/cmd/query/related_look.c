@@ -17,11 +17,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* STIX types for which all objects that refer to one of them are related. */
+/* The STIX types that tie objects together: all objects that refer to the same object of such a type count as related. */
 static const char *const asserting[] = {"malware", "campaign",       "intrusion-set", "threat-actor",
                                         "tool",    "infrastructure", "incident"};
 
-/* Entries of catalogues, which unrelated cases have in common. */
+/* Id prefixes of STIX types that are general reference entries, such as attack patterns, and that unrelated cases therefore have in
+   common. */
 static const char *const general[] = {"attack-pattern--", "course-of-action--", "location--", "vulnerability--"};
 
 struct related_held {
@@ -66,8 +67,8 @@ void related_look_close(struct related_look *look) {
 
 /* --- nodes --- */
 
-/* Never-block values, private addresses, public suffixes and the empty file's hashes appear in cases that have nothing in
-   common. */
+/* True if the value is no evidence that two objects are related, because it appears in unrelated cases: a never-block value, a
+   private address, a public suffix or a hash of the empty file. */
 static bool meaningless(const struct related_look *look, struct observable value) {
     const enum export_reason reason = export_value_judge(value);
     if (reason == EXPORT_LOCAL || reason == EXPORT_WIDE || reason == EXPORT_SUFFIX || reason == EXPORT_NOTHING) return true;
@@ -162,7 +163,8 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
     struct related_held *held = node ? held_of(look, node) : NULL;
     if (held && !held->known && !item->revoked) {
         struct related_node *read = &look->related.nodes[node];
-        read->label = arena_copy(&look->arena, bytes_of_buf(&label)); /* until now only its id may have been known */
+        /* until now the graph node may have shown only the object's id; give it the object's display name */
+        read->label = arena_copy(&look->arena, bytes_of_buf(&label));
         for (size_t i = 0; i < sizeof asserting / sizeof *asserting; i++)
             read->asserts |= bytes_equal_text(item->type, asserting[i]);
         for (size_t i = 0, count = property_uncorrelated(item->text) ? 0 : item->observable_count; i < count; i++) {
@@ -184,14 +186,20 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
 
 /* --- requests to the node --- */
 
-/* What to do with the objects of an answer. */
+/* How the objects that a search returns are added to the graph of related values. */
 struct asking {
     struct related_look *look;
     enum {
-        ASKING_ITSELF,     /* they describe the node that is being looked up */
-        ASKING_NEIGHBOURS, /* each is a neighbour */
-        ASKING_CORRELATED, /* each is a neighbour, unless its author says that its value links nothing */
-        ASKING_URLS        /* their URLs on `host` are neighbours */
+        /* the objects found only describe the value or object that is being looked up; they are not added to the graph of related
+           values as its neighbours */
+        ASKING_ITSELF,
+        ASKING_NEIGHBOURS, /* each object found becomes a neighbour of the graph node that is being looked up */
+        /* each object found is added to the graph of related values, as a neighbour of the one being looked up, unless its author
+           disabled MISP's correlation for its value */
+        ASKING_CORRELATED,
+        /* in this kind of lookup, each URL in the objects found that is on the host `host` becomes a neighbour in the graph of
+           related values */
+        ASKING_URLS
     } wants;
     struct bytes host;
 };
@@ -230,12 +238,13 @@ static enum outcome search(struct asking asking, struct observable value) {
     return outcome;
 }
 
-/* Adds the objects that refer to this id. */
+/* Finds the objects that refer to this id, and adds them as neighbours of the graph node that is being looked up. */
 static enum outcome referrers_look(struct related_look *look, struct bytes id) {
     return search((struct asking){.look = look, .wants = ASKING_NEIGHBOURS}, (struct observable){OBSERVABLE_TEXT, id});
 }
 
-/* Returns the node for an object id. The id is its label until the object is read. */
+/* Returns the graph node for an object id, creating it if needed. The node is displayed as that id until the object has been
+   read. */
 static uint32_t id_node(struct related_look *look, struct bytes id) {
     static const char event[] = "MISP event ";
     char label[sizeof event + UUID_CHARS];
@@ -247,7 +256,7 @@ static uint32_t id_node(struct related_look *look, struct bytes id) {
     return related_node(&look->related, true, id, bytes_of((const uint8_t *)label, sizeof event - 1 + UUID_CHARS));
 }
 
-/* Follows the references from the object and to the object. */
+/* Looks up an object's neighbours in the graph of related values: what the object refers to, and the objects that refer to it. */
 static enum outcome object_look(struct related_look *look, uint32_t number, struct bytes id) {
     enum outcome outcome = OUTCOME_SUCCESS;
     struct related_held *held = held_of(look, number);
@@ -271,7 +280,8 @@ static void host_link(struct related_look *look, uint32_t number, struct bytes u
         related_host(&look->related, number, value_node(look, candidates[0]));
 }
 
-/* Links a URL to its host, and a host to its URLs. These links do not weaken the value's other ones. */
+/* In the graph of related values, links a URL to its host, or a host to its URLs. These links are not counted among the value's
+   neighbours, so they do not weaken its other links. */
 static enum outcome host_look(struct related_look *look, uint32_t number, struct observable value, struct bytes text) {
     char id[REFERENCES_HOST_BYTES];
     if (value.kind == OBSERVABLE_URL) host_link(look, number, value.value);
@@ -283,7 +293,8 @@ static enum outcome host_look(struct related_look *look, uint32_t number, struct
     return outcome;
 }
 
-/* Follows a value to the objects that have it, and to the relationships that name it by its STIX id. */
+/* Looks up a value's neighbours in the graph of related values: the objects that contain it, and the relationships that name it by
+   its STIX id. */
 static enum outcome value_look(struct related_look *look, struct observable value, bool start) {
     char id[SCOID_BYTES_MAX];
     const enum outcome outcome =

@@ -13,15 +13,15 @@ struct related_look {
     struct jsontree tree;
     struct related related;
     struct arena arena;
-    struct lists *lists;       /* the never-block lists, whose values link nothing */
+    struct lists *lists;       /* the never-block lists; a value on them is too common to show that two objects are related */
     struct related_held *held; /* cached data for each graph node that is an object */
     size_t held_count;
-    uint32_t *ends; /* neighbours of the node being looked up */
+    uint32_t *ends; /* indexes of the graph nodes (values and objects) that are neighbours of the graph node being looked up */
     size_t end_count, end_capacity;
-    uint64_t objects; /* number of objects received */
+    uint64_t objects; /* number of objects that the engine has returned in the lookups for related values */
 };
 
-/* Prints any error. Call related_look_close even after a failure. */
+/* Connects to the node for the lookups of `comity related`, and prints any error. Call related_look_close even after a failure. */
 enum outcome related_look_open(struct related_look *look, const struct invocation *invocation) MUST_USE;
 void related_look_close(struct related_look *look);
 

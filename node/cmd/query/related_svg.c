@@ -8,7 +8,8 @@
 #define TEXT_BYTES 44 /* the most bytes of a node's caption that are drawn */
 
 struct place {
-    unsigned column, row; /* position in the drawing; rows count from 1, and row 0 means that the node is not drawn */
+    /* position of a value or object in the drawn graph; rows count from 1, and row 0 means that it is not drawn */
+    unsigned column, row;
 };
 
 /* Escapes untrusted text for XML: special characters become references, and control characters, which XML forbids, become

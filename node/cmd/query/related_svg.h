@@ -5,7 +5,8 @@
 
 #include "node/assess/related.h"
 
-/* `list`: the nodes to draw; the nodes on their paths from `start` are drawn too. */
+/* Appends an SVG picture of the related values: the graph nodes in `list`, and those on the paths to them from `start`, the value
+   searched for. */
 void related_svg(struct buf *out, const struct related *related, uint32_t start, const uint32_t *list, size_t count);
 
 #endif

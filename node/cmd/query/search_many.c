@@ -15,15 +15,16 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define PIPELINE_MAX   512           /* questions on the way at once */
-#define LINE_BYTES_MAX (1024 * 1024) /* a line may be an enumeration */
+#define PIPELINE_MAX   512           /* the most search requests that are sent to the node and not yet answered */
+#define LINE_BYTES_MAX (1024 * 1024) /* the longest input line; large, because one line may list many values */
 #define PIECE_BYTES    65536
-#define NETWORKS_MAX   128 /* networks that share one pass over all objects, if the filter has room for them */
+/* the most IP networks (CIDR) that one scan of all objects searches inside; fewer if the filter expression gets too long */
+#define NETWORKS_MAX 128
 
 /* A line of the input, or one of the values that a line was split into. */
 struct lookup {
-    size_t text_at, text_size; /* in `texts` */
-    size_t parts;              /* so many lookups follow that are this line's values */
+    size_t text_at, text_size; /* offset and size of this lookup's text in the buffer `texts` of struct many */
+    size_t parts;              /* number of values that this input line was split into; their lookups follow this one */
     uint64_t count;
     enum verdict_reason verdict;
     bool asked;
@@ -37,11 +38,12 @@ struct network {
 
 struct many {
     struct client *client;
-    struct buf lookups, texts; /* of the lines that are not printed yet */
-    size_t answered, waiting;  /* lookups whose answer is there; questions on the way */
+    struct buf lookups, texts; /* the struct lookup records of the input lines that are not printed yet, and their texts */
+    /* answered: number of lookups that have their answer. waiting: number of requests sent and not yet answered. */
+    size_t answered, waiting;
     struct network networks[NETWORKS_MAX];
     size_t network_count;
-    struct buf filter; /* passes what is inside those networks */
+    struct buf filter; /* a filter expression that matches objects with a value inside one of `networks` */
     struct pasted pasted;
     struct arena arena;
     struct buf body, values, out;
@@ -59,13 +61,13 @@ static enum outcome no_memory(const struct many *many) {
 
 /* --- answers --- */
 
-/* Only their number is wanted. */
+/* Ignores the objects in the reply to a search: only their number, which comes at the end, is needed. */
 static enum err object_pass(void *context, const struct frame *frame) {
     (void)context;
     return frame->type == FRAME_ANSWER_OBJECT ? OK : ERR_FORMAT;
 }
 
-/* Takes answers until only so many questions are on the way. */
+/* Reads the node's answers until at most `left` search requests are still unanswered. */
 static enum outcome answers_take(struct many *many, size_t left) {
     const struct link_question heard = {.part = object_pass};
     enum outcome outcome = OUTCOME_SUCCESS;
@@ -84,7 +86,8 @@ static enum outcome answers_take(struct many *many, size_t left) {
     return outcome;
 }
 
-/* The index has counted the objects that have the network itself, or one around it. */
+/* Adds an object to the count of each searched IP network that contains one of its values. An object that has the network itself,
+   or a larger one that contains it, is skipped: the search in the index has counted it. */
 static enum err inner_count(void *context, const struct answer *answer) {
     struct many *many = context;
     for (const struct network *network = many->networks; network < many->networks + many->network_count; network++) {
@@ -115,7 +118,8 @@ static void count_print(struct many *many, const struct lookup *lookup, const st
     command_print_buf(&many->out);
 }
 
-/* Completes and prints all lookups. A line is printed as written, unless it has several values and is not found as a whole. */
+/* Waits for the answers to all lookups, and prints their counts. An input line is printed as written, unless it has several values
+   and is not found as a whole: then each value is printed on its own. */
 static enum outcome lookups_print(struct many *many) {
     enum outcome outcome = answers_take(many, 0);
     if (outcome == OUTCOME_SUCCESS && many->network_count > 0)
@@ -168,7 +172,8 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     buf_clear(&many->body);
     buf_clear(&many->values);
     ask_values_write(&many->body, &(struct ask_values){observables_list(&many->values, candidates, count)});
-    /* Queued only, and half the window is taken in before more is asked, so that neither side waits for single answers. */
+    /* Queue the request without waiting for its answer. When PIPELINE_MAX requests are unanswered, read half of the answers before
+       sending more, so that neither side waits for single answers. */
     const enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&many->body));
     if (err != OK) return client_lost(many->client, err);
     const enum outcome outcome = ++many->waiting == PIPELINE_MAX ? answers_take(many, PIPELINE_MAX / 2) : OUTCOME_SUCCESS;
@@ -184,7 +189,8 @@ static enum outcome line_ask(struct many *many, struct bytes line) {
     const char *value = (const char *)many->pasted.values.data;
     for (size_t i = 0; i < many->pasted.count && outcome == OUTCOME_SUCCESS; i++, value += strlen(value) + 1)
         outcome = lookup_ask(many, bytes_of_text(value), 0);
-    /* Lines behind a network wait for others with which it can share a pass. */
+    /* Searching inside an IP network needs a scan of all objects. So once the input has a network, hold back many more lines before
+       printing, so that further networks can share that scan. */
     const size_t held_max = many->network_count > 0 ? 2048 * PIPELINE_MAX : 16 * PIPELINE_MAX;
     return outcome == OUTCOME_SUCCESS && lookup_count(many) >= held_max ? lookups_print(many) : outcome;
 }

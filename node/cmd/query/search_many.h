@@ -4,7 +4,8 @@
 
 #include "node/cmd/cli/client.h"
 
-/* Reads standard input and prints the counts in its order. OUTCOME_NOT_FOUND: all are 0. */
+/* Reads values from standard input, and prints for each, in input order, how many objects contain it. OUTCOME_NOT_FOUND: none was
+   found. */
 enum outcome search_many(struct client *client) MUST_USE;
 
 #endif

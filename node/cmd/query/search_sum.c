@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* needed for memmem */
 #include "node/cmd/query/search_sum.h"
 
 #include "node/base/clock.h"
@@ -85,7 +85,8 @@ static void verdict_put(const struct value_verdict *verdict, bool explain, struc
     buf_put_format(out, "%-13s%s: ", "may block", word == VERDICT_BLOCK ? "yes" : "no");
     value_verdict_why(out, verdict);
     buf_put_format(out, "\n%-13s%s\n", "verdict", verdict_word_text(word));
-    /* That somebody calls the value benign is always worth a line. */
+    /* The verdict gives only the strongest reason. Also list the weaker reasons that other reports of the value yield: all of them
+       with --explain, and otherwise only those that call the value harmless. */
     for (int other = (int)verdict->reason - 1; other > VERDICT_MENTIONED; other--) {
         const enum verdict_reason reason = (enum verdict_reason)other;
         if ((verdict->reasons >> other & 1) && (explain || verdict_word_of(reason) == VERDICT_HARMLESS))

@@ -10,7 +10,7 @@ struct search_sum {
     struct observable value; /* the value searched for */
     uint64_t first_ms, last_ms, seen_times;
     enum tlp tlp;
-    struct value_verdict verdict; /* as the node told it */
+    struct value_verdict verdict; /* the verdict on the value searched for, as the node sent it */
     struct buf doubts;            /* a line of text for each author whose confidence is scaled down as unreliable */
 };
 
@@ -19,9 +19,10 @@ struct search_sum {
 struct search_sum *search_sum_new(struct observable value, const struct policy_score *terms);
 void search_sum_free(struct search_sum *sum);
 void search_sum_add(struct search_sum *sum, const struct answer *answer);
-/* Appends the summary that precedes the objects; with `explain`, also the score's terms. */
+/* Appends the summary of the value searched for, which is printed before its objects; with `explain`, also the terms of the formula
+   for its score. */
 void search_sum_put(struct search_sum *sum, bool explain, struct buf *out);
-/* The score and its terms as one JSON object on a line. */
+/* Appends the value's score and the terms of its formula, as one JSON object on a line. */
 void search_sum_json(struct search_sum *sum, struct buf *out);
 
 #endif

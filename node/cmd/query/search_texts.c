@@ -11,7 +11,7 @@
 
 #define SHOWN_MAX 1000 /* the most results shown; with more, the search words are too common */
 
-/* The kind that the value looks like. */
+/* Guesses the kind of observable (address, domain, hash ...) from the search text; OBSERVABLE_KIND_COUNT if no kind fits. */
 static enum observable_kind kind_of(const char *value) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
@@ -34,7 +34,7 @@ bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size
 /* True if the search text has several words that may be a first and a last name. A single word is not taken for a person. */
 static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->person.count > 1; }
 
-/* Does the object stand for a person or account that has the wanted name? */
+/* True if the object describes a person or an account, and has the name that is searched for. */
 static bool called_so(const struct person_wanted *wanted, const struct item *item) {
     static const char *const keys[] = {"name", "display_name"};
     struct jsontree tree;

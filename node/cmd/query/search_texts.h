@@ -9,15 +9,18 @@
 struct search_texts {
     struct client *client;
     const char *value;
-    bool read_objects;     /* also scan the texts of objects */
-    struct buf shown;      /* cursors of objects that were shown, 8 bytes each: those of the index come first */
-    size_t indexed;        /* how many of `shown` came from the index */
+    bool read_objects; /* also scan the texts of objects */
+    /* cursors of the objects that the search has shown, 8 bytes each: first those found through the index of values, then those
+       found by scanning texts */
+    struct buf shown;
+    /* how many of the objects in `shown` were found through the index of values, rather than by scanning texts */
+    size_t indexed;
     uint64_t found;        /* number of objects found only by scanning their text */
     uint64_t persons;      /* how many of the objects and requests found by their text mention a person of this name */
     uint64_t requests;     /* number of requests for information that mention the value */
-    bool others;           /* the value was taken out of a text whose other words are not searched */
+    bool others;           /* the search value was extracted from a longer argument, whose other words are not searched */
     bool more;             /* there are more results than are shown */
-    struct buf out, words; /* words: a line on the data that was not searched */
+    struct buf out, words; /* out: the output being built. words: a line that tells the user which data was not searched. */
 };
 
 /* True for a name or other word, for which texts are scanned by default. An address needs no scan: its index is complete. */
@@ -25,7 +28,7 @@ bool search_texts_wanted(const char *value);
 
 /* Searches the texts of objects, alerts and requests for the value, and prints the results. */
 enum outcome search_texts_run(struct search_texts *search) MUST_USE;
-/* Is the object among the first `count` that were shown? */
+/* True if the object with this cursor is among the first `count` objects that the search has shown. */
 bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size_t count);
 void search_texts_free(struct search_texts *search);
 

@@ -16,7 +16,7 @@ static void alert_words(struct buf *out, const struct answer *answer) {
     object_texts_line(out, answer, true, shown);
 }
 
-/* Formats one alert in full, starting with its conditions. */
+/* Formats one alert in full, starting with the conditions of use that its author set. */
 static void alert_whole(struct buf *out, const struct answer *answer) {
     static const char *const names[] = {"alert_kind", "about", "valid_until", "description"}, *const headings[] = {"kind", "about",
                                                                                                                    "until", "text"};

@@ -6,7 +6,8 @@
 #include "node/cmd/cli/command.h"
 
 enum outcome alert_list(const struct invocation *invocation) MUST_USE;
-enum outcome alert_show(const struct invocation *invocation) MUST_USE; /* notifies the author that a person has seen it */
+/* prints one alert in full, and notifies its author that a person has seen it */
+enum outcome alert_show(const struct invocation *invocation) MUST_USE;
 enum outcome alert_status(const struct invocation *invocation) MUST_USE;
 
 #endif

@@ -5,8 +5,9 @@
 
 #include "node/cmd/cli/client.h"
 
-/* Shows whose removal is contested in the group that the command names. A person at a terminal is asked and may refuse; a script
-   continues. */
+/* Called before a change to the group that the command names. Warns if one admin removed members while a concurrent change by
+   another admin did not, because the new change makes that removal permanent. A person at a terminal is asked whether to continue;
+   a script continues. */
 enum outcome group_conflict(const struct invocation *invocation) MUST_USE;
 
 #endif

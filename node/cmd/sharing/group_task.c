@@ -45,7 +45,8 @@ static void object_write(struct buf *out, const struct task *task, uint64_t now_
     json_out_object_end(&json);
 }
 
-/* The label: --tlp if given; otherwise TLP:AMBER, or the group's maximum if that is lower. */
+/* Chooses the TLP label of a group's task: --tlp if given; otherwise TLP:AMBER, or the strictest label that the group allows if
+   that is less strict. */
 static enum outcome label_find(const struct invocation *invocation, enum tlp *out) {
     struct buf document = {0};
     enum tlp most;

@@ -7,8 +7,9 @@
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/own_object.h"
 
-#define COPY_TYPE    "x-comity-request"
-#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS) /* the copy is kept this long after the request's deadline */
+#define COPY_TYPE "x-comity-request"
+/* the published copy of a request for information is kept this long after the request's deadline */
+#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS)
 
 static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
     static const char *const options[][2] = {

@@ -103,7 +103,8 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     return server_refuse(client, err, "cannot add another user (%s): at most %d", err_text(err), USERS_MAX);
 }
 
-/* The link replaces a forgotten passphrase. The old passphrase stays valid until the new one is set. */
+/* Makes a one-time link with which a user replaces a forgotten passphrase. The old passphrase stays valid until the new one is
+   set. */
 enum err accounts_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
@@ -154,7 +155,7 @@ static uint32_t sessions_open(struct engine *engine, const char *user) {
     return count;
 }
 
-/* The sessions of one user, or (null) of all users. */
+/* Returns a row for each open console session of `user`, or of all users if `user` is null. */
 static struct document_rows sessions_of(struct engine *engine, const char *user) {
     struct document_rows rows = {0};
     uint64_t now_ms = engine_wall_ms(engine);

@@ -5,7 +5,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/answer.h"
 
-/* Calls accounts_save, and notifies the agency's other nodes. */
+/* Saves the console's users to disk (accounts_save), and notifies the agency's other nodes of the change. */
 enum err accounts_keep(struct engine *engine) MUST_USE;
 
 #endif

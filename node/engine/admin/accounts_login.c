@@ -23,7 +23,7 @@ static enum err users_of(struct engine *engine, struct client *client, struct us
 static uint64_t key_of(const char *purpose, struct bytes text) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, purpose, text, bytes_of(NULL, 0));
-    return get_be64(hash) | 1; /* never 0, which stands for no key */
+    return get_be64(hash) | 1; /* set the low bit so that the rate-limit key is never 0, which means "no key" */
 }
 
 /* The key under which login attempts from this address are limited. For IPv6 it is the /64 network, since one host can use all its
@@ -55,7 +55,8 @@ static enum err answer(struct client *client, const struct frame *frame, struct 
     return OK;
 }
 
-/* A salt for an unknown name. It is the same at each request, and belongs to no user. */
+/* Derives a fake passphrase salt for a user name that does not exist. The salt is the same at each request, so it does not reveal
+   that there is no such user. */
 static void salt_of_nobody(const struct engine *engine, uint8_t out[static USERS_SALT_BYTES], struct bytes name) {
     uint8_t hash[HASH_BYTES], mark[8];
     put_be64(mark, store_id_mark(engine->store, name));

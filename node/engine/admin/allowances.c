@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define LOOK_MS 5000
-#define PARTS   32 /* usage is saved again when it has changed by 1/PARTS of the allowance */
+#define PARTS   32 /* a partner's usage is saved to the store again when it has changed by 1/PARTS of its allowance */
 
 static uint64_t work_limit_us(const struct engine *engine) { return engine->settings.allowance_time_ms * 1000; }
 
@@ -37,7 +37,8 @@ enum err allowances_load(struct engine *engine) {
         gossip_charge(engine->gossip, node_id, used);
     }
     buf_free(&record);
-    return err == ERR_MEMORY ? err : OK; /* without a readable record, all allowances start full */
+    /* if the saved usage cannot be read, carry on: every partner then starts with its daily allowances unused */
+    return err == ERR_MEMORY ? err : OK;
 }
 
 static uint64_t parts_of(uint64_t used, uint64_t per_day) { return used / (per_day / PARTS + 1); }
@@ -72,8 +73,8 @@ void allowances_work(struct engine *engine) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (now_ms < allowances_of(engine)->look_ms) return;
     allowances_of(engine)->look_ms = now_ms + LOOK_MS;
-    /* Recalls and expiry free disk space. Measure it again now only for nodes whose payloads were refused; for the others, it is
-       measured when their next data arrives. */
+    /* Recalls and expiry free disk space. Measure the disk usage again now only for nodes whose payloads were refused; the usage of
+       other nodes is measured when their next data arrives. */
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
         gossip_log_view(engine->gossip, i, &log);
         if (log.refused > 0) meter_stored(engine, log.node_id);
@@ -89,7 +90,8 @@ static const char *limit_reached(const struct engine *engine, const struct gossi
     if (account->work_spent) return "allowance.time";
     if (account->payloads_refused == 0) return "";
     const uint64_t stored = account->entry_bytes + account->payload_bytes + account->object_bytes;
-    /* Of the disk allowance and the payload quota, the one with less room left caused the refusal. */
+    /* The partner's payloads were refused either by its disk allowance or by its payload quota: report the limit that has less room
+       left. */
     const bool disk =
         engine->settings.allowance_disk_bytes + account->payload_bytes < engine->settings.payload_quota_bytes + stored;
     return disk ? "allowance.disk" : "payload_quota";

@@ -8,8 +8,9 @@
 #include <string.h>
 
 #define WEB_WARNING_MS (14 * NEWNODE_DAY_MS)
-/* A node's certificate with less time left is a day late for its renewal. The matter looks at this symptom, so it opens whatever
-   the cause is: no ops key, one that was replaced, a token without its PIN, a full chain, an unconfirmed clock. */
+/* If a node's certificate has less than this time left, its renewal is a day overdue and a matter opens. The matter depends only on
+   the time left, so it opens whatever the cause is: no ops key, an ops key that was replaced, a hardware token without its PIN, a
+   full chain, an unconfirmed clock. */
 #define OVERDUE_MS (NEWNODE_RENEW_MS - NEWNODE_DAY_MS)
 #define SILENT_MS  (PREKEY_ROTATE_MS + NEWNODE_DAY_MS)
 #define END_BYTES  48
@@ -79,7 +80,8 @@ static void sibling_tell(const struct matter_visitor *visitor, const struct agen
     visitor->visit(visitor->context, &matter);
 }
 
-/* A running node publishes a prekey at least every 14 days, so an older one means that it is down or cut off. */
+/* Reports a matter if another node of this agency seems to be down or cut off: its newest prekey is older than 14 days, although a
+   running node publishes one at least that often. */
 static void silence_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct agency_node *node) {
     const struct prekey *newest = gossip_prekey(engine->gossip, node->id);
     struct gossip_log_view log;

@@ -15,7 +15,8 @@
 
 #define ANSWER_MS 15000
 
-/* Reports which side is ahead. If this node is ahead, checks that the peer's signed head is part of the local log. */
+/* Returns a word that says whether this node or the peer has more entries of one log. If this node is ahead, also checks that the
+   peer's signed head is part of the local log. */
 static const char *state_of(struct engine *engine, const struct verified_row *row) {
     struct entry entry;
     bool verified;
@@ -53,7 +54,9 @@ static void put_row(struct engine *engine, struct buf *out, const struct verifie
 
 struct reasons {
     struct buf texts;
-    uint32_t count, against; /* `against`: how many of the reasons show that the two nodes' data differ */
+    /* count: number of messages in `texts`. against: how many of them show that the two nodes' data differ; the others only
+       inform. */
+    uint32_t count, against;
 };
 
 static void reason(struct reasons *reasons, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -92,8 +95,9 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }
 
-/* Collects the reasons why the two nodes do not hold the same data. A last note may say that the peer did not report everything; it
-   does not count as a difference, because scripts rely on the exit code. */
+/* Collects the reasons why this node and the peer do not hold the same data. The list may end with a note that the peer's report
+   was incomplete. That note is not counted as a difference, so that it does not change the exit code of `comity verify`, on which
+   scripts rely. */
 static void reasons_of(struct engine *engine, struct reasons *reasons, const char *peer, const struct action *action) {
     uint64_t there = action->verified.missing;
     int64_t ahead_ms = action->verified.clock_ahead_ms;

@@ -10,7 +10,8 @@ struct engine;
 
 /* A client's pending request for an erasure. */
 struct erasure_asked {
-    struct buf request; /* the encoded request, kept while it waits for another change of pages to finish */
+    /* the encoded erasure request, kept while it waits for another job that rewrites the store's pages to finish */
+    struct buf request;
 };
 CLIENT_STATE(erasure_asked);
 

@@ -1,4 +1,5 @@
-/* FRAME_ASK_GRANT: lists the grants with their origins, decides about suspended ones, and ends `two_persons`. */
+/* Handles FRAME_ASK_GRANT: lists the grants with their origins, takes a person's decision on suspended grants, and lifts the rule
+   that certain acts need two persons (`two_persons`). */
 #include "node/access/rights.h"
 #include "node/base/dir.h"
 #include "node/control/requests_node.h"
@@ -22,8 +23,9 @@ struct listed {
     struct bytes key, text;
     const struct origin *origin; /* who made the grant; null: unknown */
     uint64_t at_ms;
-    struct bytes id;      /* id of the grant's suspension; empty: it is not suspended */
-    struct bytes earlier; /* of a policy: the file that `text` replaces, or would replace */
+    struct bytes id; /* id of the grant's suspension; empty: it is not suspended */
+    /* if the grant is a change of the policy: the policy file before the change; `text` has the file after it */
+    struct bytes earlier;
 };
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
@@ -44,11 +46,13 @@ static void row_send(const struct engine *engine, struct client *client, const s
     buf_free(&document);
 }
 
-/* Sends a row for each change that widened the grant, and one without an origin if its creation is not among them. */
+/* Lists one grant of access for `comity grant list`: sends a row for each recorded change that widened it, with who made that
+   change. If no record shows who created the grant, also sends a row without an origin. */
 static void grant_send(const struct engine *engine, struct client *client, uint64_t kind, struct bytes key, struct bytes text) {
     struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text};
     struct origin_row row;
-    if (kind == ACCESS_PIN && partner_suspended(engine, key.data)) return; /* it has the row of its suspension */
+    /* skip a suspended partner: it is already listed among the suspended grants */
+    if (kind == ACCESS_PIN && partner_suspended(engine, key.data)) return;
     bool created = kind == ACCESS_LIMIT || (kind == ACCESS_POLICY && text.size == 0);
     for (size_t i = 0; (i = origin_next(engine, i, kind, key, &row)) != SIZE_MAX; i++) {
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
@@ -71,7 +75,9 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
     }
     struct buf policy = {0};
     enum err err = policy_here(&policy, engine);
-    if (err != OK) buf_put_text(&policy, "unreadable"); /* no valid policy, so no difference is claimed */
+    /* the current policy file cannot be read: use an invalid placeholder, so that the listed suspended grants show no comparison
+       with the current policy */
+    if (err != OK) buf_put_text(&policy, "unreadable");
     for (size_t i = 0; suspension_next(engine, &i, &line, &held); i++) {
         const struct bytes id = bytes_of(line.key.data, SUSPENSION_ID_BYTES);
         row_send(
@@ -88,8 +94,8 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
     return server_counts(client, client->tag, NULL, 0);
 }
 
-/* Answers only after the check for grants by stolen nodes, so that the list that `comity node revoke` prints shows the
-   suspensions. */
+/* Lists the grants. The reply waits until the grants made by stolen nodes have been checked and suspended, so that the list that
+   `comity node revoke` prints shows those suspensions. */
 enum err grants_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     suspensions_of(engine)->file_due = suspensions_of(engine)->awaited = true;
     server_later(client, frame->tag, list_go_on);

@@ -1,6 +1,6 @@
-/* The engine's side of the hook process: it stores that process's last report and forwards requests to it. No object passes through
-   here. A reload is requested from the parent, which reads the file itself, so nothing that the engine says about hooks can start a
-   program. */
+/* The engine's side of the hook process: the engine stores that process's last report and forwards clients' requests to it. No
+   object passes through here. To reload hooks.yaml, the engine asks the parent process, which reads the file itself; so a
+   compromised engine cannot name a program to start. */
 #include "node/control/requests_processes.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/hooks.h"
@@ -63,7 +63,8 @@ enum err hooks_ask_reload_all(struct engine *engine, struct client *client, cons
     return err;
 }
 
-/* False if the policy file has become invalid since it was checked; the client is told. */
+/* Reloads the policy after the hooks were reloaded. Returns false, and sends the client an error, if the policy file has become
+   invalid since it was checked. */
 static bool policy_follows(struct engine *engine) {
     struct hook_desk *desk = hook_desk_of(engine);
     char message[POLICY_FILE_ERROR_MAX];

@@ -10,7 +10,7 @@ struct engine;
 
 /* The state that the hook process has reported. */
 struct hook_desk {
-    struct buf document; /* the output of `comity hook list`; empty: there is no hook process */
+    struct buf document; /* the hook process's last report, which `comity hook list` prints; empty: there is no hook process */
     uint64_t count, failing;
     uint64_t number; /* sequence number of the last request that was forwarded to the hook process */
     /* The following fields describe the reload of hooks.yaml that is in progress. */
@@ -19,7 +19,8 @@ struct hook_desk {
     uint32_t reload_count; /* number of hooks in the new file */
     /* reload_waits: the reload waits for a new hook process; reload_fresh: that process has connected */
     bool reload_waits, reload_fresh;
-    /* with_policy: it is `comity reload`, which puts the policy file in force once the parent has accepted the hooks */
+    /* with_policy: the reload of hooks.yaml is part of `comity reload`, which also puts the policy file in force once the parent
+       process has accepted the hooks */
     bool with_policy, by_signal, policy_changed;
 };
 MODULE_STATE(hook_desk);

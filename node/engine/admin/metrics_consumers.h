@@ -8,7 +8,7 @@
 struct engine;
 
 #define METRICS_SUBSCRIPTIONS_MAX 64 /* at most this many subscriptions get metrics of their own */
-/* A subscription that is behind and was not read for this long counts as abandoned by its consumer. */
+/* A subscription that has unread objects and was not read for this long counts as abandoned by its consumer. */
 #define METRICS_STALE_MS (3600 * 1000u)
 
 void metrics_consumers(struct engine *engine, struct metrics *out);

@@ -32,7 +32,7 @@ static const char *what_to_do(enum reach reach) {
     }
 }
 
-/* Describes the result of the last connection attempt. */
+/* Explains why the link to a node is missing, from the result of the last attempt to connect to that node. */
 static void of_attempt(const struct engine *engine, const struct attempt *attempt, struct missing *out) {
     uint64_t ago_s = attempt->ended_ms ? (engine_monotonic_ms(engine) - attempt->ended_ms) / 1000 : 0;
     const char *text = attempt->reach != REACH_UNKNOWN ? reach_text(attempt->reach) : attempt->why;
@@ -47,8 +47,8 @@ static void of_attempt(const struct engine *engine, const struct attempt *attemp
 
 static bool told(const struct attempt *attempt) { return attempt && (attempt->reach != REACH_UNKNOWN || attempt->why[0]); }
 
-/* Expired certificates, at this node or at the peer: a link between the two then only delivers new certificates (PROTOCOL.md
-   6.1). */
+/* Explains a missing link by an expired certificate of this node or of the peer, if there is one. A link between the two then only
+   delivers new certificates (PROTOCOL.md 6.1). */
 static bool of_certificates(const struct agency_node *self, const struct agency_node *node, const struct attempt *attempt,
                             uint64_t now_ms, struct missing *out) {
     char date[MOMENT_TEXT_BYTES], more[200] = "";
@@ -109,7 +109,8 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
             "card`");
 }
 
-/* A revoked node is sent nothing, not even its revocation. It can only notice that nodes which once served it now refuse it. */
+/* Reports an open matter if this node may have been revoked. A revoked node is sent nothing, not even its revocation; it can only
+   notice that nodes which once served it now refuse it. */
 void missing_matters(const struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
@@ -139,7 +140,8 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
 
 /* --- for status --- */
 
-/* Should this node have a link to the peer? In a large mesh only if no other path carries the peer's log. */
+/* Should this node have a link to the peer? In a large mesh, a link is expected only if the peer's log does not reach this node
+   through another node. */
 static bool expected(const struct engine *engine, const struct gossip_peer_view *view, size_t count) {
     struct gossip_log_view log;
     if (view->revoked) return false;
@@ -182,7 +184,8 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all) {
 }
 
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    /* The longer answer for `comity status` counts objects of all labels, so only local Unix users (BY_LOGIN) get it. */
+    /* The flag `all` asks for every node that has no link. Without it, the reply (for `comity status`) also has counts of objects
+       of all labels. Only local Unix users (BY_LOGIN) may see those counts, so `all` is forced for everybody else. */
     const bool all = ((const struct ask_flag *)frame->record)->on || client->principal.role != BY_LOGIN;
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;

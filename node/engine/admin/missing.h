@@ -15,7 +15,8 @@ struct missing {
     char text[500];    /* why there is no link, for people; includes the remedy, if there is one */
 };
 
-/* Explains the missing link to a node in the core's list. The cause is "" for this node itself and for linked nodes. */
+/* Fills `out` with the reason why this node has no link to the node that `view` describes. The cause in `out` is "" if that node is
+   linked, or is this node itself. */
 void missing_link(const struct engine *engine, const struct gossip_peer_view *view, struct missing *out);
 
 /* Reports an open matter if this node has no link and is refused, as a revoked node is. */

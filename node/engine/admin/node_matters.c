@@ -57,7 +57,8 @@ static void problem(const struct matter_visitor *visitor, const char *which, uin
     tell(visitor, &matter);
 }
 
-/* Reports objects affected by a fork of this node's log. Only readers who may see all labels are told how many. */
+/* Reports an open matter if this node published objects after its log forked, since partners accept none of them. Only readers who
+   may see all labels are told how many objects. */
 static void forked(struct engine *engine, const struct matter_visitor *visitor) {
     const uint64_t count = forked_count(engine);
     struct matter matter = {.source = secrecy_of_agency()};
@@ -104,7 +105,7 @@ static void splits(const struct engine *engine, const struct matter_visitor *vis
     }
 }
 
-/* Partner nodes whose log has two different entries with the same number. */
+/* Reports open matters about partner nodes whose log has forked: it has two different entries with the same number. */
 static void forks(const struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
         struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
@@ -172,8 +173,8 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
 
 #define OWED_EXAMINED_MAX 1024
 
-/* Counts the undelivered objects that the matter's reader may see. Those beyond OWED_EXAMINED_MAX count only for readers who may
-   see everything. */
+/* Counts the objects that one agency has yet to receive and that the reader of the matter may see. At most OWED_EXAMINED_MAX
+   objects are examined; the rest count only for readers who may see everything. */
 static uint64_t owed_count(struct engine *engine, const struct matter_visitor *visitor, const struct spans *spans,
                            struct matter *matter) {
     uint64_t count = 0, examined = 0;
@@ -196,7 +197,7 @@ static void away(struct engine *engine, const struct matter_visitor *visitor, co
     char hex[17];
     if (!why && list->held != 0 && sealing_awaits_kem(engine, list->agency_id, list->held))
         why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
-    if (!why) return; /* the agency is reachable, so its objects are on their way */
+    if (!why) return; /* the agency is reachable, so the objects that it lacks are being sent and no matter is needed */
     const uint64_t count = owed_count(engine, visitor, &list->spans, &matter);
     if (count == 0) return;
     hex_encode(hex, bytes_of(list->agency_id, 8));

@@ -21,7 +21,7 @@
 
 #define RECALLS_MAX     50
 #define RECEIPTS_MAX    200 /* most receipts listed for one recall */
-#define ROWS_LOOKED_MAX 512 /* ledger rows read in one step */
+#define ROWS_LOOKED_MAX 512 /* most ledger rows read at a time when the console lists the ledger */
 #define ROWS_MAX        100
 
 /* --- groups --- */
@@ -61,7 +61,9 @@ struct recalled_block {
 struct recalls_found {
     struct engine *engine;
     const struct principal *principal;
-    uint64_t hidden; /* the most recent block found to be hidden from the client, to avoid checking it again; 0: none */
+    /* while listing recalls: the number of the last recalled block that the client may not see, so that this block is not checked
+       again; 0: none */
+    uint64_t hidden;
     struct recalled_block rows[RECALLS_MAX];
     size_t count;
 };
@@ -147,7 +149,8 @@ enum err office_ask_work(struct engine *engine, struct client *client, const str
 struct reading {
     struct engine *engine;
     struct bytes kind, by;
-    struct buf rows[ROWS_LOOKED_MAX]; /* the rows of one step, in order; rows that do not match the filter are empty */
+    /* the ledger rows that were read at one time for the console's list, in order; rows that do not match the filter are empty */
+    struct buf rows[ROWS_LOOKED_MAX];
     uint64_t from;
 };
 

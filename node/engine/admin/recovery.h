@@ -1,6 +1,6 @@
-/* recovery: the first steps of a node that was restored from a backup. Objects in the backup may have been recalled since. The node
-   shows no object and publishes nothing until a peer has reported the later events and the recalls are carried out. DIR/restored
-   marks such a directory and is removed when the recovery is complete. */
+/* recovery: the first steps of a node that was restored from a backup. Objects in the backup may have been recalled since the
+   backup was made. So the node shows no object and publishes nothing until a peer has told it what happened since, and the recalls
+   are carried out. The file DIR/restored marks a restored node, and is removed when the recovery is complete. */
 #ifndef NODE_RECOVERY_H
 #define NODE_RECOVERY_H
 
@@ -14,7 +14,9 @@ struct engine;
     "and remove its file \"restored\""
 
 void recovery_load(struct engine *engine);
-void recovery_opened(struct engine *engine); /* call once the stored logs are loaded */
+/* After a restore from a backup, records where the stored logs of this agency's other nodes end. Call once the stored logs are
+   loaded. */
+void recovery_opened(struct engine *engine);
 void recovery_tick(struct engine *engine, uint64_t monotonic_ms);
 
 #endif

@@ -21,7 +21,7 @@
 
 /* The policy file, read once, so that the settings and the hash in the ledger are of the same bytes. */
 struct reading {
-    struct buf text; /* empty: there is no file */
+    struct buf text; /* the text of the policy file; empty: there is no such file */
     struct policy_settings *settings;
 };
 
@@ -48,7 +48,8 @@ enum err reload_policy_check(const struct engine *engine, char message[static PO
     return err;
 }
 
-/* The running policy may differ from an unchanged file: a suspension narrows it, and a confirmation restores only the file. */
+/* Do two sets of policy settings differ? A reload needs this even if the policy file is unchanged: suspending a stolen node's
+   policy change narrows the running settings, and confirming that change restores only the file. */
 static bool settings_differ(const struct policy_settings *one, const struct policy_settings *other) {
     struct buf texts[2] = {0};
     yaml_table_print(&texts[0], policy_table(), one);
@@ -59,7 +60,7 @@ static bool settings_differ(const struct policy_settings *one, const struct poli
     return differ;
 }
 
-/* Takes the reading's settings. */
+/* Replaces the running policy with the settings that were read from the policy file. */
 static void settings_replace(struct engine *engine, struct reading *reading) {
     policy_file_free(&engine->policy);
     engine->policy = *reading->settings;
@@ -68,7 +69,8 @@ static void settings_replace(struct engine *engine, struct reading *reading) {
     two_persons_adopt(engine, bytes_of_buf(&reading->text), true);
 }
 
-/* Renews all that modules derive from the policy and keep. The rest of the engine asks the policy at each decision. */
+/* After a reload of the policy, recomputes the data that modules have derived from it and cached. The rest of the engine needs no
+   update, because it consults the policy at each decision. */
 static void derived_renew(struct engine *engine) {
     engine->facts_changes++;
     engine->recipients_changes++;
@@ -101,11 +103,12 @@ static void change_record(struct engine *engine, const struct client *client, bo
 enum err reload_policy(struct engine *engine, const struct client *client, bool by_signal, bool *changed,
                        char message[static POLICY_FILE_ERROR_MAX]) {
     struct reading reading;
-    /* As at a start: another node's file comes first, and comparisons with stored settings need all writes done. */
+    /* Before reloading the policy, do the same as at start-up: adopt a policy file that another node of the agency has sent, then
+       finish all pending writes, so that the new settings are compared with up-to-date stored ones. */
     policy_hear(engine);
     engine_settle(engine);
     enum err err = reading_make(&reading, engine, message);
-    /* An act that needs two persons goes on needing them, whatever the file says. */
+    /* A reload keeps the running list of acts that need confirmation by two persons, whatever the new policy file says. */
     if (err == OK) reading.settings->two_persons = engine->policy.two_persons;
     *changed =
         err == OK && (ledger_policy_set(engine, bytes_of_buf(&reading.text)) || settings_differ(&engine->policy, reading.settings));

@@ -11,7 +11,7 @@ struct engine;
 /* Is DIR/policy.yaml valid or absent? Otherwise `message` says why not. */
 enum err reload_policy_check(const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 
-/* Reads DIR/policy.yaml, and does for it all that a start of the node does. After an error the running policy is unchanged.
+/* Reloads DIR/policy.yaml and puts it in force, as a start of the node would. After an error the running policy is unchanged.
    `by_signal`: the client only passes on a SIGHUP, so it is not named as the origin of the change. */
 enum err reload_policy(struct engine *engine, const struct client *client, bool by_signal, bool *changed,
                        char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;

@@ -13,7 +13,8 @@
 #define LOOK_HOLDS_MS 250
 #define FOLDERS_MAX   32 /* that are searched, the nearest first */
 
-/* A file that only says in which hardware token the key lives is no key. One that cannot be read may be. */
+/* Does the file `name` in the node's directory hold a root key? A file that only names the hardware token with the key does not
+   count. An unreadable file counts, because it may hold the key. */
 static bool key_here(const char *dir, const char *name) {
     struct buf file = {0};
     const enum err err = dir_read(&file, dir, name, KEYFILE_BYTES_MAX);

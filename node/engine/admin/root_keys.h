@@ -6,9 +6,10 @@
 #include "node/control/matter.h"
 #include "node/engine/runtime/state.h"
 
-/* The last look at the directory. Matters are collected often, so a look holds for a moment. */
+/* The cached result of checking whether both root keys are in the node's directory. Matters are collected often, so the result is
+   reused for a moment. */
 struct root_keys {
-    uint64_t until_ms;                   /* monotonic */
+    uint64_t until_ms;                   /* monotonic time until which the cached check for root keys is valid */
     char paths[2][MATTER_COMMAND_BYTES]; /* of the root key and the next one, from the node's directory; "": not there */
 };
 MODULE_STATE(root_keys);

@@ -19,17 +19,20 @@
 
 SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UINT(type), BIN(body));
 
-/* The names of the acts in `two_persons` in the policy file. Proposing an agreement also signs it. */
+/* Maps each request that can need a second person to the name of its act in the policy file's setting `two_persons`. Proposing an
+   agreement counts as signing it. */
 static const struct {
     const char *word, *request;
 } ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},         {"close", "group close"}, {"erase", "erase"},
             {"erase", "nodes erase"},      {"erase", "erase for another node"}};
 
-/* The acts of `two_persons` because of which this request waits, with commas between; empty: it does not wait. */
+/* The policy's setting `two_persons` lists the acts, such as "erase", that need a second person's approval. Returns those of them
+   that this request concerns, separated by commas; empty: the request need not wait for approval. */
 static struct bytes acts_of(const struct engine *engine, const struct request *request, struct bytes body) {
     struct ask_named asked;
     struct bytes acts = bytes_of_text("");
-    /* Lifting the rule for some acts needs two persons too. Any other list is refused by the request's own function. */
+    /* The request "grant one-person" lifts the two-person rule for a list of acts, and so needs two persons itself. If the rule is
+       not in force for that list, the request's handler refuses it. */
     if (strcmp(request->name, "grant one-person") == 0 && ask_named_read(&asked, body)) acts = asked.name;
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
         if (strcmp(request->name, ACTS[i].request) == 0) acts = bytes_of_text(ACTS[i].word);
@@ -55,7 +58,7 @@ static bool count_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Stores the act under a new number. */
+/* Stores an act that waits for a second person's confirmation, and writes the new number that identifies the act to `number`. */
 static enum err act_keep(struct engine *engine, const struct waiting_act *act, char number[static 17]) {
     uint8_t random[8];
     char key[STORE_META_KEY_BYTES_MAX + 1];
@@ -108,7 +111,8 @@ static void value_hash(uint8_t out[static HASH_BYTES], struct bytes value) {
     hash_of(out, "comity-second-person", value, bytes_of(NULL, 0));
 }
 
-/* True if the request asks the other nodes to erase the value that was just confirmed here. */
+/* True if the request asks the agency's other nodes to erase the same value whose erasure a second person has just confirmed at
+   this node. */
 static bool confirmed_here(const struct client *client, const struct request *request, struct bytes body) {
     uint8_t hash[HASH_BYTES];
     struct ask_noted asked;
@@ -152,7 +156,8 @@ enum err second_person_for_node(struct engine *engine, struct store_batch *batch
     char number[17], key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf body = {0}, value = {0};
     snprintf(act.by, sizeof act.by, "node %.*s", (int)asked->by.size, (const char *)asked->by.data);
-    /* derive the number from the request's id, so that a request that arrives twice makes one act */
+    /* derive the number of the act that waits for confirmation from the request's id, so that a request that arrives twice is
+       stored only once */
     hex_encode(number, bytes_of(asked->id, 8));
     snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
     enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
@@ -247,8 +252,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
 
 /* --- reasons for viewing data --- */
 
-/* Does the request show data that may need a reason for viewing? Listing requests for information does, since they can name
-   persons. */
+/* Does the request show data for which the policy may require the user to give a reason? Listing requests for information does,
+   since they can name persons. */
 static bool shows(const struct request *request) {
     return (request->flags & REQUEST_SHOWS) || strcmp(request->name, "request list") == 0 ||
            strcmp(request->name, "request show") == 0;
@@ -264,7 +269,8 @@ enum err second_person_reason(struct client *client, const struct policy_setting
 
 /* --- matters --- */
 
-/* The subject of an erasure is read from the request body, because no ledger row may contain it. */
+/* Writes the description of an erasure that waits for a second person. The subject to erase is read from the stored request's body,
+   because no ledger row may contain it. */
 static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiting_act *act) {
     struct bytes value, reason;
     if (!act_erases(&value, &reason, act)) return;
@@ -278,10 +284,12 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
     struct waiting_act act;
     if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
     if (act.type == FRAME_ASK_ERASE || act.type == FRAME_ASK_ERASE_FOR_NODE) {
-        matter.source = secrecy_unknown(); /* the subject may be in objects of any label */
+        /* the subject to erase may occur in objects of any label, so only readers who may see everything get this matter */
+        matter.source = secrecy_unknown();
         erase_words(act.about, &act);
     }
-    if (act.type == FRAME_ASK_GROUP) matter.source.any_group = true; /* the act names a group */
+    /* the waiting act names a group, so only readers who may see all groups get this matter */
+    if (act.type == FRAME_ASK_GROUP) matter.source.any_group = true;
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));

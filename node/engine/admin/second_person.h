@@ -16,12 +16,14 @@ struct waiting_act {
     char name[64];                 /* the request's name, such as "group close" */
     char about[REQUEST_ABOUT_BYTES];
     uint64_t at_ms;
-    uint64_t type; /* the request's enum frame_type; `body` is its encoded body */
+    /* the type (enum frame_type) of the request that waits for a second person's approval; `body` is its encoded body */
+    uint64_t type;
     struct bytes body;
 };
 SCHEMA_FOR(waiting_act);
 
-/* ERR_DENIED: this request needs a second person and was stored; the client is told how to proceed. */
+/* Checks whether the request needs confirmation by a second person. ERR_DENIED: it does; the request was stored to wait for that
+   person, and the client is told how to proceed. */
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) MUST_USE;
 
@@ -30,13 +32,14 @@ struct ask_erase_for_node;
 struct store_batch;
 enum err second_person_for_node(struct engine *engine, struct store_batch *batch, const struct ask_erase_for_node *asked) MUST_USE;
 
-/* Confirms a waiting act, cancels it (["refuse", id]) or reads it (["act", id]). If *confirmed is set, the act is in `out` (a view
-   into `kept`) and was deleted from the store, and the caller must now carry it out for this client. Otherwise the client has
-   received its reply. */
+/* Handles a request to confirm an act that waits for a second person, to cancel it (["refuse", id]) or to read it (["act", id]). If
+   *confirmed is set, the act is in `out` (a view into `kept`) and was deleted from the store, and the caller must now carry it out
+   for this client. Otherwise the client has received its reply. */
 enum err second_person_confirms(struct engine *engine, struct client *client, const struct frame *frame, struct waiting_act *out,
                                 struct buf *kept, bool *confirmed) MUST_USE;
 
-/* ERR_DENIED: `reason_for_looking` in the policy file requires a reason, and the client gave none. */
+/* Checks that the client gave a reason for viewing data. ERR_DENIED: `reason_for_looking` in the policy file requires a reason for
+   this request, and the client gave none. */
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) MUST_USE;
 
 /* Reports an open matter for each act that waits for a second person. */

@@ -15,25 +15,29 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_SPANS       4
-#define STEP_VALUES      64
-#define STEP_WORK        (128 * 1024) /* see verdict_witness */
-#define CLAIM_WORK       16           /* the cost of one claim in a pass, in the same unit */
-#define LONG_CURSORS     20000        /* so many claims are weighed only once the node knows which ids occur once */
+#define STEP_SPANS  4
+#define STEP_VALUES 64
+#define STEP_WORK   (128 * 1024) /* see verdict_witness */
+#define CLAIM_WORK  16           /* the cost of one claim in a pass, in the same unit */
+/* a blocklist that is more than this many items behind waits for the background scan of object ids (versions.h), which saves an
+   index look-up for most indicators */
+#define LONG_CURSORS     20000
 #define DOUBTS_BYTES_MIN (64 * 1024)
-#define UNUSED_MS        (48ull * 3600 * 1000) /* after which a list's memory is freed */
+#define UNUSED_MS        (48ull * 3600 * 1000) /* a blocklist that nobody has requested for this long is freed */
 #define TURNS_MAX        5
 
 /* --- values to decide again --- */
 
-/* They may be values that were erased. */
+/* Empties the queue of values whose verdicts must be decided again. Wipes its memory, because it may hold values that were erased
+   from the store. */
 static void doubts_clear(struct doubts *doubts) {
     if (doubts->values.size > 0) sodium_memzero(doubts->values.data, doubts->values.size);
     buf_free(&doubts->values);
     *doubts = (struct doubts){0};
 }
 
-/* Deciding one value costs as much as weighing some dozen claims, so a pass is cheaper for many. */
+/* If too many values are queued for a new verdict, drops the queue and marks the whole blocklist for rebuilding. That is cheaper,
+   because deciding one value costs as much as checking some dozen indicators in a rebuild. */
 static void doubts_bound(const struct engine *engine, struct doubts *doubts) {
     if (!doubts->all && !doubts->values.failed && doubts->values.size <= DOUBTS_BYTES_MIN + claims_end(engine) / 2) return;
     doubts_clear(doubts);
@@ -42,7 +46,8 @@ static void doubts_bound(const struct engine *engine, struct doubts *doubts) {
 
 static void doubt(const struct engine *engine, struct doubts *doubts, struct observable value, bool overrules) {
     const bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
-    /* The index does not find the addresses inside a network. */
+    /* If a whole network is called benign or revoked, rebuild the whole blocklist: the index cannot list the stored addresses
+       inside a network. */
     doubts->all |= overrules && address && value.value.data[value.value.size - 1] < 8 * (value.value.size - 1);
     if (!doubts->all) {
         buf_put_u8(&doubts->values, (uint8_t)value.kind);
@@ -104,7 +109,8 @@ static void earlier(uint64_t *so_far_ms, uint64_t time_ms) {
     if (time_ms != 0 && (*so_far_ms == 0 || time_ms < *so_far_ms)) *so_far_ms = time_ms;
 }
 
-/* The times at which the verdict on the current indicator may change by itself; 0: none. */
+/* Writes the times at which the verdict on the indicator in `claims` can change through the clock alone: the start and end of its
+   validity, its expiry here, and the start and end of its IEP marking. 0 stands for no such time. */
 static void turns_of_claim(const struct engine *engine, const struct claims *claims, uint64_t out[static TURNS_MAX]) {
     struct marks marks;
     const struct item *item = &claims->view.item;
@@ -140,7 +146,8 @@ static void claim_doubt(const struct engine *engine, struct blocklist *list, con
         doubt(engine, &list->doubts, claims->view.item.observables[i], claims->claim.says[i] & CLAIM_OVERRULES);
 }
 
-/* Doubts the values of the span's indicators that have come into force or ended. */
+/* Finds the indicators in one span (a fixed range of store positions) that have come into force or ended by `now_ms`, and queues
+   their values for a new verdict. */
 static enum err span_turn(struct engine *engine, struct blocklist *list, size_t span, uint64_t now_ms) {
     struct claims *claims = &blocklists_of(engine)->claims;
     const uint64_t since_ms = list->turns_ms[span], end = (span + 1) * STORE_SPAN_CURSORS - 1;
@@ -182,7 +189,8 @@ static bool claim_weigh(struct verdict_reader *reader, struct blocklist *list, s
     struct engine *engine = reader->engine;
     const struct item *item = &claims->view.item;
     if (!turns_note(engine, list, claims, reader->seen.context.now_ms)) return false;
-    /* A report that does not block may still be the second source of one that waits. */
+    /* If the policy blocks only values that several agencies report (min_sources), queue this indicator's values for a new verdict:
+       even if the indicator does not block by itself, it may be the second source that a quarantined report waits for. */
     if (!list->passing && quarantine_min_sources(engine) > 1) claim_doubt(engine, list, claims);
     if (!(reader->labels >> item->tlp & 1) || !claims_stands(claims, engine)) return true;
     if (!verdict_weigh(reader, &claims->view, &claims->claim, reasons)) return true;
@@ -214,14 +222,15 @@ static enum err claims_weigh(struct verdict_reader *reader, struct blocklist *li
 /* --- keeping a list current --- */
 
 static uint64_t terms_now(const struct engine *engine) {
-    /* A change counts at once, before its fence is written. */
+    /* A change of the never-block lists or the quarantine takes effect at once, even before the fence (the record that announces it
+       to consumers) is written. */
     const unsigned pending = (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
     return (overrules_other_fence(engine) << 2 | pending) ^ get_be64(ledger_of(engine)->policy_hash);
 }
 
 static uint64_t conditions_now(struct engine *engine) {
     struct policy_facts facts;
-    uint64_t passed = 0; /* starts and ends of groups */
+    uint64_t passed = 0; /* how many start and end times of groups have passed; the count changes whenever a group starts or ends */
     policy_context_fill(&facts, engine, POLICY_BLOCKING, NULL);
     for (size_t i = 0; i < facts.reader.group_count; i++) {
         passed += facts.reader.groups[i].starts_ms <= facts.context.now_ms;
@@ -264,7 +273,8 @@ enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct
     struct verdict_reader reader;
     if (!overrules_reach(engine, goal.cursor)) return ERR_BUSY;
     doubts_hand_out(engine);
-    const bool may_pass = list->passes == goal.passes; /* one pass that began after the request is enough for it */
+    /* a request starts at most one rebuild of the blocklist: any rebuild that began after the request arrived is recent enough */
+    const bool may_pass = list->passes == goal.passes;
     if (!list->passing && may_pass && needs_pass(engine, list)) pass_begin(engine, list);
     if (list->at + LONG_CURSORS < goal.cursor) versions_begin(engine);
     if (list->at + LONG_CURSORS < goal.cursor && versions_busy(engine)) return ERR_BUSY;
@@ -323,7 +333,8 @@ void blocklist_leave(struct engine *engine, struct blocklist *list) {
     list->used_ms = engine_monotonic_ms(engine);
 }
 
-/* Decides doubted values without waiting for a request, so that erased ones do not stay in memory. Passes wait for a request. */
+/* Updates the blocklists in the background: decides the values that are queued for a new verdict, so that erased values do not stay
+   in memory. A full rebuild of a list waits until the list is requested. */
 void blocklists_work(struct engine *engine) {
     struct blocklists *all = blocklists_of(engine);
     bool any = false;

@@ -12,55 +12,66 @@
 #include "node/engine/runtime/principal.h"
 #include "node/engine/runtime/state.h"
 
-#define BLOCKLISTS_MAX 32 /* the list that was unused for longest makes room */
+#define BLOCKLISTS_MAX 32 /* most blocklists in memory; a further one replaces the list that was unused for longest */
 
-/* Values that have to be decided again. */
+/* A queue of values whose verdicts may have changed, so that it must be decided again whether they belong on a blocklist. */
 struct doubts {
-    struct buf values; /* for each: kind 1, length 2, the value */
-    size_t done;       /* bytes of `values` that were decided */
+    struct buf values; /* the values that need a new verdict, each as kind (1 byte), length (2 bytes) and value */
+    size_t done;       /* how many bytes at the start of the queue `values` have already got their new verdicts */
     size_t work;       /* what deciding them has cost (verdict_witness) */
-    bool all;          /* too many to keep, or unknown ones: all claims have to be weighed */
+    /* the blocklist must be rebuilt from all indicators, because the values that need a new verdict are too many or unknown */
+    bool all;
 };
 
 struct blocklist {
     struct principal rights;
     struct blockset set;
-    uint64_t at; /* the claims up to this cursor are in the set */
-    /* A pass over all claims is under way, and its result will replace the set. `passes` counts those that began. */
+    uint64_t at; /* the blocklist reflects the stored indicators up to this store position */
+    /* True while the blocklist is being rebuilt from all stored indicators. `passes` counts the rebuilds that have begun. */
     bool passing;
     uint64_t passes;
-    /* The state of all else that verdicts depend on, when the last pass began. `conditions` counts only if `conditional`
-       (verdict_reader). */
+    /* Fingerprints taken when the blocklist's last rebuild began; a change triggers another rebuild. `terms` covers the policy, the
+       never-block lists and the quarantine. `conditions` covers groups, agreements and permissions, and is compared only if a
+       verdict depended on those (`conditional`). */
     uint64_t terms, conditions;
     bool conditional;
     struct doubts doubts;
-    /* For each span of cursors, the next wall time at which one of its indicators comes into force or ends; 0: never. */
+    /* For each span of STORE_SPAN_CURSORS store positions, the next wall time at which an indicator stored there comes into force
+       or ends; 0: never. */
     uint64_t *turns_ms;
     size_t span_count;
-    uint64_t turn_ms, looked_ms; /* the earliest of them; the wall time of the last look */
-    unsigned users, senders;     /* replies under way, and those of them that are sending */
-    uint64_t used_ms, sent_ms;   /* monotonic times of the last request, and of the last values sent */
+    /* turn_ms: the next time at which any indicator comes into force or ends (0: never); looked_ms: when the list was last
+       refreshed, to detect a clock that is set back (both wall clock) */
+    uint64_t turn_ms, looked_ms;
+    /* users: replies in progress that use this blocklist; senders: how many of these replies are sending values now */
+    unsigned users, senders;
+    /* monotonic times at which this blocklist was last requested, and at which its values were last sent to a client */
+    uint64_t used_ms, sent_ms;
 };
 
 struct blocklists {
-    struct blocklist *lists[BLOCKLISTS_MAX]; /* null: free */
-    struct doubts coming;                    /* of all lists, once the removal that is being written is on disk */
+    struct blocklist *lists[BLOCKLISTS_MAX]; /* the blocklists in memory, one for each set of access rights; null: a free slot */
+    /* values that need a new verdict in every blocklist; handed to the lists once no removal of objects is being written to disk */
+    struct doubts coming;
     struct claims claims;
 };
 MODULE_STATE(blocklists);
 
-/* The list for the principal's labels and groups. Call blocklist_leave after use. ERR_MEMORY; ERR_BUSY: all lists are in use. */
+/* Finds or creates the blocklist for the principal's labels and groups. Call blocklist_leave after use. ERR_MEMORY; ERR_BUSY: there
+   is no room for a new list, because all lists are in use. */
 enum err blocklist_enter(struct engine *engine, const struct principal *principal, struct blocklist **out) MUST_USE;
 void blocklist_leave(struct engine *engine, struct blocklist *list);
 
-/* How current a list has to be: as of a moment, so that a busy node cannot keep a request waiting. */
+/* How up to date a blocklist must be to answer a request. The goal is fixed when the request arrives, so that a steady stream of
+   new objects cannot keep the request waiting. */
 struct blocklist_goal {
     uint64_t cursor, passes;
 };
 struct blocklist_goal blocklist_goal(const struct engine *engine, const struct blocklist *list);
-/* True if the list needs no work. */
+/* True if the blocklist is up to date, so that blocklist_refresh has nothing to do. */
 bool blocklist_current(struct engine *engine, struct blocklist *list);
-/* Works on the list for a few milliseconds. OK: it has reached the goal. ERR_BUSY: call again. ERR_IO, ERR_CORRUPT, ERR_MEMORY. */
+/* Updates the blocklist for a few milliseconds. OK: the list is as up to date as `goal` demands. ERR_BUSY: call again. ERR_IO,
+   ERR_CORRUPT, ERR_MEMORY. */
 enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) MUST_USE;
 
 void blocklists_work(struct engine *engine);

@@ -11,7 +11,7 @@ void blockset_free(struct blockset *set) {
     *set = (struct blockset){0};
 }
 
-/* The slot with this key, or the free one where it belongs. */
+/* Returns the hash table's slot that holds this key, or else the free slot into which the key would go. */
 static struct blockset_value *slot_of(const struct blockset *set, uint64_t key) {
     size_t at = key & (set->capacity - 1);
     while (set->slots[at].key != 0 && set->slots[at].key != key) at = (at + 1) & (set->capacity - 1);
@@ -32,7 +32,8 @@ static bool room(struct blockset *set) {
     return true;
 }
 
-/* Without memory all changes are forgotten, and consumers start again. */
+/* Appends an addition or removal of a value to the set's history of changes. If memory runs out, the whole history is dropped, and
+   consumers must fetch the whole set again. */
 static void change_note(struct blockset *set, struct blockset_value change) {
     if (!set->recording) return;
     if (set->change_count == BLOCKSET_CHANGES_MAX) {
@@ -72,7 +73,8 @@ void blockset_remove(struct blockset *set, uint64_t key) {
     set->count--;
     set->sums[set->slots[hole].kind] -= key;
     change_note(set, (struct blockset_value){.key = key, .kind = set->slots[hole].kind});
-    /* Later slots of the run move up, unless that would put them before their home. */
+    /* Deletion with linear probing: move the following entries back into the hole, unless that would put an entry before the slot
+       that its key hashes to. */
     for (size_t at = (hole + 1) & mask; set->slots[at].key != 0; at = (at + 1) & mask) {
         if (((at - set->slots[at].key) & mask) < ((at - hole) & mask)) continue;
         set->slots[hole] = set->slots[at];
@@ -106,7 +108,8 @@ static int by_cursor(const void *a, const void *b) {
     return x->cursor == y->cursor ? by_key(a, b) : x->cursor < y->cursor ? -1 : 1;
 }
 
-/* Keeps one change for each key that changed an odd number of times, with its present cursor. Returns how many are left. */
+/* Reduces a list of changes to the set of blocked values to their net effect: an addition and a removal of the same value cancel
+   out. A remaining addition gets the cursor that the set now records for its value. Returns how many changes are left. */
 static size_t changes_net(const struct blockset *set, struct blockset_value *changes, size_t count) {
     size_t kept = 0;
     qsort(changes, count, sizeof *changes, by_key);

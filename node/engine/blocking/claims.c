@@ -10,7 +10,9 @@
 
 #include <string.h>
 
-#define ROWS_BYTES_MAX (4 * 1024 * 1024) /* a span with more is read in several passes, and has no summary */
+/* size limit of the summary of the indicators in one span of store positions; a larger span gets no stored summary and is read from
+   its pages in parts */
+#define ROWS_BYTES_MAX (4 * 1024 * 1024)
 
 SCHEMA(claim_row, UINT(cursor), BIN(page), UINT(tlp, 0, TLP_RED), BOOL(passed_on), UINT(modified_ms), UINT(valid_until_ms),
        UINT(from_ms), UINT(until_ms), BIN(id, 0, ITEM_ID_BYTES_MAX), BIN(marks), BIN(values));
@@ -23,7 +25,8 @@ static uint8_t value_says(const struct blockable *blockable, enum verdict_reason
     switch (text) {
     case VERDICT_REPORTED: return alone ? VERDICT_REPORTED : VERDICT_MENTIONED;
     case VERDICT_BENIGN: return alone ? VERDICT_BENIGN | CLAIM_OVERRULES : VERDICT_MENTIONED;
-    /* Who revokes a benign verdict does not say that the value is harmless. */
+    /* A revocation may cancel other reports of the value, unless the revoked indicator had called the value benign: revoking that
+       does not say that the value is harmless. */
     case VERDICT_REVOKED: return alone && !blockable->harmless ? VERDICT_REVOKED | CLAIM_OVERRULES : VERDICT_REVOKED;
     case VERDICT_PATTERN: return VERDICT_MENTIONED;
     default: return (uint8_t)text;
@@ -31,7 +34,7 @@ static uint8_t value_says(const struct blockable *blockable, enum verdict_reason
 }
 
 void claim_read(struct claim *out, const struct item *item) {
-    static struct web_facts_reader *reader; /* made once, and never freed */
+    static struct web_facts_reader *reader; /* the parser of indicators' JSON; created on first use, and never freed */
     struct web_facts facts;
     out->from_ms = 0;
     out->until_ms = 0;
@@ -61,7 +64,8 @@ enum err object_copy_at(struct engine *engine, struct object_view *out, struct b
 uint64_t claim_key(const struct engine *engine, struct observable value) {
     uint8_t text[2 + ITEM_VALUE_BYTES_MAX];
     const size_t size = value.value.size < ITEM_VALUE_BYTES_MAX ? value.value.size : ITEM_VALUE_BYTES_MAX;
-    text[0] = 0xff; /* no object's id begins with this byte */
+    /* prefix the value with a byte that begins no object's id, so that hashes of values and of ids cannot coincide */
+    text[0] = 0xff;
     text[1] = (uint8_t)value.kind;
     if (size > 0) memcpy(text + 2, value.value.data, size);
     const uint64_t key = store_id_mark(engine->store, bytes_of(text, 2 + size));
@@ -70,7 +74,8 @@ uint64_t claim_key(const struct engine *engine, struct observable value) {
 
 /* --- from pages to rows --- */
 
-/* `page` is the encoded head; it is emptied once a row has carried it. */
+/* If the item is an indicator, appends a row for it to claims->rows, the summary of what stored indicators say about their values.
+   `page` is the encoded header of the item's page; it is emptied after use, so that only a page's first row carries the header. */
 static void row_put(struct claims *claims, uint64_t cursor, struct bytes encoded, struct buf *page) {
     struct item outer, original;
     struct share_facts facts;
@@ -111,7 +116,8 @@ static void page_put(struct claims *claims, const struct page *page, uint64_t af
     buf_free(&head);
 }
 
-/* Makes the rows of the items after `after`, up to claims->last. *whole is cleared if some are missing. */
+/* Builds the summary rows of the indicators at the store positions after `after`, up to claims->last, from their pages. Clears
+   *whole if rows are missing, because a page is damaged or the size limit was reached. */
 static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t after, bool *whole) {
     struct page page;
     buf_clear(&claims->rows);
@@ -132,13 +138,15 @@ static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t
     return buf_result(&claims->rows);
 }
 
-/* Fills claims->rows from the span's summary, or from its pages. */
+/* Fills claims->rows with the indicators of one span of store positions: from the span's stored summary or, if there is none, from
+   its pages. */
 static enum err rows_read(struct claims *claims, struct engine *engine, uint64_t span) {
     bool whole = claims->last == (span + 1) * STORE_SPAN_CURSORS - 1;
     buf_clear(&claims->rows);
     const bool stored = whole && store_summary(engine->store, span, &claims->rows) == OK;
     if (stored && claims->rows.size > 0 && claims->rows.data[0] == CLAIMS_VERSION) return OK;
-    /* While a removal is on its way to the disk, the pages still show what it erases. */
+    /* Do not store the summary of these indicators while a removal of objects is being written: the pages still contain the removed
+       objects, so the summary would preserve erased data. */
     whole = whole && !recalls_of(engine)->writing && !engine->room.full;
     const uint64_t before_span = span > 0 ? span * STORE_SPAN_CURSORS - 1 : 0;
     const enum err err = rows_make(claims, engine, whole ? before_span : claims->after, &whole);

@@ -1,53 +1,64 @@
-/* claims: what each stored indicator says about its values, read from its JSON once and kept without the text.
-
-   The claims of each span of cursors are one summary in the store (store_summary): sealed, erased whenever a page of the span
-   changes, and made again from the pages when it is missing. A summary depends on the pages alone. The policy, the lists and the
-   clock are applied when it is read, so their changes cost no writing. */
+/* claims: a *claim* is what one stored indicator says about its values, such as reported, benign or revoked. It is read from the
+   indicator's JSON once and kept without the text. The claims of each span of store positions form one summary in the store
+   (store_summary). A summary is sealed, is erased whenever a page of the span changes, and is made again from the pages when it is
+   missing. It depends on the pages alone. The policy, the never-block lists and the clock are applied when a summary is read, so
+   changes to those need no writes. */
 #ifndef NODE_CLAIMS_H
 #define NODE_CLAIMS_H
 
 #include "gossip/codec/schema.h"
 #include "node/engine/objects/object.h"
 
-#define CLAIMS_VERSION  1    /* summaries of another version are made again: raise it when claim_read changes its answers */
-#define CLAIM_OVERRULES 0x80 /* flag in claim.says: the value is called benign or revoked, which may cancel other reports */
+/* version of the stored summaries of indicators; summaries of another version are rebuilt, so raise it when the results of
+   claim_read change */
+#define CLAIMS_VERSION 1
+/* flag in claim.says: the indicator calls the value benign or revokes it, which may cancel other reports of that value */
+#define CLAIM_OVERRULES 0x80
 
 struct claim {
-    enum verdict_reason text;           /* of the object as a whole (verdict_of_text) */
-    uint64_t from_ms, until_ms;         /* the period in which it is in force; until_ms 0: no end */
-    uint8_t says[ITEM_OBSERVABLES_MAX]; /* for each of the item's values: an enum verdict_reason, and CLAIM_OVERRULES */
+    /* what the indicator's JSON text says about its values in general, such as that they are malicious, benign or revoked
+       (verdict_of_text) */
+    enum verdict_reason text;
+    uint64_t from_ms, until_ms; /* the period in which the indicator is valid; until_ms 0: it has no end */
+    /* what the indicator says about each of its values: an enum verdict_reason, possibly with the flag CLAIM_OVERRULES */
+    uint8_t says[ITEM_OBSERVABLES_MAX];
 };
 
 static inline bool claim_possible(const struct item *item) { return bytes_equal_text(item->type, "indicator"); }
 static inline enum verdict_reason claim_says(const struct claim *claim, size_t index) {
     return (enum verdict_reason)(claim->says[index] & ~CLAIM_OVERRULES);
 }
-/* May the claim on this value cancel other reports? Of revocations, only this agency's own may. */
+/* True if the indicator's claim about its value number `index` can cancel other reports of that value. A claim that the value is
+   benign can. A revocation can only if this agency wrote the indicator (`own`). */
 static inline bool claim_overrules(const struct claim *claim, size_t index, bool own) {
     return (claim->says[index] & CLAIM_OVERRULES) && (own || claim_says(claim, index) == VERDICT_BENIGN);
 }
-/* Reads the claim of any object; only an indicator's text is parsed. */
+/* Reads what an object says about each of its values. Only an indicator's JSON is parsed; the values of any other object count as
+   merely mentioned. */
 void claim_read(struct claim *out, const struct item *item);
 
-/* One indicator in a summary. */
+/* One row of a stored summary of indicators: the fields of one indicator that verdicts need, without its JSON text. */
 struct claim_row {
     uint64_t cursor;
-    struct bytes page; /* a struct claim_page; empty: the same as in the row before */
+    /* the encoded header (claim_page) of the page that holds the indicator; empty: the same page as in the previous row */
+    struct bytes page;
     enum tlp tlp;
-    bool passed_on; /* another agency re-shared it, so its page has to be read to check the proof */
+    bool passed_on; /* another agency re-shared the indicator, so its page has to be read to check the author's proof */
     uint64_t modified_ms, valid_until_ms, from_ms, until_ms;
     struct bytes id, marks;
-    struct bytes values; /* for each: kind 1, claim.says 1, length 2, the value */
+    /* the indicator's values, each as kind (1 byte), what the indicator says about it (1 byte, as in claim.says), length (2 bytes)
+       and value */
+    struct bytes values;
 };
 SCHEMA_FOR(claim_row);
 /* The members of a struct page_head that the policy and the quarantine read. */
 SCHEMA_AS(claim_page, page_head);
 
-/* A pass over the indicators of one span. Zero-initialise it; release it with claims_free. */
+/* An iterator over the stored indicators in one span of store positions. Zero-initialise it; release it with claims_free. */
 struct claims {
-    uint64_t after, last; /* the pass covers the cursors after `after`, up to `last` */
-    /* The current indicator. It has no text, and points into this struct, so reading pages does not invalidate it. Of a
-       re-shared one only the cursor, id and values are valid before claims_stands. */
+    uint64_t after, last; /* the iteration covers the store positions after `after`, up to and including `last` */
+    /* The iterator's current indicator, without its JSON text. The view points into this struct, so reading store pages does not
+       invalidate it. For a re-shared indicator, only the cursor, id and values are valid until claims_stands has been called. */
     struct object_view view;
     struct claim claim;
     bool passed_on;
@@ -55,20 +66,21 @@ struct claims {
     struct buf rows, copy;
 };
 
-/* The cursor of the newest item that can be read. */
+/* Returns the store position (cursor) of the newest stored item that can be read. */
 uint64_t claims_end(const struct engine *engine);
-/* Begins a pass with the first item after this cursor, which is below claims_end. Stores the summary if it was missing. Damaged
-   pages are skipped. ERR_IO, ERR_MEMORY. */
+/* Begins an iteration over the indicators that follow store position `after`, up to the end of one span of positions. `after` must
+   be below claims_end. Builds and stores the span's summary if it was missing. Damaged pages are skipped. ERR_IO, ERR_MEMORY. */
 enum err claims_after(struct claims *claims, struct engine *engine, uint64_t after) MUST_USE;
 bool claims_next(struct claims *claims);
-/* Is the current indicator one that this node shows, and its author's newest version? */
+/* Is the iterator's current indicator one that this node shows, and its author's newest version? */
 bool claims_stands(struct claims *claims, struct engine *engine);
 void claims_free(struct claims *claims);
 
-/* Like object_view_at, but the view points into `copy` and survives the reading of other pages. */
+/* Loads the object at store position `cursor`, like object_view_at. The view points into `copy`, so it stays valid when other pages
+   are read. */
 enum err object_copy_at(struct engine *engine, struct object_view *out, struct buf *copy, uint64_t cursor) MUST_USE;
 
-/* A keyed hash that stands for a value; never 0. */
+/* Returns a keyed hash of the value, which identifies it in blocklists and other tables in memory; never 0. */
 uint64_t claim_key(const struct engine *engine, struct observable value);
 
 #endif

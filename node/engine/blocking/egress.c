@@ -9,8 +9,8 @@
 
 #include <string.h>
 
-/* Most objects of a feed have no marks and match in all other fields that the policy reads, so one decision also applies to the
-   next object. */
+/* A cache of the last policy decision. Most objects of a feed have no marks and agree in all other fields that the policy reads, so
+   one decision also applies to the next object. */
 struct alike {
     uint64_t serial; /* serial number of the policy facts used for the cached decision; 0: nothing is cached */
     uint64_t valid_until_ms;
@@ -59,7 +59,7 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (rule) *rule = NULL;
     if (statement_is(leaving->item->type) || !policy_object_of(&object, &marks, leaving->item)) return refused(rule, "default");
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return refused(rule, "group.member");
-    /* Past its retention: refuse it even though it has not been removed yet. */
+    /* Refuse an object that is past its retention time, even though it has not been removed from the store yet. */
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);

@@ -16,18 +16,20 @@ struct egress {
     const struct page_head *head; /* header of the page that contains the object */
     const uint8_t *author;        /* agency id of the author, not always the publisher (node/engine/objects/object.h) */
     const struct item *item;
-    const struct scope *scope;  /* the groups in scope; null: all groups */
+    const struct scope *scope;  /* the groups whose objects the reader may get; null: all groups */
     uint64_t cursor;            /* the item's position in the store */
     const struct permit *grant; /* the author's permission under which the object was passed on to this agency; null: none */
 };
 struct egress egress_of(const struct object_view *view, const struct scope *scope);
 
-/* Calls policy_decide, but only once for a series of similar objects. */
+/* Calls policy_decide, but reuses the previous decision if the object is like the previous one in all fields that the policy
+   reads. */
 bool egress_decide(const struct policy_facts *facts, const struct policy_object *object);
-/* May the object leave through the output that `facts` describe? One `facts` serves a whole batch of objects. Control messages
-   between nodes are never allowed out. */
+/* May the object leave through the exit that `facts` describe? The same `facts` can be used for a whole batch of objects.
+   Statements between nodes are never allowed out. */
 bool egress_allowed(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving);
-/* Like egress_allowed, without the quarantine. Unless `rule` is null, *rule is the name of the rule that refuses, or null. */
+/* May the stored object leave through the output that `facts` describe? Checks like egress_allowed, but ignores the quarantine.
+   Unless `rule` is null, *rule is set to the name of the rule that refuses the object, or to null. */
 bool egress_policy(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving, const char **rule);
 
 #endif

@@ -13,15 +13,18 @@
 #include <stdio.h>
 #include <sys/stat.h>
 
-#define EVERY_MS     1000
-#define KEEP_MS      (24ull * 3600 * 1000) /* interval at which partners' last-seen times are written to disk */
+#define EVERY_MS 1000
+/* interval at which the never-block list of partners' hosts, with the time when each was last linked, is saved to the store even if
+   no host has changed */
+#define KEEP_MS      (24ull * 3600 * 1000)
 #define WHY_MAX      16
-#define LOOK_UPS_MAX 256 /* most index lookups spent on checking whether a change of the lists affects a stored value */
+#define LOOK_UPS_MAX 256 /* most index lookups spent on checking whether a change of the never-block lists affects a stored value */
 
 /* --- verdicts --- */
 
 static struct lists_verdict judge(const struct engine *engine, struct lists_verdict verdict, struct observable value) {
-    /* Partners' addresses need no check if a list already stops the value, or the operator marked it "block anyway". */
+    /* Do not check whether the value is a partner's address (which must not be blocked) if a never-block list already forbids
+       blocking the value, or the operator marked the value "block anyway". */
     if (verdict.word == LISTS_STOPPED || (verdict.word == LISTS_FREE && verdict.list[0])) return verdict;
     struct lists_verdict linked = lists_judge(neverblock_of(engine)->partners.lists, value);
     return linked.word == LISTS_STOPPED ? linked : verdict;
@@ -77,7 +80,7 @@ static enum err shipped_read(struct lists **out) {
     return err;
 }
 
-/* Reads a file in DIR that holds lists in the compact form. */
+/* Reads never-block lists in their compact, compiled form from the file `name` in the node's directory. */
 static enum err file_read(struct lists **out, const struct engine *engine, const char *name) {
     struct buf compact = {0};
     *out = NULL;
@@ -130,7 +133,8 @@ static bool on_difference(void *context, struct observable value) {
     return look->left-- > 0 && !held(look->engine, value);
 }
 
-/* Handles a change of the lists: some values may now get a different verdict than under `before`. */
+/* Called after the never-block lists have changed from `before`. Schedules a reset of the consumers of blocking exports if the
+   change may affect a stored value. */
 static void changed(struct engine *engine, const struct lists *before) {
     struct look look = {engine, LOOK_UPS_MAX};
     neverblock_of(engine)->untold = true;
@@ -138,7 +142,7 @@ static void changed(struct engine *engine, const struct lists *before) {
         neverblock_of(engine)->anew = true;
 }
 
-/* Reads DIR/never-block.made if it has changed. */
+/* Reloads the compiled never-block lists from DIR/never-block.made if that file has changed. */
 static enum err refresh(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     char path[DIR_PATH_MAX];
@@ -211,7 +215,8 @@ static void partners_keep(struct engine *engine, uint64_t now_ms) {
     buf_free(&value);
 }
 
-/* Records the currently linked partners: the addresses of the links, and the endpoints of their nodes in the partners' cards. */
+/* Records the addresses of the currently linked partners, so that they are never blocked: the addresses of the links, and the
+   endpoints of their nodes in the partners' cards. */
 static void partners_look(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
     uint64_t now_ms = engine_wall_ms(engine);

@@ -31,36 +31,46 @@ struct neverblock {
         uint32_t link; /* id of the open link that has this address; 0: the slot is free */
         char address[96];
     } links[NEVERBLOCK_LINKS_MAX];
-    bool opened; /* the saved partner addresses and the previous lists have been loaded */
+    bool opened; /* the partners' addresses and the previous never-block lists have been loaded from disk */
     /* hooks and feeds that block must fetch all objects again, because the verdict on a stored value changed */
     bool anew;
-    bool untold;              /* the lists have changed since they were last saved to DIR/never-block.told */
-    uint64_t due_ms, kept_ms; /* next check of the lists (monotonic); last save of the partners' addresses (wall clock) */
+    /* the never-block lists have changed since they were last saved to DIR/never-block.told; that file keeps the lists on which the
+       consumers' current exports are based */
+    bool untold;
+    /* due_ms: monotonic time of the next check of the never-block lists. kept_ms: wall time at which the partners' addresses, which
+       must never be blocked, were last saved */
+    uint64_t due_ms, kept_ms;
 };
 MODULE_STATE(neverblock);
 
 /* Looks the observable up in the never-block lists: stopped (never exported for blocking), flagged (a person should review it) or
    free. The verdict also names the list. */
 struct lists_verdict neverblock_judge(const struct engine *engine, struct observable value);
-/* Like neverblock_judge, for people: also reports public suffixes, which the formats omit on their own. */
+/* Looks the value up in the never-block lists like neverblock_judge, for explanations to people. Also reports public suffixes (such
+   as co.uk), which the export formats omit by themselves. */
 struct lists_verdict neverblock_explain(const struct engine *engine, struct observable value);
 
 /* For `comity why`: appends a map {name: "stopped", value: "VALUE by LIST"} for each value of the item that the never-block list
-   keeps out of the output `exit`, and returns the number of maps. If no value is left, the verdict reports that. */
+   keeps out of the output `exit`, and returns the number of maps. If the list stops all of the item's values, `verdict` is changed
+   to a refusal. */
 uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, const struct item *item, struct buf *out,
                         struct verdict *verdict);
 
-enum err neverblock_load(struct engine *engine) MUST_USE; /* call before the process enters its sandbox */
+/* loads the never-block lists; call before the process enters its sandbox */
+enum err neverblock_load(struct engine *engine) MUST_USE;
 void neverblock_free(struct engine *engine);
-void neverblock_fresh(struct engine *engine); /* brings the lists up to date; call before an export begins */
-void neverblock_pump(struct engine *engine);  /* called periodically */
-/* Records that a link to this address came up, or that the link closed (address null). */
+/* reloads the never-block lists if their file has changed; call before an export begins */
+void neverblock_fresh(struct engine *engine);
+void neverblock_pump(struct engine *engine); /* periodic job that keeps the never-block lists up to date */
+/* Records that a link to a partner at this address came up, so that the address is never blocked; a null address records that the
+   link closed. */
 void neverblock_link(struct engine *engine, uint32_t link, struct bytes address);
 
 /* A matter while the lists in force lack something that the operator asked for. */
 void neverblock_matters(struct engine *engine, const struct matter_visitor *visitor);
 
-/* For ASK_STATUS: an array of {action: "refuse" or "flag", date, entries, name}. */
+/* Writes the never-block lists in force for the status reply (ASK_STATUS), as an array of {action: "refuse" or "flag", date,
+   entries, name}. */
 void neverblock_status(const struct engine *engine, struct buf *out);
 
 #endif

@@ -10,8 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_SPANS      4
-#define IDLE_MS         250 /* without arrivals: publishing comes first */
+#define STEP_SPANS 4
+/* the background scan of new indicators starts only after this long without arrivals, so that it does not slow publishing */
+#define IDLE_MS         250
 #define HOLDERS_MAX     8
 #define HOLDERS_FEW     16 /* asking the index again for so few costs less than remembering the value */
 #define SPELLINGS_READS 64 /* objects with a value that are searched for its other spellings */
@@ -94,7 +95,8 @@ void overrules_take_value(struct engine *engine, struct observable value) {
 
 /* --- who has to hear of a change --- */
 
-/* May another object than this author's with this id have the value? A network may contain any stored address. */
+/* Might an object other than the one with this author and id contain the value? Always true for a network, which may contain any
+   stored address. */
 static bool others_have(struct engine *engine, struct observable value, struct bytes id, const uint8_t *author) {
     struct object_view other;
     uint64_t cursors[HOLDERS_MAX];
@@ -129,7 +131,9 @@ static void spellings_touch(struct engine *engine, struct observable value) {
     free(cursors);
 }
 
-/* `item` and `author` point into the caller's memory. `all_values`: also tell of values that it merely reports. */
+/* Calls the callback `touched`, which has verdicts decided again, for each value whose other reports the item cancels by calling it
+   benign or revoking it; with `all_values`, also for the values that the item merely reports. `item` and `author` point into the
+   caller's memory. */
 static void item_touch(struct engine *engine, const struct item *item, const struct claim *claim, bool all_values,
                        const uint8_t *author) {
     const bool own = is_own(engine, author);

@@ -12,19 +12,30 @@
 #include "node/engine/runtime/state.h"
 
 struct overrules {
-    uint64_t at;            /* the claims up to this cursor are in the table */
-    uint64_t told, told_ms; /* see "overruled-at" */
+    /* the indicators up to this store position have been read into the table of benign and revoked values */
+    uint64_t at;
+    /* an indicator that calls a value benign or revokes it makes consumers fetch everything again; that has been done for all such
+       indicators up to this store position. Saved under the meta key "overruled-at" */
+    uint64_t told, told_ms;
     struct cancels table;
     struct buf taken; /* for each cursor, whether its object was read for the table, and is in it */
     uint64_t turn_ms; /* the next wall time at which an indicator of the table starts or ends; 0: never */
-    bool fence;       /* consumers are yet to be reset */
-    /* The last fence of blocking exports that this module set, and the last one before it that had another cause. */
+    /* consumers of blocking exports must still be reset, because an indicator that cancels other reports has arrived or was
+       removed */
+    bool fence;
+    /* A fence is a numbered mark among the withdrawals that makes consumers fetch everything again. own_fence: the number of the
+       last fence for blocking exports that this module set. other_fence: the number of the last fence before it that another module
+       set. */
     uint64_t own_fence, other_fence;
-    uint64_t seen_end, idle_ms; /* claims_end at the last look, and the monotonic time from which the node counts as idle */
-    /* Told of each value whose verdict may change for another reason than a new report of it. Null: nobody listens. */
+    /* the newest store position at the last check, to notice arrivals; and the monotonic time from which the node counts as idle */
+    uint64_t seen_end, idle_ms;
+    /* Callback for each value whose verdict may have changed because an indicator that contains the value was removed, replaced or
+       cancelled. It is not called when a new indicator merely reports the value. May be null. */
     void (*touched)(struct engine *engine, struct observable value, bool overrules);
-    struct claims claims;   /* this module's own pass */
-    struct claims attached; /* the pass of verdict_attach */
+    struct claims claims; /* the iterator with which this module reads the stored claims (what indicators say about values) */
+    /* a second iterator over the stored claims, reserved for verdict_attach, which computes the verdict on an object that is being
+       sent to a reader */
+    struct claims attached;
 };
 MODULE_STATE(overrules);
 
@@ -33,13 +44,15 @@ void overrules_free(struct engine *engine);
 void overrules_work(struct engine *engine);
 void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 
-/* Follows the stored claims for a few milliseconds. Reads pages. True: all up to the cursor `goal` are known. */
+/* Reads further stored indicators into the table of benign and revoked values, for a few milliseconds. May read pages, which
+   invalidates earlier views into pages. True: the table is complete up to store position `goal`. */
 bool overrules_reach(struct engine *engine, uint64_t goal);
 /* Makes the table complete for one value while the module is behind: the index finds the objects, and each is read only once. */
 void overrules_take_value(struct engine *engine, struct observable value);
 /* Like store_find_value without a limit. The caller frees the cursors. */
 enum err overrules_holders(struct engine *engine, struct observable value, uint64_t **cursors, size_t *count) MUST_USE;
-/* The last fence of blocking exports that this module did not set: it changes with the policy, the lists and the quarantine. */
+/* Returns the number of the last reset (fence) of the consumers of blocking exports that this module did not cause. The number
+   changes when the policy, the never-block lists or the quarantine change. */
 uint64_t overrules_other_fence(const struct engine *engine);
 
 #endif

@@ -64,7 +64,8 @@ void quarantine_put(struct store_batch *batch, const struct quarantine_entry *en
     buf_free(&row);
 }
 
-/* The entry may contain a value, so the next erasure round removes its old bytes from all files. */
+/* Deletes a quarantine entry. The entry may contain an observable's value, so the store is also told to erase the entry's old bytes
+   from all files. */
 void quarantine_drop(struct quarantine_source *source, struct store_batch *batch, const struct quarantine_entry *entry) {
     char key[KEY_BYTES];
     size_t at = (size_t)(entry - source->entries);
@@ -106,8 +107,8 @@ void quarantine_entry_grow(struct engine *engine, struct quarantine_source *sour
 
 /* --- jumps: sudden surges in an agency's volume --- */
 
-/* Finds the newest quarantine entry for the surge that this day belongs to. If a surge continues after a person refused it, the
-   rest is refused too; a new surge needs a new decision. */
+/* Finds the newest quarantine entry for the surge in an agency's publishing volume that this day belongs to. If a surge continues
+   after a person refused its objects, the later objects are refused too; a new surge needs a new decision. */
 static struct quarantine_entry *jump_find(struct quarantine_source *source, const struct volume_verdict *verdict) {
     struct quarantine_entry *newest = NULL;
     for (size_t i = source->count; i > 0; i--) {
@@ -159,13 +160,15 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
     quarantine_entry_grow(engine, source, entry, object->cursor, verdict.objects);
     if (verdict.word != VOLUME_BEGINS) return;
     if (verdict.from < entry->first) entry->first = verdict.from;
-    /* If the surge began before this page, consumers may already have its first objects and must be reset. */
+    /* If the surge began before the page that is being stored, consumers may already have received the surge's first objects, and
+       must be reset. */
     if (verdict.from < object->head->cursor) quarantine_of(engine)->fence = true;
     quarantine_volume_put(batch, source);
     if (fresh) jump_tell(engine, entry);
 }
 
-/* For a surge, the object's date must match too; its day is computed in the same way as on arrival. */
+/* True if the object is among those that this quarantine entry holds back as a range of cursors. For a surge, the object must also
+   be dated on or after the surge's first day; the object's day is computed as it was on arrival. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object) {
     if (object->cursor < entry->first || object->cursor > entry->last) return false;
     if (entry->reason != QUARANTINE_JUMP) return entry->reason == QUARANTINE_ERRORS;
@@ -179,7 +182,8 @@ static bool value_is(const struct quarantine_entry *entry, struct observable val
            bytes_equal(bytes_of(entry->value, entry->value_bytes), value.value);
 }
 
-/* Returns the entry for this value, or the shared entry for values without their own; null: there is none yet. */
+/* Returns the source agency's quarantine entry for this value, which a never-block list flags for review. If the value has no entry
+   of its own, returns the common entry for all such values; null: there is none yet. */
 static struct quarantine_entry *flagged_find(struct quarantine_source *source, struct observable value, uint64_t cursor) {
     struct quarantine_entry *shared = NULL;
     for (size_t i = source->count; i > 0; i--) {
@@ -264,7 +268,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     uint8_t number[4];
     if (!all->changed) return;
     put_be32(number, all->number);
-    /* store the last entry number, so that none is used again after a restart */
+    /* store the number of the newest quarantine entry, so that no number is used again after a restart */
     store_batch_meta(batch, META_QUARANTINE_LAST, bytes_of(number, sizeof number));
     for (size_t i = 0; i < all->count; i++) {
         struct quarantine_source *source = all->sources[i];
@@ -277,7 +281,7 @@ void quarantine_stored(struct engine *engine, struct store_batch *batch) {
     all->changed = false;
 }
 
-/* Subtracts a removed object from the entry's count, and deletes the entry with its last object. */
+/* Subtracts a removed object from the quarantine entry's count, and deletes the entry if that was its last object. */
 static void entry_shrink(struct engine *engine, struct quarantine_source *source, struct store_batch *batch,
                          struct quarantine_entry *entry) {
     if (entry->state == QUARANTINE_ALWAYS) return;
@@ -402,7 +406,8 @@ size_t quarantine_item(struct engine *engine, const struct quarantine_object *ob
     const struct quarantine_entry *entry = quarantine_min_sources(engine) > 1 ? sources_decided(engine, object) : NULL;
     bool sources = quarantine_min_sources(engine) > 1 &&
                    !(entry && (entry->state == QUARANTINE_RELEASED || entry->state == QUARANTINE_ALWAYS));
-    /* an object with a single value is held back whole or not at all */
+    /* this function takes quarantined values out of an object with several values; an object with a single value is held back whole
+       or not at all */
     if (item->observable_count < 2 || (!judged && !sources)) return 0;
     *left = *item;
     left->observable_count = 0;
@@ -419,7 +424,8 @@ struct quarantine_sums quarantine_sums(const struct engine *engine) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = 0; j < source->count; j++) {
-            /* Objects below min_sources wait for another agency to report their values, not for a person. */
+            /* Skip entries for objects with too few sources (min_sources): they wait for another agency to report their values, not
+               for a person's decision. */
             if (source->entries[j].state != QUARANTINE_WAITS || source->entries[j].reason == QUARANTINE_SOURCES) continue;
             sums.entries++;
             sums.objects += source->entries[j].objects;
@@ -468,7 +474,8 @@ enum err quarantine_load(struct engine *engine) {
     return err == OK ? quarantine_terms(engine) : err;
 }
 
-/* Writes the changed daily volumes of at most `most` agencies to the store. True: more may be left. */
+/* Writes the changed counts of published values per day to the store, for at most `most` agencies. True: more agencies may be
+   left. */
 static bool volumes_write(struct engine *engine, size_t most) {
     struct store_batch *batch = NULL;
     for (size_t i = 0; i < quarantine_of(engine)->count && most > 0; i++) {

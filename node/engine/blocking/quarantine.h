@@ -32,7 +32,8 @@
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 
-/* quarantine entries per source agency; beyond this, new values and surges are added to existing entries */
+/* most quarantine entries per publishing agency; beyond this, newly flagged values and surges in volume are added to existing
+   entries */
 #define QUARANTINE_ENTRIES_MAX 256
 #define QUARANTINE_VALUES_MAX  192 /* most entries per source agency that are each about a single flagged value */
 
@@ -48,76 +49,87 @@ struct quarantine_source {
     struct quarantine_entry *entries; /* the agency's quarantine entries, sorted by number */
     size_t count, capacity;
     uint64_t waiting; /* objects counted so far that are held back until more agencies report their values (min_sources) */
-    uint64_t arrived; /* objects that arrived from this agency since quarantine_errors_begin */
-    bool counted;     /* `volume` has changed since it was last written to disk */
-    bool changed;     /* entries differ from their copies on disk */
+    /* number of objects that arrived from this agency since the scan for false reports began (quarantine_errors_begin) */
+    uint64_t arrived;
+    /* the agency's daily counts of published values (`volume`) have changed since they were last written to disk */
+    bool counted;
+    bool changed; /* some of this agency's quarantine entries differ from their copies on disk */
 };
 
 /* Progress of the background count of objects that are held back until more agencies report their values. */
 struct quarantine_survey {
-    uint64_t at; /* the last cursor examined */
-    /* monotonic times: start of this pass, its next step, and the earliest start of another pass */
+    uint64_t at; /* the last store position that the count of quarantined objects has examined */
+    /* monotonic times: when this count of quarantined objects began, when its next step is due, and when the next count may begin
+       at the earliest */
     uint64_t began_ms, due_ms, again_ms;
-    bool whole, stale; /* whole: a full pass has finished; stale: the counts may have changed since */
+    /* whole: the count has gone through all stored objects; stale: the numbers of quarantined objects may have changed since */
+    bool whole, stale;
 };
 
 /* Progress of the background scan of stored objects for daily volumes and flagged values. */
 struct quarantine_walk {
-    bool volumes, flags; /* whether the scan counts daily volumes, flagged values, or both; neither: no scan is running */
-    uint64_t at, end;    /* the last cursor scanned, and the cursor at which the scan ends */
-    uint64_t due_ms;     /* time of the scan's next step (monotonic) */
+    /* what the background scan of stored objects counts: each agency's daily volumes, values that a list flags, or both; neither:
+       no scan is running */
+    bool volumes, flags;
+    /* the last cursor that the quarantine's background scan of stored objects has read, and the cursor at which the scan ends */
+    uint64_t at, end;
+    uint64_t due_ms; /* monotonic time of the next step of the quarantine's background scan of stored objects */
     bool lists_known;
     uint64_t stamp;            /* fingerprint of the never-block lists' file when it was last examined */
-    uint8_t lists[HASH_BYTES]; /* hash of the never-block lists last examined; all zero: they flag nothing */
+    uint8_t lists[HASH_BYTES]; /* hash of the never-block lists as last examined; all zero: the lists flag no value for review */
 };
 
 struct quarantine {
     /* the publishing agencies, in order of first appearance; at most LIMIT_AGENCIES are pinned at a time */
     struct quarantine_source **sources;
-    size_t count, capacity, last; /* last: index of the source looked up last */
+    size_t count, capacity, last; /* last: index of the publishing agency whose quarantine state was looked up last */
     uint32_t number;              /* number of the newest quarantine entry */
-    /* consumers of blocking exports must fetch everything again, because the set of held objects changed */
+    /* the set of quarantined objects has changed, so consumers of blocking exports must still be told to fetch everything again */
     bool fence;
     uint64_t due_ms; /* when the agencies' daily volumes are next written to disk (monotonic) */
-    /* when consumers of blocking exports are reset even if `fence` is not set (monotonic); 0: never */
+    /* monotonic time of a delayed reset of the consumers of blocking exports, which tells them to fetch everything again (the flag
+       `fence` asks for an immediate one); 0: none is scheduled */
     uint64_t fence_due_ms;
     struct quarantine_survey survey;
     struct quarantine_walk walk;
-    bool changed; /* there are entries for the next quarantine_stored to write */
-    /* Called when a person at this node has decided on this entry. Null: there is nobody to notify. */
+    bool changed; /* some quarantine entries have changed, and the next call of quarantine_stored must write them to the store */
+    /* Called when a person at this node has decided on a quarantine entry. Null: there is nobody to notify. */
     void (*decided)(struct engine *engine, const struct quarantine_entry *entry);
     /* True if the report is part of a list that its author merely passes on. Reads no pages. Null: none is known to be. */
     bool (*passed_on)(const struct engine *engine, const struct object_view *view);
 };
 MODULE_STATE(quarantine);
 
-/* An object being checked: its author, and the page that contains it. */
+/* An object that is checked against the quarantine, with its author and the page that contains it. */
 struct quarantine_object {
     const struct page_head *head;
     const uint8_t *author;
     uint64_t cursor;
-    const struct item *item; /* the object's item; for an object that was passed on, the original inside the wrapper */
+    const struct item *item; /* the object's item; if the object arrived inside a share, the original item and not the share */
 };
 
 /* The reason why an object or value is held back; all zero: it is not held back. */
 struct quarantine_verdict {
     enum quarantine_reason reason;
-    const struct quarantine_entry *entry; /* the quarantine entry that holds it back; null: there is none (yet) */
+    const struct quarantine_entry *entry; /* the quarantine entry that holds the object or value back; null: there is none (yet) */
 };
 
-enum err quarantine_load(struct engine *engine) MUST_USE; /* call once the store is open */
-void quarantine_free(struct engine *engine);              /* writes pending changes too, so call it before the store is closed */
+/* loads the quarantine's entries from the store; call once the store is open */
+enum err quarantine_load(struct engine *engine) MUST_USE;
+/* frees the quarantine's state; also writes its pending changes, so call it before the store is closed */
+void quarantine_free(struct engine *engine);
 void quarantine_pump(struct engine *engine);
 
-/* Called for each item of a page that is being stored with this batch. */
+/* Updates the quarantine for a new item. Called for each item of a page that is being stored with this batch. */
 void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *arrived);
 /* Adds the changed quarantine entries to the batch. Call after quarantine_arrived has seen all items of the page. */
 void quarantine_stored(struct engine *engine, struct store_batch *batch);
-/* Called for an object that is being removed with this batch. */
+/* Updates the quarantine's counts for an object that is being removed from the store with this batch. */
 void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *withdrawn);
 
-/* Reports whether the whole object is held back, either as an object or because each of its values waits. May read other pages, so
-   `object` must point to the caller's own copy of the data, or the caller must not use that data afterwards. */
+/* Reports whether the quarantine holds back the whole object, either as an object or because it holds back each of its values. May
+   read other pages, which invalidates views into pages; so `object` must point to the caller's own copy of the data, or the caller
+   must not use that data afterwards. */
 struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct quarantine_object *object);
 
 /* Sets `left` to the item without its quarantined values, and returns the number of values removed. `object` must point to the
@@ -152,32 +164,36 @@ unsigned quarantine_min_sources(const struct engine *engine);
 /* True if as many agencies assert the value as the policy requires, counting `author`, but no lists that are passed on. Reads other
    pages. */
 bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value);
-/* call when an item is removed: its values may no longer have enough sources to block */
+/* Call when an item is removed from the store. Its values may now be reported by fewer agencies than the policy requires for
+   blocking (min_sources), so the quarantined objects are counted again. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item);
 /* Call at startup. Resets the consumers of blocking exports if the policy's min_sources or the agencies' weights have changed. */
 enum err quarantine_terms(struct engine *engine) MUST_USE;
 void quarantine_survey(struct engine *engine, uint64_t now_ms);
 
 /* --- quarantine_errors.c --- */
-#define QUARANTINE_KNOWING_MAX 7 /* most agencies that a quarantine entry names as having called the reports false */
+#define QUARANTINE_KNOWING_MAX 7 /* most agencies that a quarantine entry names as having said that a source's reports are false */
 struct quarantine_errors {
     const uint8_t *agency_id; /* the agency that published the false reports */
-    uint32_t day;             /* the day on which the reports arrived, counted from 1970 */
-    uint32_t reports, errors; /* the agency's reports on that day, and how many of them are false */
-    uint64_t first;           /* cursor of the first false report */
-    /* number of the agency's objects from the first false report on, as of the last full scan */
+    uint32_t day;             /* the day on which the agency's false reports arrived, counted from 1970 */
+    uint32_t reports, errors; /* how many reports the agency sent on the day that is being judged, and how many of them are false */
+    uint64_t first;           /* store position of the first false report that the agency sent on that day */
+    /* number of the agency's objects to quarantine, which are all from its first false report on, as of the last full scan of the
+       store */
     uint64_t objects;
     /* name of a never-block list that contains the falsely reported values, or "" */
     const char *list;
-    const uint8_t *knowing[QUARANTINE_KNOWING_MAX]; /* agencies that call the reports false */
+    const uint8_t *knowing[QUARANTINE_KNOWING_MAX]; /* ids of the agencies that say that the source's reports are false */
     size_t knowing_count;
 };
-/* Called when a scan of all objects begins. */
+/* Called when the scan of all stored objects for false reports begins; restarts each agency's count of newly arrived objects. */
 void quarantine_errors_begin(struct engine *engine);
-/* Returns the cursor up to which a person has decided on the agency's false reports. UINT64_MAX: no new quarantine entry may be
-   made, for example because one is still waiting. */
+/* An agency's objects are quarantined if it makes many false reports. Returns the store position up to which a person has already
+   decided on such a quarantine of the given agency. UINT64_MAX: no new quarantine entry may be made for it, because one still waits
+   for a decision, or the decision was "always release". */
 uint64_t quarantine_errors_decided(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Holds back all objects that the source has published since the first false report. */
+/* Quarantines an agency that has made many false reports: all objects that it has published since the first of them are held out of
+   blocking exports. */
 void quarantine_errors_found(struct engine *engine, const struct quarantine_errors *found);
 /* Adds a new object to its agency's quarantine entry for false reports, if one is waiting for a decision. */
 void quarantine_errors_arrived(struct engine *engine, const struct quarantine_object *object);
@@ -188,18 +204,19 @@ enum err quarantine_walk_load(struct engine *engine) MUST_USE;
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms);
 
 /* --- used only by the files of this folder --- */
-/* Adds entries for the values of a stored item that a list flags. To recount everything, call quarantine_flags_begin before the
-   first item and quarantine_flags_end after the last. */
+/* Creates quarantine entries for those values of a stored item that a never-block list flags for review. To recount all stored
+   items, call quarantine_flags_begin before the first item and quarantine_flags_end after the last. */
 void quarantine_flags(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item);
 void quarantine_flags_begin(struct engine *engine);
 void quarantine_flags_end(struct engine *engine, struct store_batch *batch);
 /* Reports whether the object is held back with a whole range of its agency's objects, for a surge in volume or for false
    reports. */
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object);
-/* Creates an entry in the waiting state. Null: out of memory. */
+/* Creates a quarantine entry for this source, in the state of waiting for a decision. Null: out of memory. */
 struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quarantine_source *source,
                                               enum quarantine_reason reason, uint64_t cursor);
-/* True if the object is in the range that this entry holds back for a surge in volume or for false reports. */
+/* True if the object lies in the range of objects that this quarantine entry holds back. Applies to entries for a surge in an
+   agency's volume or for its false reports. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object);
 /* True if this quarantine entry covers the object, whatever the entry's reason. */
 bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry *entry, const struct quarantine_object *object);
@@ -207,7 +224,7 @@ void quarantine_entry_grow(struct engine *engine, struct quarantine_source *sour
                            uint64_t objects);
 struct quarantine_source *quarantine_source(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 void quarantine_put(struct store_batch *batch, const struct quarantine_entry *entry);
-/* Removes the entry from memory and, with the batch, from the disk. */
+/* Removes the quarantine entry from memory, and adds its deletion from the store to `batch`. */
 void quarantine_drop(struct quarantine_source *source, struct store_batch *batch, const struct quarantine_entry *entry);
 void quarantine_volume_put(struct store_batch *batch, struct quarantine_source *source);
 

@@ -1,4 +1,5 @@
-/* FRAME_ASK_QUARANTINE: lists the quarantine's entries with examples from the pages, and takes decisions on them. */
+/* Handles FRAME_ASK_QUARANTINE: lists the quarantine's entries, each with examples of the objects that it holds back, and records a
+   person's decisions on entries. */
 #include "node/control/requests_node.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -11,9 +12,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LIST_MAX     100 /* entries in one reply; the client requests the rest */
+#define LIST_MAX     100 /* most quarantine entries in one reply; the client requests the rest */
 #define EXAMPLES_MAX 3
-#define PAGES_MAX    8 /* pages opened for the examples of one entry */
+#define PAGES_MAX    8 /* most store pages that are read to find example objects for one quarantine entry */
 #define HITS_MAX     16
 
 /* --- reasons --- */
@@ -70,7 +71,7 @@ static void example_put(struct examples *examples, const struct item *item) {
     buf_free(&text);
 }
 
-/* Takes the first objects of a range as examples. */
+/* Collects the first objects in the quarantine entry's range of cursors, as examples to show with the entry. */
 static void examples_range(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
     struct item item;
     uint64_t next = entry->first;
@@ -102,7 +103,8 @@ static void examples_value(struct engine *engine, const struct quarantine_entry 
             example_put(examples, &view.item);
 }
 
-/* Takes the objects at both ends as examples, because objects in between may be from another agency. */
+/* Collects the quarantine entry's first and last object as examples to show. Objects stored between those two may be from another
+   agency, so they are not used. */
 static void examples_ends(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
     struct object_view view;
     if (object_view_at(engine, &view, entry->first) == OK) example_put(examples, &view.item);
@@ -130,7 +132,7 @@ static void entry_put(struct engine *engine, struct buf *out, const struct quara
     buf_free(&examples.rows);
 }
 
-/* Returns the entry with the lowest number above `after`; null: there is none. */
+/* Returns the quarantine entry with the lowest number above `after`; null: there is none. */
 static const struct quarantine_entry *entry_next(const struct quarantine *all, uint32_t after) {
     const struct quarantine_entry *next = NULL;
     for (size_t i = 0; i < all->count; i++)

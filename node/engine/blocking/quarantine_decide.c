@@ -1,4 +1,4 @@
-/* A person's decision on a quarantine entry. */
+/* Carries out a person's decision on a quarantine entry, such as releasing or refusing its objects. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ledger/ledger.h"
@@ -39,7 +39,8 @@ static void tell(struct engine *engine, struct store_batch *batch, const struct 
     ledger_act(engine, batch, client, acts[entry->state], about);
 }
 
-/* Releases the source's other entries that wait for the same reason. */
+/* After a person has permanently exempted a source from one reason for quarantine, releases the source's other entries that wait
+   for that reason. */
 static void always_sweep(struct quarantine_source *source, struct store_batch *batch, uint32_t number,
                          enum quarantine_reason reason) {
     for (size_t i = source->count; i > 0; i--) {
@@ -67,10 +68,12 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
         volume_release(&source->volume, (uint32_t)(entry->decided_ms / VOLUME_DAY_MS));
         quarantine_volume_put(batch, source);
     }
-    /* objects that fall below min_sources from now on belong to a new entry */
+    /* A decision closes this quarantine entry, which holds objects that fewer agencies report than min_sources requires. So restart
+       the count of such objects: later ones go into a new entry. */
     if (entry->reason == QUARANTINE_SOURCES) source->waiting = 0;
-    /* The entry of a released surge can be deleted; that of a released value stays to record the release. An entry in the state
-       QUARANTINE_ALWAYS has no objects. */
+    /* Decide whether the quarantine entry can be deleted now. An entry for a surge in volume can once it is released, whereas an
+       entry for a single value stays, to record the release. An entry that goes back to waiting is deleted if it holds no objects,
+       as is the case after the decision "always release" (QUARANTINE_ALWAYS) is undone. */
     bool over = (jump && state == QUARANTINE_RELEASED) || (state == QUARANTINE_WAITS && entry->objects == 0);
     if (state == QUARANTINE_ALWAYS) {
         entry->objects = 0;

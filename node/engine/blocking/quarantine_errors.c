@@ -1,4 +1,5 @@
-/* Sources with many reports that others know to be false. An entry covers everything that such a source publishes. */
+/* Quarantines a source when others know many of its reports to be false. One quarantine entry then holds back everything that the
+   source publishes. */
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -56,7 +57,8 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
         entry->value_bytes = (uint8_t)(entry->value_bytes + AGENCY_ID_BYTES);
     }
     quarantine_entry_grow(engine, source, entry, last_cursor(engine), found->objects + source->arrived);
-    quarantine_of(engine)->fence = true; /* consumers may already have received some of the objects */
+    /* reset the consumers of blocking exports: they may already have received some of the objects that are now quarantined */
+    quarantine_of(engine)->fence = true;
     const char *who = engine_agency_name(engine, found->agency_id);
     engine_event(engine, LOG_BLOCKING_HELD, LOG_FIELDS(LOG_TEXT("agency", who), LOG_NUMBER("entry", entry->number)),
                  "%s sent many reports known to be false: its new objects are quarantined from blocking exports until reviewed "

@@ -9,8 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TURN_ITEMS 32768 /* most items examined each time the matters are listed; the next listing continues from there */
-#define HITS_MAX   256   /* most objects examined for one flagged value */
+/* most quarantined items that are examined each time the matters are listed; the next listing continues from there */
+#define TURN_ITEMS 32768
+#define HITS_MAX   256 /* most objects examined when counting the quarantined objects that contain one flagged value */
 
 /* --- counting an entry's objects by their secrecy --- */
 
@@ -43,7 +44,9 @@ static void value_count(struct engine *engine, struct quarantine_entry *entry) {
 static void range_count(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
     struct quarantine_census *census = &entry->census;
     struct object_view view;
-    struct buf copy = {0}; /* a copy of the page, because checking an object that was passed on reads other pages */
+    /* a copy of the store page, because checking a re-shared object reads other pages, which would invalidate a view into this
+       one */
+    struct buf copy = {0};
     while (census->at <= entry->last && *budget > 0) {
         struct page page;
         struct bytes encoded;
@@ -65,7 +68,8 @@ static void range_count(struct engine *engine, struct quarantine_entry *entry, s
 
 static void census_go_on(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
     struct quarantine_census *census = &entry->census;
-    /* a removal is being written: the pages still hold objects that the entry no longer counts */
+    /* do not count the quarantine entry's objects while a removal of objects is being written: the pages still hold objects that
+       were already subtracted from the entry */
     if (recalls_of(engine)->writing) return;
     if (census->from != entry->first || census->facts != engine->facts_changes)
         *census = (struct quarantine_census){.from = entry->first, .at = entry->first, .facts = engine->facts_changes};
@@ -94,7 +98,8 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
     if (entry->reason == QUARANTINE_JUMP)
         snprintf(why, sizeof why, "%s published far more than ever before", name);
     else if (entry->reason == QUARANTINE_ERRORS && sees_all)
-        /* only for readers who may see everything: these details come from objects of all labels */
+        /* Give the details of the false reports only to readers who may see everything, because the details come from objects of
+           all labels. */
         quarantine_errors_why(engine, why, sizeof why, entry);
     else
         snprintf(why, sizeof why, "many reports that %s published are known to be false", name);
@@ -115,7 +120,8 @@ void quarantine_matters(struct engine *engine, const struct matter_visitor *visi
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             struct quarantine_entry *entry = &all->sources[i]->entries[j];
-            /* Objects below min_sources wait for another agency to report their values, not for a person. */
+            /* Report no matter for objects with too few sources (min_sources): they wait for another agency to report their values,
+               not for a person. */
             if (entry->state != QUARANTINE_WAITS || entry->reason == QUARANTINE_SOURCES) continue;
             census_go_on(engine, entry, &budget);
             entry_tell(engine, visitor, entry);

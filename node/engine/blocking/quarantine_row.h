@@ -7,29 +7,30 @@
 #include "gossip/codec/schema.h"
 #include "node/control/secrecy.h"
 
-#define QUARANTINE_VALUE_BYTES_MAX 255 /* maximum size of an entry's value; longer values share an entry */
+/* maximum size of the flagged value in a quarantine entry; longer values get no entry of their own, but share one */
+#define QUARANTINE_VALUE_BYTES_MAX 255
 #define QUARANTINE_LIST_BYTES_MAX  64
 
-/* The reason for an entry. The numbers are stored. */
+/* Why a quarantine entry holds objects back. These numbers are stored on disk, so they must not change. */
 enum quarantine_reason {
-    QUARANTINE_JUMP = 1,    /* the source publishes more than it ever did */
-    QUARANTINE_FLAGGED = 2, /* a list flags the value, for example a popular name */
-    QUARANTINE_SOURCES = 3, /* too few agencies assert the value */
-    QUARANTINE_ERRORS = 4,  /* others know that many of the source's reports are false */
+    QUARANTINE_JUMP = 1,    /* the agency suddenly publishes far more values in a day than it ever did */
+    QUARANTINE_FLAGGED = 2, /* a list flags the value for a person's review, for example because it is a popular name */
+    QUARANTINE_SOURCES = 3, /* reason for quarantine: fewer agencies report the value than the policy requires for blocking it */
+    QUARANTINE_ERRORS = 4,  /* reason for quarantine: other agencies have shown many of this agency's reports to be false */
     QUARANTINE_REASON_END = 5
 };
-/* "jump", "flagged", "sources", "errors"; null for an unknown number. */
+/* Returns the name of a reason for quarantine: "jump", "flagged", "sources" or "errors"; null for an unknown number. */
 const char *quarantine_reason_name(enum quarantine_reason reason);
 
-/* The decision on an entry. The numbers are stored. */
+/* A person's decision on a quarantine entry. These numbers are stored on disk, so they must not change. */
 enum quarantine_state {
     QUARANTINE_WAITS = 1,
     QUARANTINE_REFUSED = 2,
     QUARANTINE_RELEASED = 3,
-    QUARANTINE_ALWAYS = 4, /* nothing from this source is held back for this reason any more */
+    QUARANTINE_ALWAYS = 4, /* permanent release: nothing from the entry's source is quarantined for the entry's reason any more */
     QUARANTINE_STATE_END = 5
 };
-/* "waits", "refused", "released", "always"; null for an unknown number. */
+/* Returns the name of a quarantine entry's state: "waits", "refused", "released" or "always"; null for an unknown number. */
 const char *quarantine_state_name(enum quarantine_state state);
 
 /* Most combinations of label and group by which a quarantine entry's objects are counted (quarantine_matters.c). Further ones are
@@ -40,8 +41,12 @@ struct quarantine_part {
     uint64_t objects;
 };
 struct quarantine_census {
-    uint64_t from, at; /* the range of cursors counted so far, excluding `at`; `from` 0: counting must start again */
-    uint64_t facts;    /* engine->facts_changes when the count began; if it differs, the count starts again */
+    /* the quarantine entry's objects at the store positions from `from` to before `at` have been counted; `from` 0: counting must
+       start again */
+    uint64_t from, at;
+    /* the value of engine->facts_changes (a counter of changes to the policy's inputs) when the count began; if that has changed,
+       the count starts again */
+    uint64_t facts;
     struct quarantine_part parts[QUARANTINE_PARTS_MAX];
     size_t count;
 };
@@ -50,21 +55,23 @@ struct quarantine_entry {
     uint32_t number;
     enum quarantine_reason reason;
     enum quarantine_state state;
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency that published the objects to this node */
+    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency from which this node received the quarantined objects */
     uint64_t since_ms, decided_ms;
     uint64_t objects;     /* number of the entry's objects that are still stored */
     uint64_t first, last; /* cursors of the entry's first and last object; unrelated objects may lie between them */
     /* The next four fields are used only with QUARANTINE_JUMP and QUARANTINE_ERRORS. Days are counted from 1970. */
     /* QUARANTINE_JUMP: first and last day of the surge; QUARANTINE_ERRORS: the day on which the false reports arrived */
     uint32_t day, day_last;
-    /* QUARANTINE_JUMP: the volume's `settled` when the surge began, for volume_day_of; QUARANTINE_ERRORS: number of reports on
-       `day` */
+    /* The meaning depends on the quarantine entry's reason. For a surge in volume (QUARANTINE_JUMP): a day, copied from
+       volume.settled when the surge began; an object dated before that day is counted under its day of arrival, not under its own
+       date. For false reports (QUARANTINE_ERRORS): the number of the agency's reports on `day`. */
     uint32_t settled;
     /* QUARANTINE_JUMP: the agency's number of values on a usual day; QUARANTINE_ERRORS: the number of false reports */
     uint32_t usual;
-    /* With QUARANTINE_FLAGGED, `kind` and `value` are the flagged value (kind 0: all values without their own entry). With
-       QUARANTINE_ERRORS, `kind` is 0 and `value` holds the ids of the agencies that call the reports false. `list` names the list
-       that contains the values. */
+    /* If the quarantine entry is for a flagged value (QUARANTINE_FLAGGED), `kind` and `value` give that value; kind 0 means that
+       the entry covers all flagged values that have no entry of their own. If it is for false reports (QUARANTINE_ERRORS), `kind`
+       is 0 and `value` holds the ids of the agencies that call the reports false. `list` names the never-block list that contains
+       the values. */
     uint8_t kind, value_bytes;
     uint8_t value[QUARANTINE_VALUE_BYTES_MAX];
     char list[QUARANTINE_LIST_BYTES_MAX + 1];

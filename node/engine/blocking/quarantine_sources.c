@@ -1,5 +1,5 @@
-/* min_sources: counts the agencies that assert a value, and each agency's objects that wait for another agency. None of this runs
-   unless the policy sets a number. */
+/* Implements the policy setting min_sources: counts the agencies that report a value, and each agency's objects that are
+   quarantined until another agency reports their values too. None of this runs unless the policy sets min_sources. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
@@ -10,13 +10,16 @@
 
 #include <string.h>
 
-#define HITS_MAX        256 /* objects examined per value */
-#define SURVEY_ITEMS    64  /* items examined in one step of the background count */
-#define SURVEY_EVERY_MS 20  /* pause between steps of the background count, so that other work comes first */
-/* minimum pause between two full counts; it is also at least SURVEY_REST times the last count's duration */
+#define HITS_MAX     256 /* most objects examined when counting the agencies that report one value */
+#define SURVEY_ITEMS 64  /* items examined in one step of the background count of objects that have too few sources */
+/* pause between steps of the background count of objects that have too few sources, so that other work comes first */
+#define SURVEY_EVERY_MS 20
+/* minimum pause between two full counts of the objects that have too few sources; the pause is also at least SURVEY_REST times the
+   last count's duration */
 #define SURVEY_AGAIN_MS 5000
 #define SURVEY_REST     50
-/* delay before consumers are reset after the removal of an object that may have been a blocked value's second source */
+/* The policy may require several agencies to report a value before it is blocked. After the removal of an object that may have been
+   one of those reports, consumers are reset after this delay. */
 #define FENCE_MS 60000
 
 /* --- the weight of an agency's assertion --- */
@@ -86,7 +89,8 @@ enum err quarantine_terms(struct engine *engine) {
     return err == OK ? survey_reset(engine) : err;
 }
 
-/* A mention, a benign verdict or a replaced version is no second source. */
+/* Does this object count as a source of the value for min_sources? It does not if it merely mentions the value, calls it benign, or
+   has been replaced by a newer version. */
 static bool reports(struct engine *engine, const struct object_view *view, struct observable value) {
     struct claim claim;
     claim_read(&claim, &view->item);
@@ -122,7 +126,8 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
     return sum + presumed >= selection;
 }
 
-/* If other objects share a value with the removed item, the value may now have too few sources: schedules a reset of consumers. */
+/* Called when an item is removed. If other objects contain one of its values, that value may now have fewer reporting agencies than
+   the policy requires for blocking, so this schedules a reset of the consumers. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item) {
     struct quarantine *all = quarantine_of(engine);
     uint64_t cursors[2];
@@ -151,7 +156,8 @@ static void one_count(struct engine *engine, const struct object_view *view) {
     memcpy(author, view->author, AGENCY_ID_BYTES); /* copy the author's id, because reading other pages may invalidate the view */
     if (statement_is(view->item.type)) return;
     if (quarantine_verdict(engine, &object).reason != QUARANTINE_SOURCES) {
-        /* this object may be the missing second source of one that was already counted */
+        /* this object has enough sources itself, but it may be the missing second source of a quarantined object, so the
+           quarantined objects must be counted again */
         quarantine_of(engine)->survey.stale = true;
         return;
     }
@@ -201,7 +207,7 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
         if (object_view_at(engine, &view, ++survey->at) == OK) {
             one_count(engine, &view);
         } else if (store_page_from(engine->store, survey->at, &page) == OK && page.head.cursor > survey->at) {
-            survey->at = page.head.cursor - 1; /* skip the gap before the next page */
+            survey->at = page.head.cursor - 1; /* no item is stored at this position: jump to just before the next stored page */
         }
     }
     bool more = survey->at + 1 < end;

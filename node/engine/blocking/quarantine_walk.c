@@ -22,7 +22,8 @@ static void begin(struct engine *engine, bool volumes, bool flags) {
     if (flags) quarantine_flags_begin(engine);
 }
 
-/* Starts a walk if the lists have changed since the objects were counted. */
+/* Starts a background scan of the stored objects for flagged values, if the never-block lists have changed since the last such
+   scan. */
 static void lists_look(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     const struct lists *lists = neverblock_of(engine)->lists;

@@ -15,8 +15,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FOLLOW_AT_ONCE (2 * STORE_SPAN_CURSORS) /* so few new objects are read before any verdict, instead of asking the index */
-/* Other objects that are read for the verdict that travels with one indicator: a feed has millions. */
+/* if at most this many new objects are missing from the table of benign and revoked values (overrules.h), they are read into it at
+   once; with more, verdicts search the index instead */
+#define FOLLOW_AT_ONCE (2 * STORE_SPAN_CURSORS)
+/* Most other objects that are read to compute the verdict that is sent along with one indicator. The limit is low because a feed
+   has millions of indicators. */
 #define ATTACHED_READS 64
 #define REASONS_READS  4096 /* so many of the newest objects add their reasons to a verdict that is already "block" */
 #define READ_WORK      16   /* reading an object costs as much as reading so many of its values */
@@ -56,7 +59,8 @@ static bool is_own(const struct verdict_reader *reader, const struct object_view
     return memcmp(view->author, reader->engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
-/* May the reader see the object? *rule: the rule that keeps it out of blocking exports; null: none does. */
+/* May the reader see the object? Also sets *rule to the name of the policy rule that keeps the object out of blocking exports;
+   null: no rule does. */
 static bool sees(struct verdict_reader *reader, const struct object_view *view, const char **rule) {
     struct marks marks;
     const struct egress leaving = egress_of(view, reader->scope);
@@ -126,16 +130,20 @@ static enum verdict_reason overruled(struct verdict_reader *reader, const struct
 
 /* --- one report --- */
 
-/* An object whose values are being weighed. */
+/* An object for whose values verdicts are being computed, with cached results of the checks that are the same for all its values
+   (policy and quarantine). */
 struct report {
     const struct object_view *view;
     const struct claim *claim; /* of the object; null: it has not been read */
-    const char *rule;          /* as set by `sees` */
-    const char *detail;        /* of the last reason; may be null */
-    bool held_known;           /* the next three members are set */
+    /* name of the policy rule that keeps the object out of blocking exports; null: no rule does. Set by sees() */
+    const char *rule;
+    /* the name of the never-block list, policy rule or quarantine reason that caused the most recent verdict of weigh() on a value
+       of this object; may be null */
+    const char *detail;
+    bool held_known; /* the quarantine has been checked for this object, so `held`, `held_values` and `free` are set */
     enum quarantine_reason held;
-    size_t held_values; /* how many values wait, although the object as a whole does not */
-    struct item free;   /* if some do: the item without them */
+    size_t held_values; /* how many of the object's values are in quarantine; 0 if the object is in quarantine as a whole */
+    struct item free;   /* if held_values is above 0: the item without its quarantined values */
 };
 
 static void report_begin(struct report *report, const struct object_view *view) {
@@ -162,10 +170,11 @@ static bool quarantined(struct verdict_reader *reader, struct report *report, st
     return report->held || report->held_values > 0;
 }
 
-/* What speaks against blocking the value, whoever reports it; VERDICT_REPORTED: nothing. */
+/* Returns the reason why the value must not be blocked, whoever reports it: for example, it is a special address or on a
+   never-block list. VERDICT_REPORTED: there is no such reason. */
 static enum verdict_reason value_obstacle(struct verdict_reader *reader, struct report *report, struct observable value) {
     const enum export_reason form = export_value_judge(value);
-    /* Only the agency itself can say something about an address of its inner network. */
+    /* An address of a private network is meaningful only in this agency's own reports; even there it cannot be blocked. */
     if (form == EXPORT_LOCAL && is_own(reader, report->view)) return VERDICT_UNBLOCKABLE;
     if (form == EXPORT_LOCAL || form == EXPORT_WIDE) return VERDICT_SPECIAL;
     const struct lists_verdict listed = neverblock_judge(reader->engine, value);
@@ -182,7 +191,8 @@ static enum verdict_reason rule_reason(const char *rule) {
     return strncmp(rule, "handling.", 9) == 0 || strncmp(rule, "iep.", 4) == 0 ? VERDICT_HANDLING : VERDICT_POLICY;
 }
 
-/* The one decision: what this report justifies for this value, about which its text says `said`. */
+/* Decides what one object justifies for one of its values, and returns the reason; VERDICT_REPORTED means "block". `said` is what
+   the object's text says about the value. All verdicts are made here. */
 static enum verdict_reason weigh(struct verdict_reader *reader, struct report *report, struct observable value,
                                  enum verdict_reason said) {
     report->detail = NULL;
@@ -225,8 +235,10 @@ bool verdict_weigh_here(struct engine *engine, const struct object_view *view, u
 
 struct question {
     struct observable value;
-    bool exact;     /* only this spelling counts, and the search ends with the first report that blocks */
-    uint64_t known; /* the cursor of an object that is already in the verdict; 0: none */
+    /* match only this exact value, not its other spellings or the networks around it, and stop at the first report that justifies
+       blocking */
+    bool exact;
+    uint64_t known; /* store position of an object to skip, because the verdict already includes it; 0: none */
     size_t reads;   /* how many more objects may be read; SIZE_MAX: all */
     size_t work;    /* how much more work may be done (verdict_witness) */
     uint64_t witness;
@@ -251,7 +263,8 @@ static void holder_add(struct verdict_reader *reader, struct question *question,
         if (!asked_for(question, &view->item, i)) continue;
         const struct observable held = view->item.observables[i];
         enum verdict_reason reason = weigh(reader, &report, held, said_now(reader, &claim, claim_says(&claim, i)));
-        /* An address may be called benign although the network around it is not. */
+        /* If the report is about a network that contains the queried address, check the address separately: it may be called benign
+           although the network is not. */
         const bool inside = verdict_alarms(reason) && !bytes_equal(held.value, question->value.value);
         const enum verdict_reason excepted = inside ? overruled(reader, view, &claim, question->value) : VERDICT_UNREPORTED;
         verdict_add(question->verdict, excepted ? excepted : reason, excepted ? NULL : report.detail);
@@ -307,7 +320,8 @@ static void weakest(enum verdict_reason *so_far, enum verdict_reason reason) {
     if (*so_far == VERDICT_UNREPORTED || reason < *so_far) *so_far = reason;
 }
 
-/* The object's claim from its span's summary, which spares parsing its JSON. Null: it has to be parsed. */
+/* Returns the object's claim (what it says about its values) from the stored summary of its range of cursors, which spares parsing
+   its JSON. Null: the JSON has to be parsed. */
 static const struct claim *claim_stored(struct verdict_reader *reader, const struct object_view *view) {
     struct claims *claims = &overrules_of(reader->engine)->attached;
     const uint64_t cursor = view->cursor;
@@ -342,13 +356,16 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
     }
     if (open != VERDICT_UNREPORTED && open < out.value) out.value = VERDICT_UNREPORTED;
     if (out.own != VERDICT_UNREPORTED) return out;
-    if (stored) claim_read(&claim, &view->item); /* a summary tells only of values */
+    /* the stored summary has only what the object says about each single value, so parse the object's JSON to learn what it says as
+       a whole */
+    if (stored) claim_read(&claim, &view->item);
     const enum verdict_reason whole = said_now(reader, &claim, claim.text == VERDICT_REPORTED ? VERDICT_PATTERN : claim.text);
     return (struct object_verdict){whole, whole};
 }
 
-/* The text is the export's to read (verdict_of_text), and it counts the special values itself. Few items lose a value, and only
-   those are encoded again. */
+/* Removes from an indicator the values that a blocking export must not contain. Two checks are left to the export: whether the
+   indicator's own text rules out blocking (verdict_of_text), and special values, which stay in the indicator because the export
+   counts them itself. Few items lose a value, and only those are encoded again. */
 static void values_strip(struct verdict_reader *reader, struct object_view *view, struct stops *stops) {
     static struct buf out;
     struct report report;

@@ -19,26 +19,34 @@
 
 struct principal;
 
-/* For whom verdicts are made. Valid for one turn of the engine's loop. */
+/* The reader for whom verdicts are made: which objects it may see. Valid for one round of the engine's loop. */
 struct verdict_reader {
     struct engine *engine;
-    unsigned labels;           /* bits of enum tlp */
-    const struct scope *scope; /* borrowed; null: all groups */
-    bool blocks;               /* the reader also sees whatever the policy lets into blocking exports */
-    bool followed;             /* overrules.h knows enough to be asked instead of the index */
-    bool in_order;             /* objects are attached by rising cursor, so their claims come from the summaries */
-    bool conditional;          /* set when a verdict depended on a group, an agreement or a permission */
+    unsigned labels;           /* the labels that the reader may see, as bits of enum tlp */
+    const struct scope *scope; /* the groups whose objects the reader may see; borrowed; null: all groups */
+    /* the reader may use blocking exports, and so also sees every object that the policy lets into those exports */
+    bool blocks;
+    /* the table of benign and revoked values (overrules.h) is up to date, so verdicts can use it instead of searching the index */
+    bool followed;
+    /* the caller asks for verdicts on objects in rising order of cursor, so the objects' claims can be read in sequence from stored
+       summaries instead of being parsed from their JSON */
+    bool in_order;
+    /* set once a verdict for this reader has depended on a group, an agreement or a permission, so that a change of those can
+       change it */
+    bool conditional;
     struct policy_facts seen, blocking;
 };
 
-/* A reader of these labels and groups at one output channel. */
+/* Initialises `out` for making verdicts for a reader who may see these labels and groups through the output channel `exit`. */
 void verdict_reader_at(struct verdict_reader *out, struct engine *engine, enum policy_exit exit, unsigned labels,
                        const struct scope *scope);
-/* A reader with all rights of the principal, which must outlive it. */
+/* Initialises `out` for making verdicts with all rights of the principal. The principal must outlive `out`. */
 void verdict_reader_of(struct verdict_reader *out, struct engine *engine, const struct principal *principal);
-/* The reader for a turn of a long reply, which has reached the cursor `position`. `goal` is the reply's own variable, at first 0.
-   A blocking export is judged with all rights of the principal, any other reply with the labels and groups that it asked for.
-   False: the node is still reading earlier claims, so try again in the next turn. */
+/* The arguments of verdict_reader_turn, which prepares the making of verdicts for the next part of a long reply to a client.
+   `position`: the cursor that the reply has reached. `goal`: a variable that the caller keeps between calls, at first 0. Verdicts
+   in a blocking export use all objects that the principal may see; those in other replies use only the labels and groups that the
+   request asked for. verdict_reader_turn returns false while the node is still reading stored indicators (overrules.h); call it
+   again in the next round of the loop. */
 struct verdict_turn {
     enum policy_exit exit;
     unsigned labels;
@@ -54,12 +62,13 @@ void verdict_of_value(struct verdict_reader *reader, struct observable value, st
    from *work about one for each value in the objects that it reads. False: unknown, as the work ran out or the index failed. */
 bool verdict_witness(struct verdict_reader *reader, struct observable value, size_t *work, uint64_t *witness) MUST_USE;
 
-/* Weighs one object, which must be its author's newest version. Writes an enum verdict_reason for each of its values. False: the
-   reader may not see it. */
+/* Decides which verdict this one object, taken alone, supports for each of its values, and writes one enum verdict_reason per value
+   to `reasons`. The object must be its author's newest version. False: the reader may not see the object. */
 bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view, const struct claim *claim,
                    uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 
-/* Like verdict_weigh for the node's own user, and false also if the object has a later version. */
+/* Like verdict_weigh, writes a reason for each of the object's values, but for a local user who may see all labels and groups. Also
+   returns false if the object has a later version. */
 bool verdict_weigh_here(struct engine *engine, const struct object_view *view, uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 
 /* Prepares an object that has passed egress_allowed for the output channel `exit`. For a blocking export, view->encoded loses the
@@ -67,7 +76,8 @@ bool verdict_weigh_here(struct engine *engine, const struct object_view *view, u
    why if one was overruled. For other channels, sets view->verdict, without `value` if too many other objects
    would have to be read. `stops` counts never-block values, and may be null. */
 void verdict_attach(struct verdict_reader *reader, enum policy_exit exit, struct object_view *view, struct stops *stops);
-/* Like object_view_at followed by verdict_attach for the reader's own channel. The view is valid until the next call. */
+/* Loads the object at store position `cursor`, and sets its verdict for this reader (like object_view_at followed by
+   verdict_attach). The view is valid until the next call. */
 enum err verdict_view_at(struct verdict_reader *reader, struct object_view *out, uint64_t cursor) MUST_USE;
 
 #endif

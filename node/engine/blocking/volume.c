@@ -4,10 +4,11 @@
 
 #include <string.h>
 
-#define COUNT_MAX   (VOLUME_JUMP - 1)
-#define SCALE       256 /* logarithms are in units of 1/SCALE bit */
-#define SPREAD      4   /* a surge must exceed the mean day by this many standard deviations */
-#define FIELD_BYTES 8   /* size of one day on disk: its number (4 bytes) and its count (4 bytes) */
+#define COUNT_MAX (VOLUME_JUMP - 1)
+#define SCALE     256 /* logarithms are in units of 1/SCALE bit */
+/* a day counts as a surge only if its number of values exceeds the daily mean by this many standard deviations */
+#define SPREAD      4
+#define FIELD_BYTES 8 /* size of one day on disk: its number (4 bytes) and its count (4 bytes) */
 
 /* --- days --- */
 
@@ -16,8 +17,8 @@ uint32_t volume_day_of(uint32_t settled, uint32_t today, uint32_t dated) {
     return dated < settled ? today : dated;
 }
 
-/* Once a week, advances `settled`, the earliest object date that is believed: after a week of contact, all older objects should
-   have arrived. */
+/* Once a week, advances `settled`, the day before which all of the agency's objects should already have arrived. An object that
+   arrives later with an older date is added to the volume of its day of arrival instead of that date. */
 static void contact_note(struct volume *volume, uint32_t today) {
     if (volume->contact == 0) volume->contact = today;
     if (today < volume->contact + VOLUME_DAYS_SETTLE) return;
@@ -25,7 +26,7 @@ static void contact_note(struct volume *volume, uint32_t today) {
     volume->contact = today;
 }
 
-/* Makes room for a day; false: the day is older than the remembered period. */
+/* Makes room for this day in the ring buffer of daily counts; false: the day is older than the remembered period. */
 static bool day_open(struct volume *volume, uint32_t day) {
     if (volume->newest == 0) volume->newest = day;
     if (day + VOLUME_DAYS <= volume->newest) return false;
@@ -63,7 +64,8 @@ static uint64_t root_of(uint64_t square) {
 static uint64_t larger(uint64_t a, uint64_t b) { return a > b ? a : b; }
 static uint64_t smaller(uint64_t a, uint64_t b) { return a < b ? a : b; }
 
-/* Computes a day's `usual` and `limit` from the days before it. */
+/* Computes, from the counts of the days before it, a day's usual number of values (`usual`) and the number above which it is a
+   surge (`limit`). */
 static void judge(const struct volume *volume, struct volume_day *out) {
     uint64_t days = 0, sum = 0, squares = 0, peak = 0, total = 0;
     for (uint32_t back = 1; back < VOLUME_DAYS && back <= out->day; back++) {
@@ -108,7 +110,8 @@ struct volume_verdict volume_add(struct volume *volume, const struct volume_seen
     uint32_t *slot = &volume->counts[verdict.day % VOLUME_DAYS], jump = *slot & VOLUME_JUMP;
     uint32_t count = (uint32_t)smaller((uint64_t)(*slot & COUNT_MAX) + seen->values, COUNT_MAX);
     *slot = count | jump;
-    if (verdict.day < volume->newest) volume->revision++; /* the limits of newer days depend on this day */
+    /* a past day's count has changed, so the cached surge limits of newer days must be computed again */
+    if (verdict.day < volume->newest) volume->revision++;
     if (history) return verdict;
     struct volume_day *day = judged(volume, verdict.day);
     verdict.usual = day->usual;

@@ -19,70 +19,95 @@
 #include "crypto/bytes.h"
 
 #define VOLUME_DAY_MS     (24ull * 3600 * 1000)
-#define VOLUME_DAYS       365 /* days for which counts are kept */
+#define VOLUME_DAYS       365 /* number of days for which an agency's daily counts of published values are kept */
 #define VOLUME_DAYS_KNOWN 3
 /* days of contact after which all of an agency's earlier publications are assumed to have arrived */
 #define VOLUME_DAYS_SETTLE 7
-/* days with a higher limit after a person accepted a surge, so that a second false alarm does not follow at once */
-#define VOLUME_DAYS_LENIENT   91
-#define VOLUME_FREE           100 /* up to this many values a day never count as a surge */
-#define VOLUME_USUAL_LEAST    50
-#define VOLUME_TRIAL_DAYS     10 /* fewer days than this with up to VOLUME_FREE values each are a trial */
-#define VOLUME_TRIAL_VALUES   50 /* and so are fewer values than this, on any number of days */
-#define VOLUME_FIRST_LIST     50000
-#define VOLUME_TIMES          10
-#define VOLUME_TIMES_SPREAD   100 /* however much the days vary, the surge limit is at most this many times the largest day */
+/* after a person has accepted a surge, the surge limit stays higher for this many days, so that a second false alarm does not
+   follow at once */
+#define VOLUME_DAYS_LENIENT 91
+#define VOLUME_FREE         100 /* up to this many values a day never count as a surge */
+#define VOLUME_USUAL_LEAST  50
+/* An agency with data on fewer days than this, and at most VOLUME_FREE values on each, is taken to have sent only test data, from
+   which its usual daily volume cannot be judged. */
+#define VOLUME_TRIAL_DAYS 10
+/* An agency that has sent fewer values than this in total is taken to have sent only test data, from which its usual daily volume
+   cannot be judged. */
+#define VOLUME_TRIAL_VALUES 50
+#define VOLUME_FIRST_LIST   50000
+#define VOLUME_TIMES        10
+/* however much an agency's daily counts of values vary, the count above which a day is a surge is at most this many times its
+   largest earlier daily count */
+#define VOLUME_TIMES_SPREAD   100
 #define VOLUME_TIMES_RELEASED 30
-#define VOLUME_JUDGED         16 /* number of days whose surge limits are tracked at the same time */
+/* number of days for which a surge limit, the count above which an agency's published values of that day are unusually many, is
+   tracked at the same time */
+#define VOLUME_JUDGED 16
 
 /* The surge limits and state of one day for which values still arrive. */
 struct volume_day {
     uint32_t day;
-    uint32_t usual, limit; /* numbers of values: a surge is detected above `limit`, and then covers everything above `usual` */
-    uint32_t revision;     /* the volume's `revision` when `usual` and `limit` were computed */
-    uint32_t objects;      /* objects that arrived after the day's count exceeded `usual` */
-    uint64_t cursor;       /* cursor of the first object after the day's count exceeded `usual`; 0: there is none */
+    /* two thresholds for the number of values that an agency publishes on this day: more than `limit` is a suspicious surge, and
+       all values after the first `usual` then belong to the surge */
+    uint32_t usual, limit;
+    /* the volume's change counter (`revision`) when `usual` and `limit` were computed; they are computed again if it differs */
+    uint32_t revision;
+    /* number of objects that arrived after the day's count of published values exceeded the usual count (`usual`) */
+    uint32_t objects;
+    /* cursor of the first object that arrived after the day's count of published values exceeded the usual count (`usual`); 0:
+       there is none */
+    uint64_t cursor;
 };
 
-/* The volume of one agency. All zero: nothing was received from it. Days are counted from 1970. */
+/* How many values one agency has published on each day. All zero: nothing was received from it. Days are counted from 1970. */
 struct volume {
-    uint32_t newest; /* the last day with a count */
-    /* `contact`: the day on which the current week of contact began. `settled`: objects dated before this day should have arrived
-       already, so they count on their day of arrival; 0: the agency is in its first week. */
+    uint32_t newest; /* the latest day for which published values were counted */
+    /* Days that decide under which day an object of this agency is counted; both move forward once a week. `contact`: the day on
+       which the current week began. `settled`: the day on which the previous week began; 0 in the first week with the agency. An
+       object dated before `settled` should have arrived already, so it is counted under its day of arrival instead of its date. */
     uint32_t contact, settled;
     uint32_t released, released_max; /* the day on which a person last accepted a surge, and that surge's largest daily count */
     uint32_t revision;
     /* values per day, indexed by day modulo VOLUME_DAYS; the bit VOLUME_JUMP marks a surge, which does not count as usual */
     uint32_t counts[VOLUME_DAYS];
-    struct volume_day judged[VOLUME_JUDGED]; /* limits of the days that still grow, indexed by day modulo VOLUME_JUDGED */
+    /* for each day for which the agency's values are still arriving, the count above which that day is a suspicious surge; indexed
+       by day modulo VOLUME_JUDGED */
+    struct volume_day judged[VOLUME_JUDGED];
 };
 #define VOLUME_JUMP 0x80000000u
 
 struct volume_seen {
     uint32_t today, dated; /* the day of arrival, and the day of the object's own date (0: it has none) */
     uint32_t values;
-    uint64_t cursor; /* the object's position in the store; must increase from call to call */
+    /* the object's cursor; each object that is counted with volume_add must have a higher cursor than the one before */
+    uint64_t cursor;
 };
 
 enum volume_word { VOLUME_USUAL, VOLUME_BEGINS, VOLUME_GOES_ON };
 struct volume_verdict {
     enum volume_word word;
-    uint32_t day;     /* the day on which the object counts */
-    uint32_t usual;   /* the agency's number of values on a usual day */
-    uint64_t from;    /* with VOLUME_BEGINS: cursor of the surge's first object, which may be an earlier one */
-    uint32_t objects; /* objects to add to the surge: all so far with VOLUME_BEGINS, 1 with VOLUME_GOES_ON */
+    uint32_t day;   /* the day to whose count of published values the object was added */
+    uint32_t usual; /* the agency's number of values on a usual day */
+    /* set when a surge begins (VOLUME_BEGINS): cursor of the surge's first object, which may have arrived before the current
+       object */
+    uint64_t from;
+    /* number of objects to add to the surge's quarantine entry: all its objects so far when the surge begins (VOLUME_BEGINS), then
+       1 each time (VOLUME_GOES_ON) */
+    uint32_t objects;
 };
 
-/* Returns the day whose volume an object counts towards: its own date if that lies between `settled` and today, otherwise today. */
+/* Returns the day to whose count of published values an object is added: the object's own date (`dated`) if that lies between the
+   day `settled` and today, otherwise today. */
 uint32_t volume_day_of(uint32_t settled, uint32_t today, uint32_t dated);
 struct volume_verdict volume_add(struct volume *volume, const struct volume_seen *seen);
-/* Adds values to a past day's count, without checking for a surge. */
+/* Adds to the number of values that an agency published on a past day, without checking for a surge. */
 void volume_past(struct volume *volume, uint32_t day, uint32_t values);
 /* Call when a person has accepted the agency's surges so far: they count as usual volume from now on. */
 void volume_release(struct volume *volume, uint32_t today);
 
-/* Encodes the volume for the store. */
+/* Encodes an agency's daily counts of published values for the store. */
 void volume_write(struct buf *out, const struct volume *volume);
-enum err volume_read(struct volume *out, struct bytes value) MUST_USE; /* ERR_FORMAT: `value` is malformed */
+/* decodes an agency's daily counts from the stored bytes `value`; ERR_FORMAT: they are malformed */
+enum err volume_read(struct volume *out, struct bytes value) MUST_USE;
 
 #endif

@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* limit on the permissions exported with an object, so that they fit into one reply with the largest object */
+/* most bytes of permissions exported with an object, so that even the largest object and its permissions fit into one reply */
 #define CONSENTS_BYTES_MAX (64 * 1024)
 
 static void bin_put(struct buf *out, const char *key, struct bytes value) {
@@ -34,8 +34,8 @@ static void consent_put(struct engine *engine, struct buf *out, const uint8_t *r
     document_keys(out, agency_key(engine, "to", reader));
 }
 
-/* Writes the permissions that the author of another agency's object gave to this agency, and the permission under which the object
-   arrived. */
+/* For another agency's object, writes the permissions that its author gave to this agency, and the permission under which the
+   object was passed on to this agency. */
 static uint32_t consents_put(struct engine *engine, struct buf *out, const struct evidence_copy *copy, const uint8_t *leaf) {
     const struct records *records = topic_records(engine, &topic_permissions);
     uint32_t count = copy->permission.size > 0;
@@ -64,8 +64,10 @@ struct exporting {
     struct engine *engine;
     struct client *client;
     uint64_t tag, count;
-    uint8_t told[AGENCY_ID_BYTES]; /* the agency whose chain was sent last */
-    struct buf live;               /* cursors of the versions that are still in the pages, 8 bytes each */
+    /* id of the agency whose chain was last sent to the client, so that it is not sent again for the next version */
+    uint8_t told[AGENCY_ID_BYTES];
+    /* cursors of the object's versions that are still in the store's pages (not only kept under a hold), 8 bytes each */
+    struct buf live;
 };
 
 static void chain_answer(struct exporting *exporting, const uint8_t *agency_id) {
@@ -148,7 +150,8 @@ static enum err live_answer(struct exporting *exporting, struct bytes id) {
     return err;
 }
 
-/* For an object on hold: sends the versions that are no longer in the pages. */
+/* Callback for each version that an evidence hold has preserved: sends it to the client, unless it is still in the store's pages
+   and so was sent already. */
 static void kept_answer(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                         enum tombstone_cause cause) {
     struct exporting *exporting = context;
@@ -238,8 +241,8 @@ enum err evidence_list_ask(struct engine *engine, struct client *client, const s
     return OK;
 }
 
-/* Gives a reason for viewing data. Nothing is done here: the engine has written the reason to the ledger, ahead of the later
-   requests of the same process and user. */
+/* Handles the request by which a user states a reason for viewing data. Nothing is left to do here: the engine has already written
+   the reason to the ledger, where it precedes the later requests of the same process and user. */
 enum err evidence_reason_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     (void)engine;
     return server_counts(client, frame->tag, (uint64_t[]){1}, 1);

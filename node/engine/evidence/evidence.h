@@ -12,13 +12,16 @@ struct frame;
 
 /* --- hold_share.c: holds at all nodes of the agency --- */
 struct hold;
-/* These two notify the agency's other nodes that a legal hold was set here, or is about to be lifted here. */
+/* hold_told notifies the agency's other nodes that an evidence hold was set at this node; hold_lift_told notifies them that a hold
+   is about to be lifted here. */
 void hold_told(struct engine *engine, const struct hold *hold);
 void hold_lift_told(struct engine *engine, struct bytes id);
-/* Set or lift a hold at this node and on its disk, as hold_set and hold_lift do. ERR_BUSY: pages are being changed. */
+/* These two functions set or lift an evidence hold at this node and on its disk, as hold_set and hold_lift do. ERR_BUSY: another
+   change of the store's pages is in progress. */
 enum err hold_set_here(struct engine *engine, const struct hold *hold) MUST_USE;
 enum err hold_lift_here(struct engine *engine, struct bytes id) MUST_USE;
-/* Applies the holds that were set or lifted at other nodes. False: retry later, because pages are being changed. */
+/* Applies the evidence holds that were set or lifted at the agency's other nodes. False: retry later, because the store's pages are
+   being changed. */
 bool holds_share(struct engine *engine);
 
 #endif

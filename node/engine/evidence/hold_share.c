@@ -18,7 +18,8 @@ void hold_told(struct engine *engine, const struct hold *hold) {
 
 void hold_lift_told(struct engine *engine, struct bytes id) { access_say(engine, ACCESS_HOLD, id, bytes_of(NULL, 0), false); }
 
-/* Waits for pending writes. False: pages are still being changed, and only one commit may change them at a time. */
+/* Waits for the store's pending writes. False: a commit that changes pages is still in progress, so the caller may not start
+   another. */
 static bool settled(struct engine *engine) {
     engine_settle(engine);
     return !recalls_of(engine)->writing;

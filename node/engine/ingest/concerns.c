@@ -34,12 +34,13 @@ static const char *host_list(const struct engine *engine, struct bytes host) {
         return address_ipv6(address, host)
                    ? lists_own(lists, (struct observable){OBSERVABLE_IPV6, bytes_of(address, sizeof address)})
                    : NULL;
-    bool own = strchr(engine->own_name, '.') && below(host, engine->own_name); /* agencies are often called by their domain */
+    /* the agency's own name often is its domain: then that domain and the hosts below it count as this agency's */
+    bool own = strchr(engine->own_name, '.') && below(host, engine->own_name);
     return own ? "this-node" : lists_own(lists, (struct observable){OBSERVABLE_DOMAIN, host});
 }
 
-/* Returns the name of the list by which the value belongs to this agency, or null. Addresses that everybody uses, such as
-   127.0.0.1, never do. */
+/* Returns the name of the list that marks the value as one of this agency's own names or networks, or null. Addresses that
+   everybody uses, such as 127.0.0.1, never count as this agency's. */
 static const char *value_list(const struct engine *engine, struct observable value) {
     const uint8_t *at;
     switch (value.kind) {
@@ -59,8 +60,8 @@ static const char *value_list(const struct engine *engine, struct observable val
 
 /* --- rows --- */
 
-/* Picks the row for an object that mentions this agency: the row of its previous version, a free row, or the oldest row. If the
-   author has reached its limit, picks that author's oldest row. */
+/* Picks the row in which to record an object in the list of objects that mention this agency: the row of its previous version, a
+   free row, or the oldest row. If the object's author already has the most rows allowed, picks that author's oldest row. */
 static struct concern *place_for(struct concerns *concerns, uint64_t mark, uint16_t author) {
     struct concern *own = NULL, *oldest = NULL;
     size_t count = 0;
@@ -95,10 +96,12 @@ void concerns_note(struct engine *engine, struct concerns *concerns, const struc
     for (; at < item->observable_count && !list; at++) list = value_list(engine, item->observables[at]);
     if (!list) return;
     if (!concerns->rows) concerns->rows = calloc(CONCERNS_MAX, sizeof *concerns->rows);
-    if (!concerns->rows) return; /* out of memory: the object is not listed */
+    if (!concerns->rows) return; /* out of memory: the object is left out of the list of objects that mention this agency */
     uint64_t mark = store_id_mark(engine->store, item->id);
     struct concern *row = place_for(concerns, mark, tally->author);
-    if (row->cursor > cursor) return; /* the scan of stored objects can reach an old version after a newer one arrived */
+    /* keep the listed version if it is the newer one: the scan of stored objects can reach an old version after a newer one has
+       arrived */
+    if (row->cursor > cursor) return;
     row->cursor = cursor;
     row->at_ms = at_ms;
     row->mark = mark;

@@ -1,14 +1,15 @@
 /* concerns: the newest objects of other agencies that mention this agency: its names and networks, as the operator lists them in
-   never-block.txt, and this node's own name. The tallies record them as objects arrive and are withdrawn, so that the console's
-   first page and `comity today` read from memory only. */
+   never-block.txt, and this node's own name. The list is updated together with the counters of tallies.h as objects arrive and are
+   withdrawn, so that the console's first page and `comity today` read from memory only. */
 #ifndef NODE_CONCERNS_H
 #define NODE_CONCERNS_H
 
 #include "node/engine/ingest/tallies.h"
 #include "node/neverblock/lists.h"
 
-#define CONCERNS_MAX        512
-#define CONCERNS_EACH_MAX   128 /* most rows per author; beyond this, a new row replaces that author's oldest */
+#define CONCERNS_MAX 512
+/* most objects of one author in the list of objects that mention this agency; a further one replaces that author's oldest */
+#define CONCERNS_EACH_MAX   128
 #define CONCERN_VALUE_BYTES 256
 
 struct concern {
@@ -16,14 +17,16 @@ struct concern {
     uint64_t cursor, at_ms, mark;
     struct tally tally; /* the object's author, group and label */
     char id[ITEM_ID_BYTES_MAX + 1];
-    char value[CONCERN_VALUE_BYTES]; /* the value that belongs to this agency, as text; truncated if too long */
+    char value[CONCERN_VALUE_BYTES]; /* this agency's name or address that the object mentions, as text; truncated if too long */
     char list[LISTS_NAME_BYTES_MAX + 1];
 };
 
 struct concerns {
     struct concern *rows; /* the objects that mention this agency, unordered */
     size_t count;
-    uint64_t stamp; /* fingerprint of the never-block lists that the rows were matched against */
+    /* fingerprint of the never-block lists (which contain this agency's names and networks) that the objects in this list were
+       matched against */
+    uint64_t stamp;
 };
 
 void concerns_free(struct concerns *concerns);

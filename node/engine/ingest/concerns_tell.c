@@ -27,7 +27,8 @@ struct showing {
     size_t count;
 };
 
-/* Is this still the object's newest version? If not, it is not listed: the newer one may no longer mention this agency. */
+/* Is the object that mentions this agency still its newest version? If not, it is not listed: the newer version may no longer
+   mention this agency. */
 static bool newest(struct engine *engine, const struct concern *concern) {
     struct object_view view;
     const struct item item = {.id = bytes_of_text(concern->id)};
@@ -45,7 +46,8 @@ static bool seen_read(struct retro_seen *out, const struct engine *engine, size_
     return schema_read(out, retro_seen_schema(), records_at(&retro_of(engine)->seen, index)) == OK;
 }
 
-/* Lists an object whose value appeared in this agency's logs, in its existing row if it has one. */
+/* Adds an object whose value appeared in this agency's logs to the reply's list of objects that concern this agency. If the object
+   is already listed because it mentions this agency, the match is added to that entry. */
 static void seen_add(struct showing *showing, size_t index, const struct retro_seen *seen) {
     uint64_t mark = retro_of(showing->engine)->seen.rows[index].mark;
     size_t at = 0;

@@ -16,12 +16,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* a prekey that arrives this late means that its node may be unable to open our epochs: it deletes prekeys after seven days */
+/* if another node's prekey arrives this long after it was made, our epochs probably reach that node late too, when it may have
+   deleted the prekeys that open them (after seven days) */
 #define LATE_MS (5 * PREKEY_DAY_MS)
-/* delay before epoch secrets are sent or tried again, so that the rest of a log can arrive */
+/* delay before epoch secrets are sent, or received ones are tried again, so that the rest of a log can arrive first */
 #define SOON_MS     10000
 #define AGAIN_MS    60000
-#define BLOCKS_EACH 64 /* most blocks read again in one round of the loop */
+#define BLOCKS_EACH 64 /* most stored blocks that are read again with a newly received epoch secret in one round of the loop */
 
 SCHEMA(grant_ask, IS(1), UINT(since_ms));
 SCHEMA(grant, IS(1), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
@@ -49,7 +50,8 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     struct buf held = {0};
     if (prekey_read(&prekey, entry->body) != OK || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (engine_wall_ms(engine) < prekey.created_ms + LATE_MS) return;
-    /* Look up the node's previous prekey: our epochs from before its creation reached the node in time and need not be sent. */
+    /* Another node's new prekey has arrived late, so that node is sent our epoch secrets again. Look up its previous prekey: our
+       epochs from before that key was made reached the node in time, and are left out. */
     name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
@@ -70,8 +72,8 @@ static enum err grant_text(struct buf *out, const struct giving *giving) {
     return lost_given_write(out, &back);
 }
 
-/* Sets *needs to the kinds of keys that must protect the secrets in transit: as strong as those of their epochs. ERR_BUSY: the
-   recipient has not published such keys yet. */
+/* Sets *needs to the kinds of keys (ML-KEM, pre-shared) that must protect the epoch secrets that are being sent to a node: the same
+   kinds that protected those epochs. ERR_BUSY: the recipient has not published such keys yet. */
 static enum err giving_check(const struct giving *giving, struct gossip_log_view *log, unsigned *needs) {
     struct engine *engine = giving->engine;
     const struct agency *agency =
@@ -79,14 +81,16 @@ static enum err giving_check(const struct giving *giving, struct gossip_log_view
     const struct agency_node *node = agency ? agency_node_find(agency, giving->node_id) : NULL;
     if (!node || node->revoked) return ERR_NOT_FOUND;
     *needs = giving->strength & sealing_expected(engine, agency->id);
-    /* Also wait for a pre-shared key that no node of the partner has yet proved to have, as after the key was replaced. */
+    /* If a pre-shared key is required or set for the recipient's agency, the epoch secrets wait for that key even when none of its
+       nodes has yet proved to have it, as after the key was replaced. */
     const bool partner = memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     if (sealing_needs_key(engine, agency->id) || (partner && !giving->author && preshared_with(engine, agency->id)))
         *needs = giving->strength;
     return strength_covers(sealing_node(engine, agency->id, node->id), *needs) ? OK : ERR_BUSY;
 }
 
-/* If an own epoch's secret is sent under weaker keys than the epoch was sealed with, records the epoch as only that strong. */
+/* If the secret of one of this node's epochs is sent under weaker keys than the epoch was sealed with, lowers the epoch's recorded
+   strength to that of those keys. */
 static void strengths_lower(const struct giving *giving, unsigned needs) {
     for (size_t at = 0; !giving->author && at < giving->epochs.size; at += GRANT_BYTES) {
         const uint64_t epoch = get_be64(giving->epochs.data + at);
@@ -231,7 +235,7 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
     struct buf secret = {0};
     if (gone_ms < LATE_MS || entry->time_ms >= gone_ms - LATE_MS || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         return;
-    /* The answer to an earlier request may have brought this epoch's secret already. */
+    /* Before asking the author for this epoch's secret, check whether the answer to an earlier request has already brought it. */
     name_of(node, META_GRANTED, entry->node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)entry->seq);
     const bool given = store_meta(engine->store, name, &secret) == OK;
@@ -247,11 +251,15 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
 struct asking {
     struct engine *engine;
     struct store_batch *batch;
-    uint8_t node_id[NODE_ID_BYTES]; /* of the row before */
-    enum err err;                   /* of the request to that node */
+    /* while going through the stored list of epochs that arrived late: the author node of the previous epoch, kept so that each
+       author is asked for its epoch secrets only once */
+    uint8_t node_id[NODE_ID_BYTES];
+    enum err err; /* result of asking the node `node_id` for the secrets of its epochs that arrived late */
 };
 
-/* Rows come sorted by node and time. One request covers all rows of a node. */
+/* Callback for each stored row about an epoch that arrived too late to be opened here: asks the epoch's author to send the secrets.
+   The rows come sorted by the author's node and by time, so one request, sent at a node's first row, covers all rows of that
+   node. */
 static bool late_one(void *context, const char *key, struct bytes value) {
     struct asking *asking = context;
     struct engine *engine = asking->engine;
@@ -305,7 +313,8 @@ void grants_taken(struct engine *engine, struct store_batch *batch, const struct
 
 struct granted {
     struct engine *engine;
-    const char *row; /* store key of the received secret to pick; "": any */
+    /* which of the stored epoch secrets that other nodes sent is to be loaded, given by its key in the store; "": any of them */
+    const char *row;
     char name[STORE_META_KEY_BYTES_MAX + 1];
     uint8_t secret[EPOCH_SECRET_BYTES];
     unsigned seen;
@@ -327,7 +336,8 @@ struct rereading {
     unsigned read;
 };
 
-/* Reads the epoch's stored payloads that were only relayed so far. */
+/* Callback for each log entry after an epoch's secret has arrived: reads the epoch's stored blocks, which this node could so far
+   only relay. */
 static bool block_again(void *context, uint64_t seq, bool verified, struct bytes bytes) {
     struct rereading *rereading = context;
     struct entry entry;
@@ -345,8 +355,8 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
     return true;
 }
 
-/* Uses a received secret to read its epoch's blocks. OK: the secret is no longer needed. ERR_BUSY: there is more to read.
-   ERR_NOT_FOUND: retry later. */
+/* Reads an epoch's blocks with that epoch's secret, which another node has sent to this one. OK: the stored secret is no longer
+   needed. ERR_BUSY: more blocks remain to be read. ERR_NOT_FOUND: retry later. */
 static enum err granted_take(struct engine *engine, const struct granted *granted) {
     const char *hex = granted->name + strlen(META_GRANTED);
     uint8_t node_id[NODE_ID_BYTES];

@@ -25,20 +25,23 @@ struct grant_ask {
     uint64_t since_ms;
 };
 struct grant {
-    struct bytes epochs; /* concatenated epoch numbers and secrets, GRANT_BYTES each */
+    /* the epoch secrets being sent: for each, the number of its EPOCH entry and the secret, GRANT_BYTES in all */
+    struct bytes epochs;
 };
 SCHEMA_FOR(grant_ask);
 SCHEMA_FOR(grant);
 
 /* State of sending and receiving the secrets of epochs that their readers could not open. Zero-initialise. */
 struct grants {
-    /* monotonic times at which to next send owed epoch secrets, and to use received ones; 0: there are none */
+    /* monotonic times at which next to send the epoch secrets that other nodes lack (due_ms), and to read blocks with the secrets
+       that this node has received (taken_ms); 0: there are none */
     uint64_t due_ms, taken_ms;
     /* `row`: store key of the received epoch secret whose blocks are being read ("": none); `next`: the next log entry to read. */
     char row[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t next;
-    uint64_t ask_ms; /* monotonic: when the authors of late epochs are asked; 0: there are none */
-    bool heirs;      /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
+    /* monotonic time at which to ask the authors of epochs that arrived late for their secrets; 0: no such epoch is waiting */
+    uint64_t ask_ms;
+    bool heirs; /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
     struct lost_epochs lost;
 };
 MODULE_STATE(grants);
@@ -47,29 +50,31 @@ MODULE_STATE(grants);
 struct giving {
     struct engine *engine;
     const uint8_t *node_id; /* the node that receives the secrets */
-    const uint8_t *author;  /* the node that made the epochs; null: this node */
+    const uint8_t *author;  /* the node that created the epochs whose secrets are being sent; null: this node */
     struct store_batch *batch;
     struct buf epochs;
-    unsigned strength; /* STRENGTH_* bits of all kinds of keys that may protect any of the collected epochs */
+    unsigned strength; /* all kinds of keys (STRENGTH_* bits) that may protect any of the epochs whose secrets are being sent */
     enum err err;
 };
-/* Calls `visit` for each row of an author's epochs (ownlog/epochs.h). `visit` calls giving_put for the epochs to send. */
+/* Calls `visit` for each stored record of an epoch that the node `author` made (ownlog/epochs.h). `visit` calls giving_put for
+   those epochs whose secrets are to be sent to another node. */
 void giving_epochs(struct giving *giving, const uint8_t author[static NODE_ID_BYTES], store_visit_meta *visit, void *context);
 void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[static EPOCH_SECRET_BYTES]);
-/* Ends the sending of epoch secrets: commits the batch and deletes the store key `row`, which held the request. False: retry
-   later. */
+/* Finishes sending epoch secrets to another node: commits the batch, and deletes that node's stored request, which has the store
+   key `row`. False: sending failed and nothing was committed; retry later. */
 bool giving_end(struct giving *giving, const char *row) MUST_USE;
-/* Stores a received secret until the epoch's blocks are read. */
+/* Stores an epoch's secret that another node has sent, until the epoch's blocks have been read with it. */
 void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
                  const uint8_t secret[static EPOCH_SECRET_BYTES]);
 
 enum err grants_load(struct engine *engine) MUST_USE;
 void grants_work(struct engine *engine);
-/* Records that `node_id` is owed the secrets of all own epochs since `since_ms` of which it is a reader. */
+/* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader. */
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* An EPOCH entry is being stored. */
+/* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules
+   asking its author for the secret. */
 void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Asks a newly pinned agency for the secrets of epochs that it may have sealed to prekeys that this node has since deleted. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

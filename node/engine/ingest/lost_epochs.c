@@ -13,13 +13,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* delay before asking partners for lost secrets, since this agency's other nodes send theirs unasked (successors.h) */
+/* delay before a restored node asks partners for the epoch secrets that it lacks, since this agency's other nodes send the ones
+   they have without being asked (successors.h) */
 #define SOON_MS   60000
 #define ANSWER_MS 20000
-#define GATHER_MS 5000 /* repeated requests within this time get one reply */
-/* interval between checks for lost epochs, since more entries of the lost node may arrive */
+#define GATHER_MS 5000 /* repeated requests for lost epoch secrets within this time get one reply */
+/* interval between checks for epochs whose secrets were lost with another node of this agency, since more entries of that node may
+   arrive */
 #define LOOK_MS (10ull * 60 * 1000)
-/* interval between repeated requests: a partner may have confirmed this node since, or have upgraded */
+/* interval at which partners are asked again for lost epoch secrets: a partner may have confirmed this node since, or have
+   upgraded */
 #define AGAIN_MS (24ull * 3600 * 1000)
 /* stop asking for lost secrets this long after the restore, when the blocks from before it have expired */
 #define WANTED_MS (2 * PUBLISHER_EXPIRE_MS)
@@ -31,7 +34,7 @@ SCHEMA(lost_given, IS(1), FIXED(node_id), BIN(epochs, GRANT_BYTES, (uint64_t)GRA
 
 /* --- the restored node --- */
 
-/* One log of this agency, and the range of numbers in which epochs are lost. */
+/* The log of one of this agency's nodes, and the range of entry numbers of its epochs whose secrets this node lacks. */
 struct losing {
     struct engine *engine;
     const uint8_t *node_id;
@@ -47,8 +50,8 @@ static bool epoch_look(void *context, const char *key, struct bytes row) {
     return true;
 }
 
-/* Appends to `logs`, for each other log of this agency, the range of epochs whose secrets are missing. *last: the sum of the
-   ranges' ends. */
+/* Appends to `logs`, for each other node of this agency, the range of that node's epochs whose secrets this node lacks. Sets *last
+   to the sum of the ranges' highest epoch numbers; a larger sum than before shows that more secrets are missing. */
 static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (size_t i = 0; i < own->node_count; i++) {
@@ -144,7 +147,8 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
     for (size_t at = 0; at + GRANT_BYTES <= given.epochs.size; at += GRANT_BYTES) {
         uint64_t epoch = get_be64(given.epochs.data + at);
         const uint8_t *secret = given.epochs.data + at + 8;
-        /* Several nodes send the same secret: a wrong secret must not replace the right one. */
+        /* Several nodes may send the secret of the same epoch. Check each secret against the EPOCH entry, so that a wrong one
+           cannot replace the right one. */
         if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) == OK)
             grants_keep(engine, batch, given.node_id, epoch, secret);
     }
@@ -196,7 +200,8 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
     return true;
 }
 
-/* Have root keys revoked all other nodes of the agency, and were epochs lost with these nodes? */
+/* True if all other nodes of this agency were revoked with its root keys, and this node lacks the secrets of some of their
+   epochs. */
 static bool left_alone(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct buf logs = {0};

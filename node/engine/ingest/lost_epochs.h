@@ -18,10 +18,11 @@
 struct matter_visitor;
 
 struct lost_ask {
-    struct bytes logs; /* the requested ranges of epochs, one per log, LOST_LOG_BYTES each */
+    /* the epochs whose lost secrets are requested: one range of EPOCH entry numbers for each node's log, LOST_LOG_BYTES each */
+    struct bytes logs;
 };
 struct lost_given {
-    uint8_t node_id[NODE_ID_BYTES]; /* the node that made the epochs */
+    uint8_t node_id[NODE_ID_BYTES]; /* the node in whose log the epochs were created whose secrets this message delivers */
     struct bytes epochs;            /* concatenated epoch numbers and secrets, GRANT_BYTES each (grants.h) */
 };
 SCHEMA_FOR(lost_ask);
@@ -29,15 +30,24 @@ SCHEMA_FOR(lost_given);
 
 /* State of recovering the epoch secrets of this agency's lost nodes. Zero-initialise. Times are monotonic unless noted. */
 struct lost_epochs {
-    uint64_t due_ms;   /* when to look for lost epochs next; 0: this node was not restored, or long ago */
+    /* when to check next for epochs whose secrets are missing; 0: this node was not restored from a backup, or was restored long
+       ago */
+    uint64_t due_ms;
     uint64_t since_ms; /* wall clock: when this node was restored */
     bool lacking;      /* the last check found epochs of this agency whose secrets this node lacks */
     uint64_t again_ms; /* when all partners are next asked again for the missing epoch secrets */
-    uint64_t last;     /* sum of the highest missing epoch number of each log; if it grows, all partners are asked again */
-    size_t asked;      /* how many nodes of announced_of(engine) were asked */
-    uint64_t asked_ms; /* when to answer other nodes' requests for lost epoch secrets; 0: there are none */
-    uint64_t alone_ms; /* when to check whether this node is the only one left */
-    /* until this time, no objects are shown while replies with lost secrets are awaited; 0: no node was asked yet */
+    /* sum, over the logs of this agency's other nodes, of the highest number of an epoch whose secret this node lacks; if the sum
+       grows, all partners are asked again for the secrets */
+    uint64_t last;
+    /* how many of the known nodes (the list announced_of(engine)) have been asked for the lost epoch secrets so far */
+    size_t asked;
+    /* when this node next answers the stored requests of other nodes for lost epoch secrets; 0: no request is waiting */
+    uint64_t asked_ms;
+    /* when to check whether this node is the only one that its agency has left, in which case it asks for the other nodes' epoch
+       secrets */
+    uint64_t alone_ms;
+    /* a restored node shows no objects until this time, while it waits for other nodes to send the epoch secrets that it lacks; 0:
+       no node was asked yet */
     uint64_t until_ms;
 };
 

@@ -72,9 +72,9 @@ void successors_take(struct engine *engine, struct store_batch *batch, const str
     if (!agency || !heir_read(&heir, seen->item->text)) return;
     const struct agency_node *lost = agency_node_find(agency, heir.lost);
     heir_subject(&subject, &heir, agency->id, seen->node_id);
-    /* The signature of a revoked key is accepted too: after a restore that key is revoked, and the agency's root key has certified
-       the successor. This holds only if the agency has a charter; without one, a less trusted key (the ops key) could have
-       certified the successor. */
+    /* A restored node proves that it succeeds a lost node with a signature of the lost node's key. Accept the signature even if
+       that key is revoked, as it is after a restore, because the agency's root key has certified the successor. This holds only if
+       the agency has a charter; without one, a less trusted key (the ops key) could have certified the successor. */
     if (!lost || (lost->revoked && !agency->chartered) || verify_signature(heir.signature, &subject, lost->sign_public) != OK) {
         engine->counters.blocks_bad++;
         return;
@@ -123,7 +123,9 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     if (row.size != ROW_BYTES || !hex_decode(inheriting.node_id, NODE_ID_BYTES, bytes_of_text(key + strlen(META_HEIR))))
         return true;
     if (gossip_node_waits(engine->gossip, inheriting.node_id))
-        return true; /* trust_changed retries when an operator has confirmed the node */
+        /* no operator has confirmed the restored node yet, so it gets no epoch secrets now; trust_changed tries again after the
+           confirmation */
+        return true;
     inheriting.lost = row.data + 8;
     inheriting.batch = store_batch_new(engine->store);
     if (!inheriting.batch) return false;

@@ -1,7 +1,7 @@
-/* successors: a node that is restored from a backup (`comity restore`) can read the epochs that others have sealed to the lost node
-   since the backup. It notifies each author, with a signature of the lost node. The author adds it to the readers of these epochs
-   and sends it their secrets (grants.h). PROTOCOL.md 5.16
-   Meta: "heir/NODE", a successor that this author has not served yet: the start time, 8 bytes; the lost node, 16 bytes. */
+/* successors: lets a node that is restored from a backup (`comity restore`), the *successor*, read the epochs that others have
+   sealed to the lost node since the backup. The successor notifies each author, with a signature of the lost node. The author adds
+   the successor to the readers of these epochs and sends it their secrets (grants.h). PROTOCOL.md 5.16 Meta key "heir/NODE": a
+   successor to which this node has not yet sent its secrets. Value: the start time (8 bytes), the lost node's id (16 bytes). */
 #ifndef NODE_SUCCESSORS_H
 #define NODE_SUCCESSORS_H
 
@@ -11,7 +11,8 @@
 /* Writes the signed claim to succeed a lost node, which `comity restore` puts into DIR/restored after the first line. */
 void successors_mark_put(struct buf *out, const struct heir *heir);
 
-/* Notifies each pinned author that this node succeeds a lost node. `mark` contains the text from successors_mark_put. */
+/* Tells each pinned agency that this node was restored as the successor of a lost node. `mark` contains the signed claim to that
+   effect, as successors_mark_put wrote it. */
 void successors_announce(struct engine *engine, const char *mark);
 
 enum err successors_load(struct engine *engine) MUST_USE;

@@ -8,36 +8,42 @@
 
 #include <stdlib.h>
 
-#define HOUR_MS     3600000u
-#define RUNS_MAX    4096 /* most runs of like items that can wait to be added to the counters */
-#define TURN_ITEMS  4096
-#define AUTHORS_MAX 1100 /* all agencies that can be pinned, and some that were pinned earlier */
+#define HOUR_MS 3600000u
+/* most runs of new objects that can wait to be added to the statistics of arrivals; a run is consecutive objects that go to the
+   same counter */
+#define RUNS_MAX   4096
+#define TURN_ITEMS 4096
+/* most authors with counters of their own: enough for all agencies that can be pinned, and some that were pinned earlier */
+#define AUTHORS_MAX 1100
 #define GROUPS_MAX  1024
 #define TYPES_MAX   (255 - TALLY_KIND_TYPES)
 #define OTHERS      UINT16_MAX
 #define ROWS_FIRST  1024
 
-/* Consecutive items that count under the same hour, author, group, kind and label. */
+/* Consecutive new items that go to the same counter, because they have the same hour of arrival, author, group, kind and label. */
 struct run {
     uint64_t cursor;
     struct tally tally;
 };
 
 struct tallies {
-    struct tally *rows; /* the counters, in a hash table with linear probing */
+    struct tally *rows; /* the counters of arrived objects, in a hash table with linear probing */
     uint32_t capacity, used, hour;
     struct run runs[RUNS_MAX];
     size_t run_count;
     uint64_t walk_at, walk_end; /* range of cursors that the scan of previously stored items has yet to read */
-    /* the scan adds items to the counters; false: it only looks again for objects that mention this agency */
+    /* true: the background scan of stored objects adds them to the statistics of arrivals; false: it only looks again for objects
+       that mention this agency */
     bool walk_sums;
     struct concerns concerns;
     uint8_t authors[AUTHORS_MAX][AGENCY_ID_BYTES], groups[GROUPS_MAX][HASH_BYTES];
-    uint16_t author_count, group_count, author_last; /* author_last: most items have the same author as the item before */
+    /* numbers of entries in `authors` and `groups`; author_last caches the index of the previous item's author, since most items
+       have the same one */
+    uint16_t author_count, group_count, author_last;
     char types[TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     uint8_t type_count, type_last;
-    /* The last item's encoded marks and label, and the group and visibility derived from them. A cache: the items of one file have
-       the same marks. */
+    /* The encoded marks of the item that was counted last. The next fields hold that item's label, and the group and visibility
+       derived from both. They serve as a cache, because all items of one file have the same marks. */
     struct buf marks;
     enum tlp marks_tlp;
     uint16_t marks_group;
@@ -111,7 +117,7 @@ static uint32_t place_of(const struct tallies *tallies, const struct tally *key)
     return at;
 }
 
-/* Rebuilds the table with room for more rows, and without expired hours. */
+/* Rebuilds the hash table of counters with room for more rows, and drops the counters of hours that are too old. */
 static bool table_again(struct tallies *tallies) {
     struct tally *before = tallies->rows;
     uint32_t count = tallies->capacity, live = 0;
@@ -145,8 +151,8 @@ static void row_add(struct tallies *tallies, const struct tally *tally) {
     tallies->rows[at].count += tally->count;
 }
 
-/* Subtracts one item from its counter. Tries up to four rows, since the policy may have changed or the table may have been full
-   when the item was counted. */
+/* Subtracts a withdrawn item from its counter. Tries up to four counters, because the item may have been counted with the opposite
+   `withheld` flag (if the policy has changed) or under "other authors" (if the table was full). */
 static void row_take(struct tallies *tallies, const struct tally *tally) {
     for (int i = 0; i < 4; i++) {
         struct tally key = *tally;
@@ -161,7 +167,7 @@ static void row_take(struct tallies *tallies, const struct tally *tally) {
 
 /* --- items --- */
 
-/* Finds the item's group, and whether its marks hide it from the console. */
+/* Sets in `out` the group that the item's marks name, and whether those marks hide the item from the console. */
 static void marks_read_of(struct engine *engine, const struct egress *egress, struct tally *out) {
     struct marks marks;
     struct policy_facts facts;
@@ -193,8 +199,8 @@ static struct tally tally_of(struct engine *engine, const struct page_head *head
     return tally;
 }
 
-/* Adds the pending runs of items to the counters, except items that are resent copies. This is deferred because copies are known
-   only once their block is stored. */
+/* Adds the newly stored items that are still pending to the statistics of arrivals, except copies of objects that were sent again.
+   Counting is deferred because an item is known to be such a copy only once its block is stored. */
 static void runs_count(struct engine *engine) {
     struct tallies *tallies = tallies_of(engine);
     for (size_t i = 0; i < tallies->run_count; i++) {
@@ -243,7 +249,7 @@ void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const s
     runs_count(engine);
     concerns_withdrawn(&tallies->concerns, object->cursor);
     if (tallies->walk_sums && object->cursor >= tallies->walk_at && object->cursor < tallies->walk_end)
-        return; /* not counted yet, and the scan will no longer find it */
+        return; /* nothing to subtract: the background scan has not counted this withdrawn item yet, and will no longer find it */
     const struct tally tally = tally_of(engine, object->head, object->author, object->cursor, object->item);
     row_take(tallies, &tally);
 }
@@ -294,7 +300,8 @@ bool tallies_busy(const struct engine *engine) {
     return tallies && tallies->walk_at < tallies->walk_end && tallies->walk_at < store_cursor_end(engine->store);
 }
 
-/* Counts the items of the next stored page, skipping damaged data. Returns the number of items scanned. */
+/* Adds the items of the next stored page to the statistics of arrivals, skipping damaged data. Returns the number of items
+   scanned. */
 static uint32_t page_count(struct engine *engine) {
     struct item item;
     struct tallies *tallies = tallies_of(engine);

@@ -1,7 +1,7 @@
 /* tallies: how many objects arrived, per hour for two weeks, by kind, author and label. The console's first page shows these
    counters without reading the store. They are updated as objects arrive and are withdrawn. Counting starts when the console has a
-   user, or at the first request. Earlier objects are then counted in turns. An object counts once, however often it was sealed; a
-   new version of it counts again. */
+   user, or at the first request. Objects stored before that are then counted by a background scan. An object counts once, however
+   often it was sealed; a new version of it counts again. */
 #ifndef NODE_TALLIES_H
 #define NODE_TALLIES_H
 
@@ -11,22 +11,25 @@
 #include "node/engine/runtime/module.h"
 #include "node/control/secrecy.h"
 
-#define TALLIES_HOURS    336
-#define TALLIES_ROWS_MAX (1u << 18) /* most rows of counters; beyond this, further authors are counted as one */
+#define TALLIES_HOURS 336
+/* most rows of counters in the statistics of arrived objects; beyond this, the objects of further authors are counted together,
+   under "other authors" */
+#define TALLIES_ROWS_MAX (1u << 18)
 
 struct client;
 struct engine;
 struct frame;
-struct tallies; /* the counters, at tallies_of(engine), which is null until counting starts */
+struct tallies; /* the counters of arrived objects; get them with tallies_of(engine), which returns null until counting starts */
 struct withdrawn;
 
 enum err tallies_load(struct engine *engine) MUST_USE;
 void tallies_free(struct engine *engine);
-/* Call when an item is being stored at this index of the page. */
+/* Counts a new object in the statistics of arrivals. Call when its item is being stored. */
 void tallies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void tallies_work(struct engine *engine);
-bool tallies_busy(const struct engine *engine); /* true: work remains that can be done without waiting */
+/* true: the counting of arrived objects has work left that can be done without waiting */
+bool tallies_busy(const struct engine *engine);
 
 /* --- for tallies_ask.c --- */
 /* values of tally.kind from here on stand for object types; lower ones are an indicator's enum observable_kind */
@@ -37,11 +40,11 @@ struct tally {
     uint16_t author; /* index of the author; tallies_author gives its agency id */
     uint16_t group;  /* 1 + index of the objects' group, resolved by tallies_secrecy; 0: no group */
     uint8_t kind, tlp;
-    bool withheld; /* the objects' marks hide them from the console */
+    bool withheld; /* the objects counted in this row have marks that forbid showing them in the console */
     uint32_t count;
 };
 typedef void tally_visit(void *context, const struct tally *tally);
-/* Starts counting if it has not started yet. False: out of memory. */
+/* Starts keeping the statistics of arrived objects, if that has not started yet. False: out of memory. */
 bool tallies_begin(struct engine *engine);
 void tallies_each(struct engine *engine, tally_visit *visit, void *context);
 const struct concerns *tallies_concerns(const struct engine *engine);

@@ -12,11 +12,11 @@
 #include <stdlib.h>
 
 #define HOUR_MS   3600000u
-#define BARS      48 /* the chart's bars, for both periods together */
+#define BARS      48 /* number of bars in the chart of new objects, for the current period and the previous one together */
 #define LINES_MAX 1024
 #define SHOWN_MAX 200
 
-/* The objects of one kind from one author. */
+/* One line of the summary of new objects: the counts for one kind of object from one author. */
 struct line {
     uint16_t author;
     uint8_t kind;
@@ -31,7 +31,7 @@ struct summing {
     uint64_t now, before, own_now, own_before;
     struct line lines[LINES_MAX];
     size_t count;
-    uint64_t left_out; /* objects of the current period that did not fit into `lines` */
+    uint64_t left_out; /* number of new objects of the current period that are in no line of the summary, because `lines` is full */
 };
 
 static bool visible(const struct summing *summing, const struct tally *tally) {
@@ -111,7 +111,9 @@ enum err tallies_ask(struct engine *engine, struct client *client, const struct 
     }
     if (hours < BARS / 2) hours = BARS / 2;
     if (hours > TALLIES_HOURS / 2) hours = TALLIES_HOURS / 2;
-    if (tallies_busy(engine)) tallies_work(engine); /* one step of the scan completes the counts of a small store */
+    /* run one step of the background scan that counts the stored objects before answering: for a small store, that completes the
+       statistics */
+    if (tallies_busy(engine)) tallies_work(engine);
     *summing = (struct summing){.engine = engine, .principal = &client->principal, .hours = (uint32_t)hours};
     summing->middle = (uint32_t)(engine_wall_ms(engine) / HOUR_MS) + 1 - summing->hours;
     summing->first = summing->middle - summing->hours;

@@ -1,5 +1,6 @@
-/* unread: blocks that are addressed to this node but that it cannot read, in full or in part. They are kept across restarts in
-   meta, under "unread/", so that they are reported to `comity verify` and to their author until they expire. */
+/* unread: blocks that are addressed to this node but that it cannot read, in full or in part. They are recorded in the store under
+   the meta keys "unread/", so that they are reported to `comity verify` and to their author until they expire, also after a
+   restart. */
 #ifndef NODE_UNREAD_H
 #define NODE_UNREAD_H
 
@@ -13,15 +14,16 @@ struct unread_block {
     uint64_t seq, expires_ms;
 };
 
-/* Unreadable blocks not yet reported to the core, which cannot take the report while it waits for the reply to its request.
-   Zero-initialise. */
+/* A queue of unreadable blocks that must still be reported to the gossip core. They are queued because the core accepts no report
+   while it waits for the engine to answer one of its requests. Zero-initialise. */
 struct unread {
     struct unread_block *blocks;
     size_t count, capacity;
 };
 
 void unread_free(struct unread *unread);
-/* Adds the block to the batch that stores the payload; call unread_tell afterwards. False: out of memory. */
+/* Records that this node cannot read a block. The record goes into the batch that stores the block's payload. Call unread_tell
+   afterwards. False: out of memory. */
 bool unread_keep(struct unread *unread, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                  uint64_t expires_ms);
 void unread_tell(struct engine *engine);

@@ -13,13 +13,14 @@
 #include "node/engine/runtime/state.h"
 
 /* most policy rules that one block's ledger row names; the row still lists all of the block's labels */
-#define LEDGER_RULES_MAX   8
-#define LEDGER_RULE_BYTES  64
-#define LEDGER_ASKED_MAX   1024    /* most salted hashes of queried values in one ledger row; further queries go into more rows */
-#define LEDGER_AHEAD_MAX   4096    /* bulk queries that may be answered before their rows are synced */
+#define LEDGER_RULES_MAX  8
+#define LEDGER_RULE_BYTES 64
+#define LEDGER_ASKED_MAX  1024 /* most salted hashes of queried values in one ledger row; further queries go into more rows */
+/* most queries of a bulk look-up that may be answered before the ledger rows that record them are synced to disk */
+#define LEDGER_AHEAD_MAX   4096
 #define LEDGER_SIGN_ROWS   1000    /* the ledger's newest row is signed at least once in this many rows */
 #define LEDGER_SIGN_MS     3600000 /* new ledger rows are signed at least this often, and at every export */
-#define LEDGER_RUN_ROWS    256     /* ledger rows sent to a client in one go */
+#define LEDGER_RUN_ROWS    256     /* most ledger rows, or log entries, that one step of a reply about the ledger reads */
 #define LEDGER_COMMAND_MAX 96
 
 struct engine;
@@ -31,20 +32,25 @@ struct publication;
 #define LEDGER_GROUNDS_MAX  8
 #define LEDGER_CLAUSES_MAX  64
 #define LEDGER_CLAUSE_BYTES 32
-#define LEDGER_ANSWERS_MAX  16 /* most operator decisions on the meaning of markings that one block's row records */
+/* most operator decisions on the meaning of unknown markings that the ledger row of one block records */
+#define LEDGER_ANSWERS_MAX  16
 #define LEDGER_ANSWER_BYTES 256
 
 /* The disclosure basis of a block: why its items may be disclosed. Collected while the items are added. */
 struct ledger_basis {
-    char by[PRINCIPAL_TEXT_BYTES]; /* name of the publishing user; "": the node itself, for queued items. Not saved in the store */
-    uint32_t uid;                  /* uid of the publishing process; `by` names the user it acted for. Not in the store */
-    uint64_t personal;             /* number of items marked as personal or police data */
-    /* the items' purposes, without duplicates; unused entries are "" */
+    /* name of the publishing user; "": the node itself publishes queued items. ledger_basis_write does not save this field */
+    char by[PRINCIPAL_TEXT_BYTES];
+    /* uid of the publishing process; `by` names the user for whom it acted. ledger_basis_write does not save this field */
+    uint32_t uid;
+    uint64_t personal; /* number of items marked as personal or police data */
+    /* the purposes that the block's items are marked with, without duplicates; unused entries are "" */
     char purposes[LEDGER_PURPOSES_MAX][MARKS_NAME_BYTES_MAX + 1];
     /* Agreement clauses that cover the block, such as "3f2a0c11 clause 2", without duplicates; unused entries are "". */
     char clauses[LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES];
-    char grounds[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1]; /* legal bases, without duplicates; unused entries are "" */
-    char cases[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1];   /* case references, without duplicates; unused entries are "" */
+    /* the legal bases that the block's items are marked with, without duplicates; unused entries are "" */
+    char grounds[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1];
+    /* the case references that the block's items are marked with, without duplicates; unused entries are "" */
+    char cases[LEDGER_GROUNDS_MAX][MARKS_NAME_BYTES_MAX + 1];
     /* the TLP labels in the block: bit n is set if an item has label n */
     unsigned labels;
     char rules[LEDGER_RULES_MAX][LEDGER_RULE_BYTES]; /* policy rules that allowed the items, without duplicates */
@@ -58,21 +64,24 @@ void ledger_basis_add(struct ledger_basis *cause, const struct item *item, const
 /* Adds the operator's decisions on unknown markings that allowed an item to be disclosed, one a line: "House: yellow =
    TLP:AMBER". */
 void ledger_basis_answer(struct ledger_basis *cause, struct bytes lines);
-/* Adds the agreement clause of one verdict to a list, without duplicates. ledger_clauses_join adds a whole list. */
+/* Adds the agreement clause that a policy decision (`verdict`) relied on to a list, without duplicates. ledger_clauses_join adds a
+   whole list. */
 void ledger_clause_add(char list[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES], const struct verdict *verdict);
-/* Merges `from` into `into`, including rules, clauses, purposes and the count of personal data. */
+/* Merges one record of why items may be disclosed (`from`) into another (`into`), including policy rules, agreement clauses,
+   purposes and the count of items with personal data. */
 void ledger_basis_join(struct ledger_basis *into, const struct ledger_basis *from);
-/* Serializes `cause` for the store; null writes an empty basis. */
+/* Serializes `cause`, the record of why a block's items may be disclosed, for the store; null writes an empty record. */
 void ledger_basis_write(struct buf *out, const struct ledger_basis *cause);
-/* Parses what ledger_basis_write wrote; malformed data marks the cursor as failed. `grounds`: the data includes legal bases and
-   case references, which earlier versions did not store. */
+/* Parses the record of why a block's items may be disclosed, as ledger_basis_write wrote it; malformed data marks the cursor as
+   failed. `grounds`: the data includes legal bases and case references, which earlier versions did not store. */
 void ledger_basis_read(struct ledger_basis *out, struct cursor *cursor, bool grounds);
 void ledger_clauses_join(char list[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES],
                          char from[static LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES]);
 
 /* Users of the web, live and hook processes query repeatedly, so the ledger records their queries as sessions
    (ledger_session.c). */
-#define LEDGER_SESSIONS_MAX    256 /* when all session slots are in use, the longest idle session ends */
+/* most query sessions that the ledger tracks at once; a further one ends the session that was idle for longest */
+#define LEDGER_SESSIONS_MAX    256
 #define LEDGER_SESSION_IDLE_MS 5000
 #define LEDGER_SESSION_MS      60000
 #define LEDGER_WHO_MAX         64
@@ -94,14 +103,15 @@ struct ledger_session {
 struct ledger {
     uint8_t policy_hash[HASH_BYTES]; /* hash of the policy file as it was read; zeros if there is no file */
     uint64_t tickets, tickets_durable;
-    uint64_t signed_number, signed_ms;   /* last ledger row that was signed; monotonic time of the last attempt to sign */
-    uint64_t due_ms;                     /* when a pending erasure is retried; UINT64_MAX: none is pending */
-    uint64_t head_ticket;                /* id of the commit that stores the latest signature */
-    bool asked;                          /* the key process was asked to sign `head` */
+    uint64_t signed_number, signed_ms; /* last ledger row that was signed; monotonic time of the last attempt to sign */
+    /* monotonic time at which an unfinished erasure (admin/erase.c) is tried again; UINT64_MAX: none is pending */
+    uint64_t due_ms;
+    uint64_t head_ticket;                /* id of the store commit that writes the latest signature over the ledger */
+    bool asked;                          /* the key process was asked to sign the ledger's newest row (`head`) */
     uint64_t witness_ms, witness_number; /* wall time and row number of the last signed checkpoint sent to partners */
     struct disclosure_head head;
     struct ledger_session sessions[LEDGER_SESSIONS_MAX];
-    uint64_t sessions_due_ms; /* monotonic time at which the next session may expire */
+    uint64_t sessions_due_ms; /* monotonic time at which to check next for query sessions that have expired */
 };
 MODULE_STATE(ledger);
 
@@ -112,9 +122,10 @@ struct ledger_access {
     uint32_t questions;
     uint64_t shown;
     struct buf asked; /* salted hashes of the queried values */
-    uint64_t hold;    /* id of the commit that must be durable before replies are sent; 0: no wait */
-    uint64_t ticket;  /* id of the commit that writes the last ledger row */
-    uint64_t ahead;   /* queries that were answered although their rows are not durable yet */
+    /* id of the commit of a ledger row that must be on disk before this client gets its replies; 0: the replies need not wait */
+    uint64_t hold;
+    uint64_t ticket; /* id of the store commit that writes the last ledger row about this client's queries */
+    uint64_t ahead;  /* number of queries that were answered although the ledger rows that record them are not on disk yet */
 };
 
 /* State of a client's iteration over the ledger's rows, which spans several rounds of the engine's loop. */
@@ -142,9 +153,10 @@ bool ledger_witness_due(const struct engine *engine);
 /* Writes the ledger's first row if it is empty, and a row for the node's start. Call once the store is open and the core knows the
    pinned agencies. */
 enum err ledger_open(struct engine *engine) MUST_USE;
-/* Notes the hash of the policy file that was just read, for the start row. */
+/* Remembers the hash of the policy file that was just read, for the ledger row that records the node's start. */
 void ledger_policy(struct engine *engine);
-/* The same for a reload, from the file's text; empty: there is no file. True if it differs from the file that was in force. */
+/* At a reload, notes the hash of the policy file for the ledger. `file`: its text; empty: there is no file. True if it differs from
+   the file that was in force. */
 bool ledger_policy_set(struct engine *engine, struct bytes file);
 bool ledger_policy_changed(const struct engine *engine); /* True if the policy file has changed since it was read. */
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms);
@@ -159,7 +171,7 @@ void ledger_sign(struct engine *engine);
 /* Appends an array of salted hashes of the ids and values of the block's items that hold personal or police data. Returns how many
    hashes did not fit. */
 uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block);
-/* Adds a row with these details, and frees the details. */
+/* Adds a ledger row of this kind with these details to `batch`, and frees `details`. */
 void ledger_row_put(struct engine *engine, struct store_batch *batch, enum disclosure_kind kind, struct buf *details,
                     const uint8_t salt[static DISCLOSURE_SALT_BYTES]);
 /* Adds a ledger row for a block received from another node, to the batch that stores the block's items. */
@@ -172,27 +184,33 @@ void ledger_act(struct engine *engine, struct store_batch *batch, const struct c
 void ledger_by_put(struct buf *details, const struct principal *principal);
 
 /* --- ledger_access.c: recording local clients' queries --- */
-/* Starts recording a query. Queries by the same command share one ledger row until ledger_access_turn is called. */
+/* Starts recording a client's query for the ledger. Queries by the same command share one ledger row until ledger_access_turn is
+   called. */
 void ledger_access(struct engine *engine, struct client *client, const char *command);
-/* Records a value that the query asks for: an object id if `kind` is 0, else an observable. */
+/* Notes a value that the client's current query asks for, for the ledger row that records the query. The value is an object id if
+   `kind` is 0, else an observable of that kind. */
 void ledger_access_asked(struct engine *engine, struct client *client, uint8_t kind, struct bytes value);
 /* Writes the ledger row for the client's queries so far. If the previous row is still being written, the queries accumulate for the
    next row. */
 void ledger_access_turn(struct engine *engine, struct client *client);
-void ledger_access_end(struct engine *engine, struct client *client); /* writes the row for pending queries without delay */
-/* Must replies to this client wait until their ledger row is on disk? A single query always waits. Bulk queries wait when too many
-   are ahead of the disk. */
+/* writes the ledger row for the client's queries that are not recorded yet, without delay */
+void ledger_access_end(struct engine *engine, struct client *client);
+/* Must replies to this client wait until the ledger row that records its queries is on disk? A single query always waits. Bulk
+   queries wait once too many have been answered whose rows are not on disk yet. */
 bool ledger_access_holds(const struct engine *engine, const struct client *client);
-/* Writes the ledger row for the queries in `look` at once. `ticket` identifies the commit, as in store_commit. */
+/* Writes at once one ledger row for the client's queries that are collected in `look`. `ticket` identifies the commit, as in
+   store_commit. */
 void ledger_access_put(struct engine *engine, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket);
 
 /* --- ledger_session.c: recording repeated queries as sessions --- */
-/* Records that this user (a token's name, at most LEDGER_WHO_MAX bytes) requests objects through the output channel `exit`, through
-   the client's process. Replies wait until the row for the session's start is on disk. */
+/* Records that the user `who` (a token's name, at most LEDGER_WHO_MAX bytes), for whom the client's process acts, requests objects
+   through the output channel `exit`. Replies wait until the ledger row for the start of the user's query session is on disk. */
 void ledger_session_look(struct engine *engine, struct client *client, enum policy_exit exit, const char *who);
-/* Records that `count` objects are about to be sent to this user. If the session has expired meanwhile, a new one starts. */
+/* Records for the ledger that `count` objects are about to be sent to the user `who`. If the user's query session has expired
+   meanwhile, a new one starts. */
 void ledger_session_shown(struct engine *engine, struct client *client, enum policy_exit exit, const char *who, uint64_t count);
-/* Ends expired sessions; returns the time of the next check. */
+/* Ends the expired query sessions, by which the ledger records a user's repeated queries together. Returns the time of the next
+   check. */
 uint64_t ledger_sessions_tick(struct engine *engine, uint64_t monotonic_ms);
 void ledger_sessions_end(struct engine *engine); /* ends all query sessions when the node stops */
 
@@ -201,20 +219,22 @@ void ledger_ask_pump(struct engine *engine, struct client *client);
 /* Wakes the clients that wait for the ledger to be signed: a signature may be on disk now, or signing failed with `err`. */
 void ledger_ask_signed(struct engine *engine, enum err err);
 
-/* Reads the next [kind uint, value bin] of a query; kind 0 means an object id. False: malformed, or not a valid value. */
+/* Reads the next value that a client's query asks for, encoded as [kind uint, value bin]; kind 0 means an object id. False:
+   malformed, or not a valid value. */
 bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_USE;
-/* Reads all values of a query, at most LEDGER_MEANINGS_MAX. */
+/* The most values that a client may ask for in one query. ledger_asked_take decodes all values of such a query into an array of
+   this size. */
 #define LEDGER_MEANINGS_MAX 16
 enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], size_t *count, struct client *client,
                            const struct schema_list *values) MUST_USE;
-/* Ends a query for values with a final reply (DONE) that carries `counts`. If the index cannot be read, returns an error, not "not
-   found". */
+/* Sends the final reply (DONE) to a client's query for values; the reply carries the numbers in `counts`. If the index could not be
+   read, reports an error instead, so that the client does not conclude that the values are not stored. */
 enum err ledger_asked_done(const struct engine *engine, struct client *client, uint64_t tag, const uint64_t *counts,
                            uint32_t count) MUST_USE;
 bool ledger_asked_tells(const struct item *item, struct observable asked);
 size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t *cursors, size_t max);
 
-/* Appends the id of an erased object, prefixed with its size (2 bytes). */
+/* Appends an object's id, prefixed with its size (2 bytes), to `ids`, the list of the objects that an erasure has removed. */
 void ledger_id_add(struct buf *ids, struct bytes id);
 
 #endif

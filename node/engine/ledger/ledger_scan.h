@@ -6,9 +6,9 @@
 #include "node/control/bodies.h"
 #include "node/store/store.h"
 
-/* A query for values (ASK_SUBJECT) asks for one step of a full-text scan by using this value kind, which no observable has. The
-   value is the position to start at (8 bytes), then the search term. The reply has four counts: matches in this step, 0, the next
-   position (0: the scan is complete), and the objects and messages read. */
+/* A pseudo-kind of value, which no observable has. A query for values (ASK_SUBJECT) uses it to ask for one step of a full-text
+   scan. The value is then the position to start at (8 bytes), followed by the search term. The reply has four counts: matches in
+   this step, 0, the next position (0: the scan is complete), and the number of objects and messages read. */
 #define LEDGER_SCAN_KIND       255
 #define LEDGER_SCAN_HEAD_BYTES 8
 
@@ -18,7 +18,8 @@ struct frame;
 
 /* Builds the value list of a query that scans for `value` from position `cursor` on. The result points into `out`. */
 struct schema_list ledger_scan_question(struct buf *out, uint64_t cursor, struct bytes value);
-/* Do a query's values ask for a full-text scan? If so, sets `question` to the scan's start position and search term. */
+/* True if a query's list of values encodes a request to scan the texts of all stored objects. If so, sets `question` to the scan's
+   start position and search term. */
 bool ledger_scan_asked(struct bytes *question, const struct schema_list *values) MUST_USE;
 
 /* One bounded step of a full-text scan. `take` gets each object or message whose text mentions the value; `take` must not read
@@ -30,11 +31,13 @@ struct ledger_scan {
     uint64_t found, read, next;
 };
 
-/* Runs one bounded step of the scan that `question` describes. ERR_FORMAT: the query is malformed. */
+/* Runs one bounded step of a scan of the stored objects' texts; `question` holds the scan's start position and search term.
+   ERR_FORMAT: `question` is malformed. */
 enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan) MUST_USE;
-/* Ends the request: sends the scan's counts to the client, or `err` if that is an error. */
+/* Ends a request for one step of a full-text scan: sends the client the numbers of matches and of objects read, and the next
+   position; or sends `err` if that is an error. */
 enum err ledger_scan_answer(struct client *client, uint64_t tag, const struct ledger_scan *scan, enum err err) MUST_USE;
-/* Records the query in the ledger, if something was found. */
+/* Records the full-text search in the ledger, if this step of the scan found something. */
 void ledger_scan_looked(struct engine *engine, struct client *client, const char *command, const struct ledger_scan *scan);
 
 /* Runs one bounded step of a full-text scan over the store, and sends the client an ANSWER_HELD frame for each match. */

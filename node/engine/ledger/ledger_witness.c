@@ -3,7 +3,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/store/keys.h"
 
-/* Decides when the next signed checkpoint of the ledger is sent to partners (node/engine/ownlog/witness.c). */
+/* the shortest interval between two signed checkpoints of the ledger that are sent to partners (node/engine/ownlog/witness.c) */
 
 #define EVERY_MS 3600000ull
 

@@ -1,5 +1,6 @@
-/* subject_rules: what counts as data about a value or a person. `comity ledger subject` applies these rules to the node that it
-   asks, and the agency's other nodes apply them to themselves (nodes/subject_look.h), so that all nodes answer alike. */
+/* subject_rules: what counts as data about a value or a person. `comity ledger subject` applies these rules to the data of the
+   local node, and the agency's other nodes apply the same rules to their own data (nodes/subject_look.h), so that all nodes answer
+   alike. */
 #ifndef NODE_SUBJECT_RULES_H
 #define NODE_SUBJECT_RULES_H
 

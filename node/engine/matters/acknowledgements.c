@@ -22,7 +22,9 @@ static enum err row_read(void *context, const char *key, struct bytes value) {
     struct acknowledgements *out = context;
     struct acknowledgement one;
     (void)key;
-    if (!acknowledgement_read(&one, value)) return OK; /* written by a later version: the matter is shown as new */
+    /* skip an acknowledgement that cannot be read, such as one written by a later release: its matter is then shown as
+       unacknowledged */
+    if (!acknowledgement_read(&one, value)) return OK;
     struct acknowledgement *grown = array_room(out->list, out->count, &out->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
     out->list = grown;

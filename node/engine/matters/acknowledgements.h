@@ -17,7 +17,9 @@ struct acknowledgement {
     uint64_t at_ms;
     char note[ACKNOWLEDGEMENT_NOTE_BYTES_MAX + 1];
     uint64_t
-        seen; /* matter_seen() of the matter that the person saw; 0: an earlier release stored this, or it is for another node */
+        /* digest (matter_seen) of the matter as it was when the person acknowledged it; 0: an earlier release stored the
+           acknowledgement, or it is a copy to send to another node */
+        seen;
 };
 SCHEMA_FOR(acknowledgement);
 

@@ -10,14 +10,18 @@
 #include <string.h>
 
 #define RANK_SHIFT 56
-#define KIND_SHIFT 48 /* position of an urgent matter's kind in the sort key; the lower bits hold a time in milliseconds */
+/* bit position of an urgent matter's kind in the number by which matters are sorted; the bits below it hold a time in
+   milliseconds */
+#define KIND_SHIFT 48
 
 struct collecting {
     const struct engine *engine;
     const struct matters_question *question;
     struct acknowledgements acknowledgements;
     struct matters *out;
-    size_t capacity; /* capacity of out->rows, which holds up to twice the requested number so that it is seldom sorted */
+    /* capacity of the array of collected matters (out->rows); it holds up to twice the requested number, so that it seldom has to
+       be sorted and cut */
+    size_t capacity;
     uint64_t now_ms;
     enum err err;
 };
@@ -39,7 +43,7 @@ static uint64_t place_of(const struct matter_row *row) {
                             : matter->deadline_ms   ? MATTER_RANK_DATED
                                                     : MATTER_RANK_OPEN;
     uint64_t moment_ms = matter->deadline_ms ? matter->deadline_ms : matter->since_ms, last_ms = (1ull << KIND_SHIFT) - 1;
-    /* Matters that partners mark as urgent rank below this agency's own alarms. */
+    /* Sort urgent matters by their kind, so that those which partners mark as urgent come after this agency's own alarms. */
     uint64_t kind = rank == MATTER_RANK_URGENT ? (uint64_t)matter->kind : 0;
     return (uint64_t)rank << RANK_SHIFT | kind << KIND_SHIFT | (moment_ms < last_ms ? moment_ms : last_ms);
 }
@@ -54,7 +58,7 @@ static int row_compare(const void *a, const void *b) {
     return order(one->place, one->matter.id, two->place, two->matter.id);
 }
 
-/* Sorts the rows and keeps the first `limit`. */
+/* Sorts the collected matters, most urgent first, and keeps only the first `limit`. */
 static void rows_cut(struct matters *out, size_t limit) {
     if (out->count > 1) qsort(out->rows, out->count, sizeof *out->rows, row_compare);
     if (out->count <= limit) return;

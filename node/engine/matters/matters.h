@@ -8,7 +8,7 @@
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"
 
-#define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is due this long before its deadline */
+#define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is shown as "due" from this long before its deadline */
 #define MATTERS_ROWS_MAX 500                   /* most matters in one answer */
 
 struct client;
@@ -30,36 +30,40 @@ struct matters_question {
     const struct principal *principal;
     enum matter_kind kind; /* list only matters of this kind; MATTER_NONE: all kinds */
     const char *id;        /* list only the matter with this id; null: all */
-    uint64_t after_place;  /* for paging: list only matters that sort after this key and `after_id` */
+    /* for paging: the sort key of the last matter already listed; only matters that sort after this key, with `after_id` breaking
+       ties, are listed */
+    uint64_t after_place;
     const char *after_id;
     size_t limit;
 };
 
-/* Zero-initialise. The counts cover all matters that the principal may see; the rows are the first matters of the requested
-   kind. */
+/* A list of open matters, with counts. The counts cover all matters that the principal may see; the rows are the first matters of
+   the requested kind. Zero-initialise. */
 struct matters {
     struct matter_row *rows;
     size_t count;
     uint64_t open, urgent, due, acknowledged; /* counts of matters; acknowledged ones count as open, but not as urgent or due */
     uint64_t kinds[MATTER_KIND_END];          /* for each kind, the number of matters that nobody has acknowledged */
-    bool more;                                /* more rows follow the last row */
+    bool more;                                /* there are more matters than fit into the returned rows */
 };
 
 enum err matters_collect(struct engine *engine, const struct matters_question *question, struct matters *out) MUST_USE;
 void matters_free(struct matters *matters);
 
-/* A digest of the facts that an acknowledgement is about; never 0. If a matter becomes urgent, or its deadline or partner changes,
-   it is open again although its id is the same. */
+/* Returns a digest of the matter's facts, which is stored with an acknowledgement; never 0. The digest changes if the matter
+   becomes urgent or its deadline or partner changes; the matter then needs a new acknowledgement, although its id is the same. */
 uint64_t matter_seen(const struct matter *matter);
-/* Has the matter the same id at all nodes of the agency? */
+/* Does the matter have the same id at all nodes of the agency? */
 bool matter_id_is_common(const struct matter *matter);
-/* Computes the key by which other nodes of the agency identify the same matter with the same words. False: only an acknowledgement
-   at this node counts. That is so for alarms about trust, which another node of the agency may have caused. */
+/* Computes the key under which the agency's nodes share acknowledgements of this matter; the key is equal at nodes where the matter
+   has the same wording. False: the matter must be acknowledged at this node itself. That is so for alarms about trust, which
+   another node of the agency may have caused. */
 bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter);
 
-/* matters_ask.c: deletes old acknowledgements of closed matters, so that they do not cover the next matter with the same id. */
+/* State of the periodic job (matters_ask.c) that deletes old acknowledgements of closed matters, so that a later matter with the
+   same id does not appear acknowledged. */
 struct forgetting {
-    uint64_t due_ms; /* monotonic; 0: not planned yet */
+    uint64_t due_ms; /* monotonic time at which old acknowledgements are next deleted; 0: not scheduled yet */
 };
 MODULE_STATE(forgetting);
 void matters_forget(struct engine *engine);

@@ -13,7 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* An acknowledgement outlives its matter by this long, because the matter may come back. */
+/* An acknowledgement is kept for at least this long after it was given, even if its matter has closed, because the matter may come
+   back. */
 #define FORGET_MS       (30ull * 24 * 3600 * 1000)
 #define FORGET_EVERY_MS (6ull * 3600 * 1000)
 
@@ -42,7 +43,8 @@ static void counts_put(struct buf *out, const struct matters *matters) {
     document_keys(out, KEY("matters_open", matters->open), KEY("matters_urgent", matters->urgent));
 }
 
-/* Sends a page of matters, the counts, and the position at which the next page begins. */
+/* Sends the client one page of the list of open matters, the numbers of open, urgent and due matters, and the position at which the
+   next page begins. */
 static void list_send(const struct engine *engine, struct client *client, uint64_t tag, const struct matters *matters) {
     struct told_matters end = {.more = matters->more};
     struct buf body = {0};
@@ -141,7 +143,8 @@ void matters_forget(struct engine *engine) {
     struct acknowledgements old = {0};
     struct meeting meeting = {.acknowledgements = &old};
     const struct matter_visitor visitor = {meet, &meeting, now_ms, NULL};
-    /* Just after a start, some modules do not know their matters yet. */
+    /* Delete no acknowledgements at the first call: just after the node's start some modules do not know their matters yet, so open
+       matters would look closed. */
     const bool starts = state->due_ms == 0;
     if (monotonic_ms < state->due_ms) return;
     state->due_ms = monotonic_ms + FORGET_EVERY_MS;
@@ -159,10 +162,12 @@ void matters_forget(struct engine *engine) {
 static void nodes_tell(struct engine *engine, const struct matter *matter, struct acknowledgement said) {
     char key[MATTER_ID_BYTES];
     struct buf text = {0};
-    said.seen = 0; /* the key says what was seen, and release 0.2.0 cannot read this field */
+    /* Clear `seen`, the hash of the matter's content as the person saw it, before sending the acknowledgement to the sibling nodes:
+       `key` already identifies that content, and release 0.2.0 cannot read this field. */
+    said.seen = 0;
     if (matter_common(key, matter) && acknowledgement_write(&text, &said) == OK) {
         access_say(engine, ACCESS_MATTER, bytes_of_text(key), bytes_of_buf(&text), false);
-        /* Release 0.2.0 looks for the bare id. */
+        /* Also send the acknowledgement under the matter's plain id, which is where nodes of release 0.2.0 look for it. */
         if (matter_id_is_common(matter)) access_say(engine, ACCESS_MATTER, bytes_of_text(matter->id), bytes_of_buf(&text), false);
     }
     buf_free(&text);

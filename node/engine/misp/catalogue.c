@@ -11,7 +11,7 @@
 #include <string.h>
 
 #define KEY_BYTES   (STORE_META_KEY_BYTES_MAX + 1)
-#define EXPORTS_MAX 16 /* catalogues of exports; one more replaces the one that was used longest ago */
+#define EXPORTS_MAX 16 /* the most MISP catalogues kept for export commands; a further one replaces the least recently used */
 #define SWEEP_MS    (CATALOGUE_DAY_S * 1000)
 
 SCHEMA(misp_row, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s), UINT(bytes),
@@ -52,7 +52,7 @@ uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogu
 
 /* --- events --- */
 
-/* The number of events with a lower UUID. */
+/* Binary search: returns the index at which this UUID is, or belongs, among the MISP catalogue's events sorted by UUID. */
 static size_t uuid_place(const struct misp_catalogue *catalogue, const uint8_t *uuid) {
     size_t low = 0, high = catalogue->count;
     while (low < high) {
@@ -98,7 +98,7 @@ size_t catalogue_after(const struct misp_catalogue *catalogue, uint64_t number) 
     return low;
 }
 
-/* Appends a copy of the event to both lists. */
+/* Appends a copy of the event to the catalogue's arrays `heads` and `by_uuid`, and returns the copy; null: out of memory. */
 static struct misp_head *head_keep(struct misp_catalogue *catalogue, const struct misp_head *event) {
     struct misp_head **heads = array_room(catalogue->heads, catalogue->count, &catalogue->room, sizeof(void *));
     struct misp_head **by_uuid = array_room(catalogue->by_uuid, catalogue->count, &catalogue->by_uuid_room, sizeof(void *));
@@ -137,7 +137,7 @@ void catalogue_event_changed(struct misp_catalogue *catalogue, struct misp_head 
     event->listed = true;
 }
 
-/* Releases all that was read for the event. */
+/* Frees the attribute rows and the cached JSON that were loaded into memory for a MISP event. */
 static void head_close(struct misp_head *event) {
     if (event->rows) {
         free(event->rows->list);
@@ -185,7 +185,8 @@ struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *c
     return event->rows;
 }
 
-/* The slot of this row, or the free one where it belongs. The hash is keyed, because partners choose the UUIDs. */
+/* Returns the hash table's slot for the MISP attribute with the same UUIDs as `like`, or the free slot where that attribute
+   belongs. The hash is keyed, because partners choose the UUIDs and could otherwise force collisions. */
 static uint32_t *slot_of(const struct engine *engine, const struct misp_rows *rows, const struct misp_row *like) {
     const size_t mask = rows->table_size - 1, name_bytes = offsetof(struct misp_row, cursor);
     size_t at = store_id_mark(engine->store, bytes_of(like, name_bytes)) & mask;
@@ -193,7 +194,7 @@ static uint32_t *slot_of(const struct engine *engine, const struct misp_rows *ro
     return &rows->table[at];
 }
 
-/* Makes room in the table for one more row. */
+/* Makes room for one more attribute in the hash table that finds a MISP event's attribute rows by UUID. */
 static bool table_ready(const struct engine *engine, struct misp_rows *rows) {
     size_t size = 16;
     if (rows->table_size > 2 * rows->count) return true;
@@ -233,7 +234,8 @@ static void range_add(struct misp_head *event, uint64_t cursor) {
     if (cursor > event->cursor_high) event->cursor_high = cursor;
 }
 
-/* Deletions leave at midnight, so that files are rewritten for them once a day. */
+/* Returns when a deleted attribute's row may be dropped from the feed. The time is rounded up to midnight, so that files are
+   rewritten for such rows only once a day. */
 static uint64_t prune_time(const struct misp_row *row) {
     return (row->changed_s + CATALOGUE_DELETED_S) / CATALOGUE_DAY_S * CATALOGUE_DAY_S + CATALOGUE_DAY_S;
 }
@@ -253,7 +255,8 @@ static void sums_add(struct misp_head *event, const struct misp_row *row, uint64
     range_add(event, row->report);
 }
 
-/* Encodes the rows that stay, and makes the head's sums. Returns whether a deletion left because its time is over. */
+/* Encodes into `out` the attribute rows that a MISP event keeps, and recomputes the event's summary fields from them. Returns
+   whether the row of a deleted attribute was dropped because it had been kept long enough. */
 static bool rows_sum(const struct engine *engine, const struct misp_catalogue *catalogue, struct misp_head *event,
                      struct buf *out) {
     const uint64_t now = now_s(engine);
@@ -276,7 +279,7 @@ static bool rows_sum(const struct engine *engine, const struct misp_catalogue *c
     return pruned;
 }
 
-/* Returns false if the event has no row left, and is deleted. */
+/* Adds the event's changes to the store's batch. Returns false if the event has no attribute rows left and is therefore deleted. */
 static bool event_write(struct engine *engine, struct misp_catalogue *catalogue, struct store_batch *batch,
                         struct misp_head *event) {
     char head_key[KEY_BYTES], rows_key[KEY_BYTES];
@@ -297,7 +300,7 @@ static bool event_write(struct engine *engine, struct misp_catalogue *catalogue,
     return stays;
 }
 
-/* Takes the events out of memory whose number was set to 0. */
+/* Removes the deleted events from the MISP catalogue in memory; they were marked by setting their number to 0. */
 static void events_drop(struct misp_catalogue *catalogue) {
     size_t kept = 0;
     for (size_t i = 0; i < catalogue->count; i++)
@@ -352,7 +355,9 @@ enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue)
     catalogue->listed_count = catalogue->rows_open = 0;
     if (dropped) events_drop(catalogue);
     store_commit(engine->store, batch, 0);
-    store_wait(engine->store); /* an attribute that is offered before its row is on disk could never be deleted after a crash */
+    /* wait for the disk: if a reader got a MISP attribute and a crash then lost its row, the feed could never tell the reader to
+       delete that attribute */
+    store_wait(engine->store);
     return OK;
 }
 
@@ -388,7 +393,8 @@ static void catalogue_delete(struct engine *engine, uint64_t key) {
     store_wait(engine->store);
 }
 
-/* Finds the catalogue that was used longest ago: [0] among those of tokens, [1] among those of exports. */
+/* The state of a search for the least recently used MISP catalogue: index 0 is for the catalogues of tokens, index 1 for those of
+   export commands. */
 struct oldest {
     uint64_t key[2], used_s[2], count[2];
 };
@@ -414,7 +420,8 @@ void catalogues_sweep(struct engine *engine) {
         const bool idle = oldest.count[i] > 0 && oldest.used_s[i] + CATALOGUE_IDLE_S < now_s(engine);
         if (!idle && (i == 0 || oldest.count[i] <= EXPORTS_MAX)) continue;
         catalogue_delete(engine, oldest.key[i]);
-        all->sweep_due_ms = engine_monotonic_ms(engine) + 1000; /* there may be more */
+        /* check again in a second: more catalogues may be due for deletion */
+        all->sweep_due_ms = engine_monotonic_ms(engine) + 1000;
     }
 }
 

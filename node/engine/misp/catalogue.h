@@ -16,101 +16,124 @@
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/state.h"
 
-#define CATALOGUE_DAY_S     86400ull
-#define CATALOGUE_DELETED_S (30 * CATALOGUE_DAY_S) /* a deletion stays in the feed this long, and until a reader has asked */
+#define CATALOGUE_DAY_S 86400ull
+/* a deleted attribute stays in the feed, marked as deleted, this long, and in any case until a reader has fetched the feed since
+   the deletion */
+#define CATALOGUE_DELETED_S (30 * CATALOGUE_DAY_S)
 #define CATALOGUE_IDLE_S    (90 * CATALOGUE_DAY_S)
 
-/* What a reader may see and asks for. */
+/* The rights and filters of one reader of the MISP feed: which objects it may see, and which it asks for. */
 struct misp_view {
-    uint64_t key;   /* names the catalogue; stays the same when a group of the reader ends */
+    uint64_t key;   /* identifies the reader's MISP catalogue; stays the same when one of the reader's groups ends */
     bool of_export; /* the reader is a command, not a token or a hook */
-    unsigned reads; /* the labels that the reader may see, which count for verdicts; `selection` has those that it asks for */
+    /* the labels that the reader of the MISP feed may see; verdicts take objects with any of these labels into account, even if the
+       reader's `selection` asks for fewer labels */
+    unsigned reads;
     struct selection selection;
-    uint64_t filters; /* a hash of the reader's choices, some of which can change under the same key */
+    /* a hash of the reader's filter options, to detect a change of them while the reader keeps the same catalogue */
+    uint64_t filters;
     struct scope scope;
-    unsigned kinds; /* of values, as bits of enum observable_kind; 0: all */
+    unsigned kinds; /* the kinds of values that the reader asks for, as bits of enum observable_kind; 0: all */
     bool from_set;
     uint8_t from[AGENCY_ID_BYTES];
-    char type[ITEM_TYPE_BYTES_MAX + 1]; /* "": all */
+    char type[ITEM_TYPE_BYTES_MAX + 1]; /* the object type that the reader asks for; "": all types */
 };
 
-/* One attribute. */
+/* The catalogue's record of one MISP attribute that was offered to readers. */
 struct misp_row {
     uint8_t uuid[UUID_BYTES];
-    uint8_t object[UUID_BYTES]; /* the MISP object in which it stands; zeros: none */
-    uint64_t cursor;            /* of the stored object that it shows */
-    uint64_t first;             /* of that object's first version with the same label and group; 0: `cursor` */
-    uint64_t report;            /* of the report that makes its event; 0: none */
+    uint8_t object[UUID_BYTES]; /* UUID of the MISP object that contains this attribute; zeros: none */
+    uint64_t cursor;            /* cursor of the stored object from which this MISP attribute is made */
+    /* cursor of the first version of the object from which this MISP attribute is made, among the versions with the same label and
+       group; 0: the same as `cursor` */
+    uint64_t first;
+    uint64_t report; /* cursor of the STIX report from which the attribute's MISP event is made; 0: none */
     uint64_t changed_s;
-    uint32_t bytes; /* of its JSON */
-    uint16_t index; /* of its value in the object */
+    uint32_t bytes; /* size of the attribute's JSON text */
+    uint16_t index; /* index of the attribute's value among the values of its stored object */
     enum tlp tlp;
-    uint8_t labels_before; /* other labels under which it was offered, as bits of enum tlp */
+    uint8_t labels_before; /* other labels under which the attribute was offered earlier, as bits of enum tlp */
     bool to_ids, deleted;
-    bool fresh; /* it had never been offered when it last changed */
-    bool stale; /* it has to be compared with its object again */
+    bool fresh; /* the attribute was new at its last change: the MISP feed had offered no earlier state of it to any reader */
+    bool stale; /* the attribute may be out of date, and has to be compared with its stored object again */
 };
 SCHEMA_FOR(misp_row);
 
 enum misp_event_kind {
-    MISP_EVENT_ORIGINAL = 1, /* its author published it as a MISP event */
-    MISP_EVENT_REPORT,       /* the objects of a STIX report */
+    MISP_EVENT_ORIGINAL = 1, /* an event that its author published as a MISP event */
+    MISP_EVENT_REPORT,       /* an event made of the objects that a STIX report names */
     MISP_EVENT_PUBLICATION,
-    MISP_EVENT_DAY,     /* the objects that an author published one by one on a day */
-    MISP_EVENT_RELEASED /* the objects of one author and label that release 0.2 stored; its feed had them in this event */
+    MISP_EVENT_DAY, /* an event made of the objects that one author published singly on one day */
+    /* a MISP event that collects the objects with one author and one label that were stored by Comity 0.2; that release's feed
+       grouped objects in this way */
+    MISP_EVENT_RELEASED
 };
 
-/* The rows of an event, while it is worked on. */
+/* The rows that record a MISP event's attributes; they are in memory only while the event is being read or updated. */
 struct misp_rows {
     struct misp_row *list;
     size_t count, room;
-    uint32_t *table; /* open addressing by UUID; 0: free, else index + 1 */
+    uint32_t *table; /* hash table of the rows by UUID, with open addressing; a slot is 0 if free, else the row's index + 1 */
     size_t table_size;
 };
 
-/* One event. */
+/* The catalogue's record of one MISP event, apart from the rows of its attributes. */
 struct misp_head {
     uint8_t uuid[UUID_BYTES];
-    uint8_t extends[UUID_BYTES]; /* the first part of an event that was split; zeros: this is the first */
+    /* if a large event was split into parts: the UUID of its first part; zeros: this is the first part */
+    uint8_t extends[UUID_BYTES];
     uint8_t author[AGENCY_ID_BYTES];
     enum misp_event_kind kind;
-    uint32_t part;      /* from 0 */
-    uint64_t number;    /* in the order in which the catalogue got its events, from 1 */
-    uint64_t arrived_s; /* when its first object came */
+    uint32_t part;      /* which part of a split event this is, counted from 0 */
+    uint64_t number;    /* the MISP event's serial number, from 1, in the order in which events were added to the catalogue */
+    uint64_t arrived_s; /* when the event's first object arrived */
     uint64_t made_s, changed_s;
-    uint64_t source_s; /* the timestamp of this UUID in the agency's own MISP, as far as it was published; 0: it is not there */
-    uint64_t top;      /* the highest first cursor that it has taken */
-    uint64_t due_s;    /* when time alone may change a row; 0: never */
-    uint64_t touched_from, touched_to; /* rows with a cursor in this range have to be compared again; 0: none */
-    enum tlp tlp;                      /* the least restrictive label of its rows; an event of deletions keeps its last one */
-    uint8_t labels_before;             /* other labels under which it was offered, as bits of enum tlp */
-    uint8_t labels_ever;               /* of all rows that it has had, as bits of enum tlp */
-    bool grouped_ever;                 /* it has had an object of a group */
-    bool full;                         /* further objects go to the next part */
-    bool renamed;                      /* another event has the UUID that its author gave it */
-    /* Sums over the rows. */
+    /* the latest timestamp with which the agency's own MISP published the event with this UUID through Comity; 0: it has not */
+    uint64_t source_s;
+    /* For this part of a MISP event that may be split: the cursor of the object that arrived last among the part's objects,
+       counting each object's first version. A full part is not searched for objects that arrived later. */
+    uint64_t top;
+    uint64_t due_s; /* when one of the event's attributes may change just because time passes; 0: never */
+    /* the event's attributes whose objects have a cursor in this range have to be compared with those objects again; 0: none */
+    uint64_t touched_from, touched_to;
+    /* the least restrictive label of the event's attributes; if all are deleted, the event keeps its last label */
+    enum tlp tlp;
+    uint8_t labels_before; /* other labels under which the event was offered earlier, as bits of enum tlp */
+    uint8_t labels_ever;   /* the labels of all attributes that the event has ever had, as bits of enum tlp */
+    bool grouped_ever;     /* the event has at some time contained an object that was shared in a group */
+    /* this part of the event has reached its size limit, so further objects go to the next part */
+    bool full;
+    bool renamed; /* the event got a derived UUID, because another event already has its original one */
+    /* The following fields summarise the MISP event's attribute rows. `stale`: some attribute may be out of date, and has to be
+       compared with its stored object again. */
     bool stale;
-    uint8_t labels; /* of the rows that are not deleted; 0: there is none */
+    /* the labels of the event's attributes that are not deleted, as bits of enum tlp; 0: there is no such attribute */
+    uint8_t labels;
     uint64_t bytes;
     uint64_t cursor_low, cursor_high;
-    uint64_t sample;  /* the cursor of the object that has the event's title; 0: none has */
-    uint64_t prune_s; /* when the oldest deletion may leave; 0: there is none */
-    /* Not stored. */
+    uint64_t sample;  /* cursor of the object from which the event's title is read; 0: no object gives a title */
+    uint64_t prune_s; /* when the event's oldest deleted attribute may be dropped from the feed; 0: there is none */
+    /* The following fields are kept in memory only. `rows`: the event's attribute rows, while they are loaded. */
     struct misp_rows *rows;
-    struct misp_head *next_part; /* null: not known */
-    bool listed, rows_changed;   /* listed: it is in the catalogue's list of heads to write */
-    struct buf facts, tags;      /* what the sample says of the event, as JSON; empty: not read yet */
+    struct misp_head *next_part; /* the next part of a split event, cached; null: not known */
+    bool listed, rows_changed;   /* listed: the event is in the catalogue's list of events to write to disk */
+    /* the MISP event's descriptive JSON members (`facts`) and its tags, cached from the stored object that describes the event (at
+       the cursor `sample`); empty: not read yet */
+    struct buf facts, tags;
 };
 SCHEMA_FOR(misp_head);
 
 struct misp_catalogue_state {
-    uint64_t cursor;    /* all objects up to this one were compared */
-    uint64_t tombstone; /* and all withdrawals up to this number */
-    uint64_t terms;     /* a hash of the settings under which they were */
-    /* All objects are being compared again: those up to `again` were, and those up to `again_end` have to be. */
+    uint64_t cursor;    /* the catalogue has been updated with all objects up to this cursor */
+    uint64_t tombstone; /* the catalogue has been updated with all withdrawals up to this tombstone number */
+    /* a hash of the policy state, filters and groups under which the MISP catalogue was made from the stored objects; if the hash
+       changes, all objects are compared with the catalogue again */
+    uint64_t terms;
+    /* Progress of a pass that compares all objects with the catalogue again: it has reached the cursor `again`, and ends at the
+       cursor `again_end`. */
     uint64_t again, again_end;
-    uint64_t compared_s; /* when that last began */
-    uint64_t changed_s;  /* the latest timestamp of any event */
+    uint64_t compared_s; /* when the last pass began that compares all objects with the catalogue again */
+    uint64_t changed_s;  /* the latest timestamp of any event in the MISP catalogue */
     uint64_t used_s, events;
     bool of_export;
 };
@@ -130,67 +153,80 @@ struct misp_catalogue {
     struct misp_overview overview;
     struct misp_view view;
     struct misp_catalogue_state state;
-    uint64_t shown_s; /* the latest timestamp that a reader may have seen */
+    /* the latest event timestamp that a reader of the MISP feed may have seen; further changes must get a later one */
+    uint64_t shown_s;
     uint64_t used_s;
-    struct misp_head **heads; /* by number */
+    struct misp_head **heads; /* the catalogue's events, sorted by their number */
     size_t count, room;
-    struct misp_head **by_uuid; /* the same, by UUID */
+    struct misp_head **by_uuid; /* the catalogue's events, sorted by UUID */
     size_t by_uuid_room;
-    struct misp_head **listed; /* changed or opened since catalogue_save */
+    struct misp_head **listed; /* the events that were changed, or whose rows were loaded, since the last catalogue_save */
     size_t listed_count, listed_room;
     size_t rows_open;
-    enum err err; /* the first failure since catalogue_save */
+    enum err err; /* the first error in reading or changing the MISP catalogue since it was last saved (catalogue_save) */
     struct misp_catalogue *next;
 };
 
 #define CATALOGUE_SIGHTED 4096
 
-/* When the author of an object last heard of a sighting that a tool reported. */
+/* Records when an object's author was last told of a sighting that a tool reported through the MISP API, so that the author is not
+   told too often. */
 struct misp_sighted {
     uint64_t cursor, told_s;
 };
 
 struct misp_catalogues {
-    struct misp_sighted sighted[CATALOGUE_SIGHTED]; /* by cursor; a collision only lets one more sighting through */
+    /* when each object's author was last told of a sighting, indexed by cursor modulo the size; a collision only lets one extra
+       sighting through */
+    struct misp_sighted sighted[CATALOGUE_SIGHTED];
     struct misp_catalogue *first;
-    uint64_t released_end; /* objects before this cursor were stored by a release that had no catalogues */
+    /* objects before this cursor were stored by an earlier release (0.2), which kept no record of what its MISP feed had offered */
+    uint64_t released_end;
     uint64_t sweep_due_ms, work_due_ms;
 };
 MODULE_STATE(misp_catalogues);
 
 enum err catalogues_load(struct engine *engine) MUST_USE;
 void catalogues_free(struct engine *engine);
-/* Deletes the catalogues that nobody asks for any more. */
+/* Deletes the MISP catalogues (records of what the feed has offered to a reader) that no reader has asked for in a long time. */
 void catalogues_sweep(struct engine *engine);
 
-/* The catalogue of this view, read from disk or new. Takes the view's filters over, also on an error. ERR_MEMORY, ERR_CORRUPT,
-   ERR_IO. The pointer is valid in this round of the engine's loop; later, use catalogue_find. */
+/* Returns the MISP catalogue for a reader with the rights and filters in `view`, read from disk or newly made. Takes ownership of
+   the view's filters, also on an error. ERR_MEMORY, ERR_CORRUPT, ERR_IO. The pointer is valid only in this round of the engine's
+   loop; later, use catalogue_find. */
 enum err catalogue_open(struct engine *engine, struct misp_view *view, struct misp_catalogue **out) MUST_USE;
-struct misp_catalogue *catalogue_find(const struct engine *engine, uint64_t key); /* null: it is not in memory */
-/* Writes what has changed, waits for the disk, and closes all rows. After an error the catalogue is no longer in memory. */
+/* Returns the catalogue with this key; null: it is not in memory. */
+struct misp_catalogue *catalogue_find(const struct engine *engine, uint64_t key);
+/* Writes the MISP catalogue's changes to the store, waits until they are on disk, and frees the attribute rows that were loaded.
+   After an error the catalogue is no longer in memory. */
 enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue) MUST_USE;
-/* The timestamp of a change that is found now: later than any that a reader has seen. */
+/* Returns the timestamp to give to a MISP event or attribute that changes now. It is later than any timestamp that a reader has
+   seen, so that the reader notices the change. */
 uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogue *catalogue);
 
 /* Brings the overview up to date if that is needed, and returns it. */
 const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue);
 
 struct misp_head *catalogue_event(const struct misp_catalogue *catalogue, const uint8_t uuid[static UUID_BYTES]);
-/* The index in `heads` of the first event after this number. */
+/* Returns the index in catalogue->heads of the first MISP event whose serial number is above `number`. */
 size_t catalogue_after(const struct misp_catalogue *catalogue, uint64_t number);
 
-/* The functions below note a failure in the catalogue; those with a result then return null. */
+/* Adds a copy of the event to the catalogue. This function and those below record a failure in catalogue->err; those that return a
+   pointer then return null. */
 struct misp_head *catalogue_event_add(struct misp_catalogue *catalogue, const struct misp_head *event);
-void catalogue_event_changed(struct misp_catalogue *catalogue, struct misp_head *event); /* it has to be written */
-/* The event's rows, open until catalogue_save. */
+/* Marks the event as changed, so that catalogue_save writes it. */
+void catalogue_event_changed(struct misp_catalogue *catalogue, struct misp_head *event);
+/* Returns the event's attribute rows, which stay in memory until catalogue_save. */
 struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event);
-/* The row with the UUID and the MISP object of `like`; null: there is none. Rows move when one is added. */
+/* Finds the event's attribute row that has the same attribute UUID and MISP object UUID as `like`; null: there is none. Adding a
+   row invalidates the returned pointer. */
 struct misp_row *catalogue_row(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
                                const struct misp_row *like);
 struct misp_row *catalogue_row_add(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
                                    const struct misp_row *row);
 
-/* A copy of the event's stored rows; the caller frees `out->list`, also after an error. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
+/* Reads a copy of a MISP event's attribute rows from the store into `out`; the caller frees `out->list`, also after an error.
+   ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
                              struct misp_rows *out) MUST_USE;
 

@@ -11,18 +11,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_WORK       2048   /* objects and attributes of one turn */
-#define TURN_ROWS       200000 /* a turn opens no further event when it holds so many rows */
+#define TURN_WORK 2048 /* the most objects and attributes that one step of updating a MISP catalogue examines */
+/* one step of updating a MISP catalogue loads no further event once this many attribute rows are in memory */
+#define TURN_ROWS       200000
 #define TURN_TOMBSTONES 4096
 #define HITS_MAX        1024
-#define AHEAD_S         1                     /* how far a timestamp may be ahead of the clock */
-#define CLOCK_BACK_S    10                    /* further ahead, the clock was set back: there is no use in waiting */
-#define WORK_MS         60000                 /* between the job's looks at the catalogues */
-#define WORK_IDLE_S     (2 * CATALOGUE_DAY_S) /* the job leaves a catalogue alone that was not asked for so long */
+#define AHEAD_S         1 /* most seconds by which a timestamp in the MISP feed may be ahead of the clock */
+/* if the feed's timestamps are more seconds than this ahead of the clock, the clock was set back, and waiting for it is useless */
+#define CLOCK_BACK_S 10
+#define WORK_MS      60000 /* interval at which the background job updates the MISP catalogues */
+/* the background job does not update a MISP catalogue that no reader has asked for in this time */
+#define WORK_IDLE_S (2 * CATALOGUE_DAY_S)
 
 struct turn {
     struct comparing comparing;
-    uint64_t *touched; /* cursors whose rows have to be compared again */
+    /* cursors of the objects whose attributes in the MISP catalogue may be out of date, and have to be checked again */
+    uint64_t *touched;
     size_t touched_count, touched_room;
     bool touched_all;
 };
@@ -68,7 +72,7 @@ static int cursor_order(const void *one, const void *other) {
     return *a < *b ? -1 : *a > *b;
 }
 
-/* The number of touched cursors below this one. */
+/* Returns how many cursors in the sorted array turn->touched are lower than `cursor`. */
 static size_t touched_below(const struct turn *turn, uint64_t cursor) {
     size_t low = 0, high = turn->touched_count;
     while (low < high) {
@@ -81,13 +85,16 @@ static size_t touched_below(const struct turn *turn, uint64_t cursor) {
     return low;
 }
 
-/* Notes the touched cursors in the events that may have them, so that they are written with the catalogue's new position. */
+/* For each stored object that may have changed (turn->touched), notes its cursor in every MISP event that may contain the object.
+   These notes of what must be checked again are then saved together with the position that the MISP catalogue has reached. */
 static void touched_note(struct turn *turn) {
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
     if (turn->touched_count > 1) qsort(turn->touched, turn->touched_count, sizeof *turn->touched, cursor_order);
     for (size_t i = 0; (turn->touched_count > 0 || turn->touched_all) && i < catalogue->count; i++) {
         struct misp_head *event = catalogue->heads[i];
-        const bool unknown = event->rows_changed; /* its range is made when it is written */
+        /* if the MISP event's attributes have changed, the recorded range of its objects' store positions is out of date until the
+           event is saved, so assume that any object may belong to the event */
+        const bool unknown = event->rows_changed;
         const size_t from = unknown ? 0 : touched_below(turn, event->cursor_low);
         const size_t end = unknown ? turn->touched_count : touched_below(turn, event->cursor_high + 1);
         if (turn->touched_all)
@@ -152,7 +159,7 @@ static bool tombstone_take(void *context, const struct tombstone_row *row) {
     uint64_t cursors[HITS_MAX];
     if (turn->touched_count >= TURN_TOMBSTONES || turn_over(turn)) return false;
     touch(turn, row->cursor);
-    /* An earlier version may count again. */
+    /* When a version is withdrawn, an earlier version of the object may become the current one again. */
     const size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
     for (size_t i = 0; i < count && cursors[i] <= catalogue->state.cursor; i++) cursor_compare(turn, cursors[i]);
     catalogue->state.tombstone = row->number;
@@ -176,7 +183,8 @@ static void member_touch(void *context, struct bytes id, enum reference_kind kin
     turn->comparing.work++;
 }
 
-/* Where the policy asks for several sources, a further report may let the earlier ones block. */
+/* Marks the earlier objects that share a value with this one for another check: if the policy requires several sources, this report
+   may change their verdict to "block". */
 static void reports_touch(struct turn *turn, const struct object_view *object) {
     uint64_t cursors[HITS_MAX];
     for (size_t i = 0; i < object->item.observable_count; i++) {
@@ -185,7 +193,7 @@ static void reports_touch(struct turn *turn, const struct object_view *object) {
     }
 }
 
-/* Touches the rows that the new object in offer->object may have changed. */
+/* Marks for another check the stored objects whose MISP attributes may change because of the new object in offer->object. */
 static void others_touch(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     const struct object_view *object = &turn->comparing.offer->object.view;
@@ -200,7 +208,8 @@ static void others_touch(struct turn *turn) {
         turn_fail(turn, ERR_MEMORY);
 }
 
-/* Compares the objects after `*at`, up to `end`. */
+/* Updates the catalogue (the record of the events and attributes in the MISP feed) from the stored objects after the cursor `*at`,
+   up to `end`, and advances `*at`. `arrived`: these objects are new, so they may also change the attributes of earlier objects. */
 static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
     struct page_head head = {0};
     while (*at < end && !turn_over(turn)) {
@@ -273,7 +282,7 @@ bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catal
     return !catalogue_overview(catalogue)->pending;
 }
 
-/* What is taken back comes first; new objects get a part of every turn. */
+/* Does one bounded step of updating the MISP catalogue. Withdrawals come first, but new objects get a part of every step. */
 static void turn_take(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
@@ -282,7 +291,8 @@ static void turn_take(struct turn *turn) {
         catalogue->state.terms = 0;
         catalogue->state.tombstone = tombstones_of(engine)->last;
     }
-    /* A pass that began anew with every change might never reach the last events. */
+    /* Start a new pass that compares all stored objects with the MISP feed's catalogue only after the previous pass has ended: a
+       pass that restarted at every change might never reach the last events. */
     if (catalogue->state.again >= catalogue->state.again_end && all_due(engine, catalogue)) all_begin(turn);
     tombstones_take(turn);
     turn->comparing.work /= 2;
@@ -299,7 +309,9 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     *state = CATCH_UP_MORE;
     if (!overrules_reach(engine, cursor_last(engine, until))) return OK;
     *state = CATCH_UP_WAIT;
-    if (neverblock_of(engine)->anew || overrules_of(engine)->fence) return OK; /* the fence that tells of it comes next */
+    /* wait: the never-block lists or verdicts have changed, and the fence (the record that announces this to consumers) is not
+       written yet */
+    if (neverblock_of(engine)->anew || overrules_of(engine)->fence) return OK;
     *state = CATCH_UP_CURRENT;
     if (is_current(engine, catalogue, until))
         return catalogue->state.used_s + CATALOGUE_DAY_S < catalogue->used_s ? catalogue_save(engine, catalogue) : OK;

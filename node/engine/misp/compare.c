@@ -6,8 +6,8 @@
 
 #include <string.h>
 
-#define DELETED_BYTES 230 /* of a deleted attribute's JSON */
-#define SPARE_BYTES   200 /* for an attribute's UUID, timestamp and former labels */
+#define DELETED_BYTES 230 /* the size assumed for a deleted attribute's JSON text */
+#define SPARE_BYTES   200 /* bytes added to an attribute's estimated JSON size for its UUID, timestamp and former labels */
 
 static void row_changed(struct comparing *comparing, struct misp_head *event, struct misp_row *row) {
     row->fresh = row->fresh && row->changed_s > comparing->catalogue->shown_s;
@@ -31,7 +31,8 @@ static struct misp_head *event_of(struct comparing *comparing, const struct misp
     return event;
 }
 
-/* A partner may have published a MISP event under the UUID that is derived for another event. */
+/* Is this the intended event, with the same kind, part and author? The UUID alone does not tell: a partner may have published a
+   MISP event under the UUID that is derived for another event. */
 static bool event_is(const struct misp_head *event, const struct misp_head *like) {
     return event->kind == like->kind && event->part == like->part && memcmp(event->author, like->author, AGENCY_ID_BYTES) == 0;
 }
@@ -58,7 +59,8 @@ static struct misp_head *part_after(struct comparing *comparing, const struct mi
     return part->next_part = own_event_of(comparing, like);
 }
 
-/* A MISP that subscribed to release 0.2 may have this attribute in the first part of its event, although it is not there now. */
+/* Lists a MISP attribute as deleted in the first part of a split event. The attribute no longer belongs to that part, but the feed
+   of release 0.2 listed it there, so a subscribed MISP may still have it. */
 static void released_delete(struct comparing *comparing, struct misp_head *first, const struct misp_written *attribute,
                             size_t index) {
     struct misp_row row = {.index = (uint16_t)index, .tlp = attribute->tlp};
@@ -71,7 +73,7 @@ static void released_delete(struct comparing *comparing, struct misp_head *first
     compare_delete(comparing, first, added);
 }
 
-/* Is this the catalogue's first look at an object that release 0.2 stored? */
+/* True if the loaded object was stored by release 0.2, and has never been compared with this MISP catalogue before. */
 static bool released_unseen(const struct comparing *comparing) {
     const struct misp_catalogue *catalogue = comparing->catalogue;
     return comparing->offer->object.view.cursor < misp_catalogues_of(comparing->engine)->released_end &&
@@ -93,7 +95,8 @@ static void row_set(struct comparing *comparing, struct misp_head *event, struct
     event->bytes = event->bytes - before.bytes + row->bytes;
 }
 
-/* Finds the part that has the row, or else the first that takes new ones, and puts the row there. */
+/* Stores an attribute's row in the part of a split event that already has it, or else in the first part that is not full. Returns
+   that part; null on failure. */
 static struct misp_head *row_put(struct comparing *comparing, struct misp_head *first, const struct offer_place *place,
                                  const struct misp_written *attribute, struct misp_row wanted) {
     struct misp_catalogue *catalogue = comparing->catalogue;
@@ -129,8 +132,9 @@ static uint32_t attribute_bytes(struct comparing *comparing, struct misp_written
     return (uint32_t)comparing->text.size + (attribute.back ? SPARE_BYTES : SPARE_BYTES / 4);
 }
 
-/* A MISP overwrites and unpublishes its own event when a feed offers that UUID as newer. The event's next publication would then
-   recall it everywhere. The limit belongs to the UUID, because a partner's copy of the event may have come first. */
+/* Records the timestamp that the agency's own MISP gave its event, so that the feed never offers that MISP a later one. Otherwise
+   that MISP would overwrite and unpublish its event, and the event's next publication would recall it everywhere. The timestamp is
+   kept with whichever event has the UUID, because a partner's copy may have come first. */
 static void source_note(struct comparing *comparing) {
     const struct offer *offer = comparing->offer;
     uint8_t uuid[UUID_BYTES];
@@ -171,7 +175,8 @@ static void attributes_put(struct comparing *comparing) {
     source_note(comparing);
 }
 
-/* The feed of release 0.2 only omitted the values of a version that was corrected, revoked or given another label. */
+/* Lists as deleted the values of a superseded version that release 0.2 stored. That release's feed merely omitted a version that
+   was corrected, revoked or relabelled, so a subscribed MISP may still have its values. */
 static void released_version_delete(struct comparing *comparing) {
     struct offer *offer = comparing->offer;
     struct misp_head like;

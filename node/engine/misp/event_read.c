@@ -31,7 +31,8 @@ bool event_published(const struct misp_head *event, const struct misp_audience *
     return audience->published || is_public(event);
 }
 
-/* A MISP that changes to a token with --misp-published has to read its unpublished events again: hence one second more. */
+/* Returns the event's timestamp for this reader. With --misp-published, events above TLP:CLEAR are one second later, so that a MISP
+   that changes to such a token reads them again and sees them as published. */
 uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience) {
     if (audience->api) return event->changed_s;
     if (!audience->others && event->source_s > 0) return event->source_s;
@@ -55,7 +56,7 @@ static void facts_write(struct json_out *json, const struct misp_head *event, co
     buf_free(&info);
 }
 
-/* The title of an event that no object gives one. */
+/* Makes up a title for an event whose objects supply none. */
 static void title_make(struct buf *out, const struct engine *engine, const struct misp_head *event) {
     char moment[MOMENT_TEXT_BYTES];
     moment_text(moment, event->arrived_s * 1000);
@@ -86,7 +87,8 @@ static void facts_read(struct offer *offer, struct misp_head *event) {
     buf_free(&title);
 }
 
-/* A MISP that reads an event for the first time takes a deleted tag as a tag, so former labels are named only for a while. */
+/* Returns the TLP labels that a MISP event or attribute had earlier, to be sent as deleted tags; 0 once the change of label is old.
+   They are sent only for a while, because a MISP that reads an event for the first time treats a deleted tag as a live one. */
 static unsigned labels_before(const struct offer *offer, unsigned labels, uint64_t changed_s) {
     return changed_s + CATALOGUE_DELETED_S > engine_wall_ms(offer->engine) / 1000 ? labels : 0;
 }
@@ -122,7 +124,8 @@ void event_members(struct json_out *json, struct offer *offer, struct misp_head 
 
 /* --- its attributes --- */
 
-/* MISP keeps only the first of two attributes with one value in an event: that should be the one with to_ids. */
+/* Sort order of a MISP event's attributes: by MISP object, then live before deleted, then those with to_ids first. If two
+   attributes of an event have the same value, MISP keeps only the first, which should be the one with to_ids. */
 static int row_order(const void *one, const void *other) {
     const struct misp_row *a = one, *b = other;
     const int order = memcmp(a->object, b->object, UUID_BYTES);
@@ -158,7 +161,8 @@ bool event_read_attribute(struct offer *offer, const struct misp_row *row, char 
     return true;
 }
 
-/* MISP looks into an object only if the object's timestamp rose. `back`: null if all its attributes are deleted. */
+/* Begins the JSON of a MISP object. MISP reads an object's attributes only if the object's timestamp rose. `back`: the original
+   MISP data of one of its attributes; null if all of them are deleted. */
 static void object_open(struct event_writing *writing, const struct misp_back *back, struct buf *out) {
     const struct misp_rows *rows = &writing->reading.rows;
     const struct misp_row *row = &rows->list[writing->reading.at];

@@ -1,22 +1,26 @@
-/* event_read: an event of a catalogue as its reader gets it. The catalogue says which attributes there are and when they changed;
-   their contents come from the objects, each of which passes the policy again. */
+/* event_read: writes a MISP event as its reader gets it. The catalogue says which attributes the event has and when they changed;
+   their contents come from the stored objects, each of which is checked against the policy again. */
 #ifndef NODE_MISP_EVENT_READ_H
 #define NODE_MISP_EVENT_READ_H
 
 #include "node/engine/misp/offer.h"
 
-/* What differs between the readers of one catalogue. */
+/* One reader's options for how MISP events are written out. Readers that are offered the same events may differ in these
+   options. */
 struct misp_audience {
-    bool others;           /* the reader is not the MISP that this agency's own events come from */
-    bool published;        /* events above TLP:CLEAR are published too */
-    unsigned distribution; /* the widest that an event gets, 0 to 3 */
+    /* the reader of the MISP feed is not the MISP server from which this agency imports the events that it publishes */
+    bool others;
+    bool published;        /* events with a label above TLP:CLEAR are also marked as `published` for MISP */
+    unsigned distribution; /* the widest MISP distribution level that an event is given, 0 to 3 */
     bool api;              /* the reader uses MISP's API, which has decimal ids */
 };
 
-/* Call before anything of the catalogue is shown: later changes then get a later timestamp. */
+/* Records that a reader sees the MISP catalogue's current timestamps, so that later changes get later ones. Call before sending the
+   reader any event. */
 static inline void event_read_shown(struct misp_catalogue *catalogue) { catalogue->shown_s = catalogue->state.changed_s; }
 
-/* The numbers by which MISP's API names an event and an attribute. They last as long as the UUIDs, and are exact as a double. */
+/* Returns the decimal id by which MISP's API names an event. The ids of events and attributes stay the same as long as their UUIDs
+   do, and are small enough for a double to hold them exactly. */
 static inline uint64_t event_id(const struct misp_head *event) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-misp-id", bytes_of(event->uuid, UUID_BYTES), bytes_of(NULL, 0));
@@ -26,7 +30,8 @@ static inline uint64_t attribute_id(const struct misp_row *row) {
     return (row->first ? row->first : row->cursor) * ITEM_OBSERVABLES_MAX + row->index;
 }
 
-/* False for what would only hand the agency's own MISP a second copy of its event, or bring a deleted one back. */
+/* Should this reader of the MISP feed get the event? False if the reader is the agency's own MISP server, from which the event
+   came, and the event would only duplicate the original there, or bring it back after it was deleted there. */
 bool event_offered(const struct engine *engine, const struct misp_head *event, const struct misp_audience *audience);
 bool event_published(const struct misp_head *event, const struct misp_audience *audience);
 uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience);
@@ -38,31 +43,36 @@ void event_members(struct json_out *json, struct offer *offer, struct misp_head 
 
 /* A pass over an event's attributes. It has its own copy of the rows, so it may go on in later rounds. Zero-initialise it. */
 struct event_reading {
-    struct misp_rows rows; /* those outside MISP objects first, then object by object; deleted ones last in each */
+    /* the event's attribute rows: first those outside MISP objects, then those of each MISP object; within each set, deleted ones
+       come last */
+    struct misp_rows rows;
     size_t at;
 };
 enum err event_read_begin(struct event_reading *reading, struct engine *engine, const struct misp_catalogue *catalogue,
                           const struct misp_head *event) MUST_USE;
 void event_read_end(struct event_reading *reading);
-/* The attribute of a row that is not deleted; valid until `offer` is used again. Its UUID's text goes to `uuid`. False: the view
-   may no longer see it, and the next catch_up will delete the row. */
+/* Reads the attribute of a row that is not deleted into `out`, which is valid until `offer` is used again. The UUID's text goes to
+   `uuid`. False: the reader may no longer see the attribute, and the next catch_up will delete the row. */
 bool event_read_attribute(struct offer *offer, const struct misp_row *row, char uuid[static UUID_CHARS + 1],
                           struct misp_written *out);
-/* Writes a row's members. `attribute`: null if it is deleted. `event_id`: 0 for the feed, whose attributes have no ids. */
+/* Writes the JSON members of the MISP attribute that `row` records. `attribute`: its contents; null if it is deleted. `event_id`: 0
+   for the feed, whose attributes have no ids. */
 void event_row_write(struct json_out *json, const struct misp_row *row, const struct misp_written *attribute, uint64_t event_id);
 
-/* Appends the next attributes as JSON: the member Attribute and, if there are any, the member Object. True: that was all. */
+/* The state of event_write_some. Each call of that function appends the event's next attributes as JSON (the member Attribute and,
+   if needed, the member Object), and returns true when all are written. */
 struct event_writing {
     struct event_reading reading;
     unsigned distribution;
-    unsigned api;      /* enum misp_api_bits */
-    uint64_t event_id; /* as for event_row_write */
+    unsigned api;      /* how to write the event for MISP's API, as bits of enum misp_api_bits; 0 for the feed */
+    uint64_t event_id; /* the event's decimal id in MISP's API; 0 for the feed, whose attributes have no ids */
     bool begun, comma, in_objects;
-    uint8_t object[UUID_BYTES]; /* the MISP object that is open */
-    uint64_t shown;             /* attributes written, without the deleted ones */
+    uint8_t object[UUID_BYTES]; /* UUID of the MISP object whose attributes are being written */
+    uint64_t shown;             /* number of the MISP event's attributes written so far, not counting deleted ones */
 };
 bool event_write_some(struct event_writing *writing, struct offer *offer, struct buf *out);
-/* Like event_write_some, for the event's lines of hashes.csv. */
+/* Appends the next of a MISP event's lines for the feed's file hashes.csv. Like event_write_some, returns true when all are
+   written. */
 bool event_hashes_some(struct event_writing *writing, struct offer *offer, const char *event_uuid, struct buf *out);
 
 #endif

@@ -11,16 +11,19 @@
 
 #include <string.h>
 
-#define PIECE_EVENTS 256 /* of one piece of a manifest */
+#define PIECE_EVENTS 256 /* the most events in one piece of the feed's manifest */
 #define FRAME_BYTES  (256 * 1024)
-#define FULL_OBJECTS 100000 /* the most new objects that a catalogue takes on a disk that is nearly full */
+/* when the disk is nearly full, a request for the MISP feed is refused if more than this many new objects would have to be added to
+   its catalogue */
+#define FULL_OBJECTS 100000
 #define WAIT_MS      50
 
 /* --- who asks --- */
 
-/* Sets the view's key and `filters`. A hook keeps its catalogue when its settings change, so that what it no longer takes is
-   deleted. A token's key has what its rights were made from, not the groups that they come to now. Both hashes are keyed: a key is
-   on disk in clear, and a filter may name a value. */
+/* Sets view->key, which identifies the reader's catalogue, and view->filters, a hash of its options. A hook keeps its catalogue
+   when its settings change, so that attributes that it no longer selects are listed as deleted. For a token, the catalogue depends
+   on the groups that it was issued for, not on those that it reaches now. Both hashes are keyed, because view->key is on disk in
+   clear, and a filter may name a value. */
 static enum err view_name(struct misp_view *view, const struct engine *engine, const struct principal *principal,
                           const struct misp_choice *choice, const struct subscription *subscription) {
     struct buf name = {0};
@@ -79,7 +82,7 @@ void misp_feed_left(struct engine *engine, struct client *client) {
     *asking = (struct misp_asking){0};
 }
 
-/* Writes the next entries of the manifest. */
+/* Writes the next entries of the MISP feed's manifest.json, which has one entry for each event. */
 static void manifest_piece(struct engine *engine, struct misp_asking *asking, struct misp_catalogue *catalogue) {
     const struct misp_audience audience = audience_of(asking);
     struct json_out json = json_out_of(&asking->out);
@@ -111,7 +114,8 @@ static void event_head_write(struct misp_asking *asking, struct misp_head *event
     buf_put_text(&asking->out, asking->ask.api & MISP_API_METADATA ? "}}" : ",");
 }
 
-/* The event that is asked for; for hashes.csv, the next one. Null: there is none. */
+/* Returns the MISP event that the request names or, for the feed's file hashes.csv, which covers all events, the next event to
+   write. Null: there is none. */
 static struct misp_head *event_asked(struct engine *engine, struct misp_asking *asking, const struct misp_catalogue *catalogue) {
     const struct misp_audience audience = audience_of(asking);
     if (asking->ask.file == MISP_FEED_EVENT) {
@@ -128,7 +132,7 @@ static struct misp_head *event_asked(struct engine *engine, struct misp_asking *
     return NULL;
 }
 
-/* Sets *done if the whole reply is in asking->out. */
+/* Begins the reply to a request for a file of the MISP feed. Sets *done if the whole reply is already in asking->out. */
 static enum err reply_begin(struct engine *engine, struct client *client, struct misp_catalogue *catalogue, bool *done) {
     struct misp_asking *asking = misp_asking_of(client);
     *done = asking->ask.file == MISP_FEED_NOTHING;
@@ -172,7 +176,8 @@ void misp_text_send(struct client *client, uint64_t tag, struct buf *out) {
     buf_clear(out);
 }
 
-/* Sets *ready if the catalogue is current, or the client waits no longer. */
+/* Updates the MISP catalogue by one step for a waiting request. Sets *ready if the reply can begin, because the catalogue is up to
+   date or the client's waiting time is over. */
 static enum err catalogue_await(struct engine *engine, struct misp_asking *asking, struct misp_catalogue *catalogue, bool *ready) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     enum catch_up state = CATCH_UP_MORE;

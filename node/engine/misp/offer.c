@@ -13,9 +13,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RUN_OBJECTS  1000 /* of one event of a publication, or of a day */
-#define VERSIONS_MAX 256  /* examined in the search for an object's first version */
-#define NAMING_MAX   64   /* objects that name an object, examined in the search for its report */
+/* the most objects in one MISP event that is made from a publication, or from the single objects of a day */
+#define RUN_OBJECTS  1000
+#define VERSIONS_MAX 256 /* the most versions examined in the search for an object's first version */
+/* in the search for the STIX report that contains an object: the most objects examined that refer to it */
+#define NAMING_MAX 64
 
 struct offer *offer_new(void) {
     struct offer *offer = calloc(1, sizeof *offer);
@@ -148,7 +150,7 @@ static struct bytes author_name(const struct offer *offer) {
     return bytes_of_text(engine_agency_name(offer->engine, offer->object.view.author));
 }
 
-/* Where a stored object stands in its publisher's log. */
+/* The first version of a stored object: its cursor, and the header of its page, which gives its place in the publisher's log. */
 struct origin {
     uint64_t cursor;
     struct page_head head;
@@ -169,7 +171,8 @@ static struct origin first_version(struct offer *offer) {
     return (struct origin){object->cursor, object->head};
 }
 
-/* The report's title goes wherever the object's attributes go, so its markings must ask for no more than theirs. */
+/* Returns the cursor of a STIX report by the same author that names the object; 0: none. The report's title is shown with the
+   object's attributes, so the report's markings must be no stricter than the object's. */
 static uint64_t report_find(struct offer *offer) {
     const struct object_view *object = &offer->object.view, *report = &offer->other.view;
     uint64_t cursors[NAMING_MAX];
@@ -183,7 +186,8 @@ static uint64_t report_find(struct offer *offer) {
     return 0;
 }
 
-/* Appends what tells the events of one author, label and group apart. */
+/* For an object that is put into a generated MISP event: appends to `name` the bytes that distinguish this event from other events
+   of the same author, label and group. Returns the kind of the event: one for a publication, or one for a day's single objects. */
 static enum misp_event_kind run_name(struct offer *offer, const struct origin *first, struct buf *name) {
     const struct page_head *head = &first->head;
     uint64_t block_cursor;
@@ -210,11 +214,12 @@ static void made_place(struct offer *offer, const struct origin *first, struct o
     buf_free(&name);
 }
 
-/* The first author to use a UUID keeps it, so nobody can write into another author's event by naming it. */
+/* Picks the UUID of the feed's event for an object that was published from a MISP event. The first author to use an event UUID
+   keeps it, and other authors get a derived one, so nobody can add attributes to another author's event by naming its UUID. */
 static void original_place(const struct offer *offer, const struct misp_catalogue *catalogue, struct misp_head *out) {
     uint8_t renamed[UUID_BYTES];
     out->kind = MISP_EVENT_ORIGINAL;
-    (void)uuid_parse(out->uuid, offer->back->event_uuid); /* misp_back_read has checked it */
+    (void)uuid_parse(out->uuid, offer->back->event_uuid); /* cannot fail: misp_back_read has validated the UUID */
     misp_made_bytes(renamed, "event of another author", author_name(offer), offer->back->event_uuid);
     const struct misp_head *keeper = catalogue_event(catalogue, out->uuid), *earlier = catalogue_event(catalogue, renamed);
     out->renamed =
@@ -249,7 +254,7 @@ static void original_name(const struct offer *offer, const struct misp_head *par
     if (part->renamed || part->part > 0)
         misp_made_bytes(out, part->renamed ? MISP_UUID_AGAIN : MISP_UUID_LATER, author_name(offer), given);
     else
-        (void)uuid_parse(out, given); /* offer_shown has checked it */
+        (void)uuid_parse(out, given); /* cannot fail: offer_shown has validated the UUID */
     if (part->part > 0) misp_uuid_within(out, part->uuid);
 }
 

@@ -16,68 +16,90 @@
 #include "node/export/misp_write.h"
 #include "node/formats/stix/web_facts.h"
 
-#define OFFER_EVENT_BYTES    (3u << 20)  /* of JSON, about 10,000 attributes; then an event goes on in its next part */
-#define OFFER_ORIGINAL_BYTES (24u << 20) /* the same for an event that was published as such */
-#define OFFER_BYTES_MAX      (30u << 20) /* nothing makes a part larger */
+/* when an event's JSON reaches this size (about 10,000 attributes), further attributes go into a new part of the event */
+#define OFFER_EVENT_BYTES (3u << 20)
+/* the JSON size at which an event that its author published as a MISP event is continued in a new part */
+#define OFFER_ORIGINAL_BYTES (24u << 20)
+#define OFFER_BYTES_MAX      (30u << 20) /* hard limit on the JSON size of one part of an event, even when its attributes grow */
 
-/* A stored object in memory of its own, so that other pages may be read meanwhile. */
+/* A private copy of a stored object, which stays valid when other pages of the store are read. */
 struct offer_object {
     struct object_view view;
     struct buf copy;
 };
 
-/* Reads objects for one view. Large: allocate it with offer_new. */
+/* The state for reading stored objects as MISP attributes, with one reader's rights and filters. Large: allocate it with
+   offer_new. */
 struct offer {
     struct engine *engine;
     const struct misp_view *view;
     struct verdict_reader reader;
     struct offer_object object;
-    const struct misp_back *back;          /* the attribute that `object` was made from; null: none */
-    uint8_t reasons[ITEM_OBSERVABLES_MAX]; /* what `object` justifies for each of its values: enum verdict_reason */
-    uint64_t shown;                        /* the cursor of `object`, if offer_shown_at has found it shown; else 0 */
-    struct offer_object other;             /* a report, or another version */
+    const struct misp_back *back; /* the original MISP attribute from which `object` was converted; null: none */
+    /* for each value of `object`, the reason for the verdict that this object alone supports (enum verdict_reason) */
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    /* the cursor of the loaded `object`, once offer_shown_at has found that the reader of the MISP feed may see the object and has
+       asked for such objects; else 0 */
+    uint64_t shown;
+    struct offer_object other; /* a second loaded object: a STIX report, or another version of `object` */
     struct {
-        uint64_t cursor; /* 0: none was read */
+        uint64_t cursor; /* cursor of the STIX report that was read last; 0: none was read */
         bool usable;
-    } report; /* the report in `other` */
+        /* cache for the STIX report that was loaded last (into the member `other`): its cursor, and whether the reader of the
+           MISP feed may see it */
+    } report;
     struct misp_back_reader *back_reader;
     struct web_facts_reader *facts_reader;
     struct buf value;
 };
 
-struct offer *offer_new(void); /* null without memory */
+struct offer *offer_new(void); /* Allocates the state for reading stored objects as MISP attributes; null: out of memory. */
 void offer_free(struct offer *offer);
-/* Call in each round of the engine's loop, before the other functions. */
+/* Prepares `offer` for reading stored objects as MISP attributes, with the rights and filters in `view`. Call in each round of the
+   engine's loop, before the other offer_ functions. */
 void offer_begin(struct offer *offer, struct engine *engine, const struct misp_view *view);
 
 /* Reads the object at `cursor` into offer->object. False: there is none. */
 bool offer_load(struct offer *offer, uint64_t cursor);
-/* May the view see that object, and does it ask for it? If so, sets `back`. Other versions are not considered. */
+/* May the reader of the MISP feed see the loaded object (offer->object), and do the reader's filters select it? If so, also sets
+   offer->back to the MISP attribute from which the object was converted, if any. Other versions of the object are not
+   considered. */
 bool offer_shown(struct offer *offer);
-/* Both of these, once for all the values of an object. */
+/* Loads the object at `cursor`, and returns whether the reader may see it and its filters select it (offer_load, then offer_shown).
+   A positive result is cached, so the work is done once for all values of an object. */
 bool offer_shown_at(struct offer *offer, uint64_t cursor);
-/* Reads the report at `cursor` into offer->other. False: it is no current report that the view may see. */
+/* Reads the STIX report at `cursor` into offer->other. False: the object there is not a current report, or the reader may not see
+   it. */
 bool offer_report(struct offer *offer, uint64_t cursor);
 
-/* For an object that is shown: its number of attributes, of which the view may not want all. */
+/* Returns how many MISP attributes the loaded object yields, including those that the reader's filters exclude. Call it only after
+   offer_shown returned true. */
 size_t offer_count(const struct offer *offer);
 bool offer_wanted(const struct offer *offer, size_t index);
-/* That attribute, without UUID, to_ids and time. Valid until the next call. */
+/* Returns the loaded object's MISP attribute number `index`, without UUID, to_ids and timestamp. Valid until the next call. */
 struct misp_written offer_attribute(struct offer *offer, size_t index);
-/* Finds the verdicts of its newest version, for offer_blocks. Returns when time alone will change them, in seconds; 0: never. */
+/* Computes the verdicts on the values of the loaded object, which must be its newest version; offer_blocks uses them to set the
+   MISP flag to_ids. Returns the time, in seconds, at which the verdicts change just because time passes; 0: never. */
 uint64_t offer_judge(struct offer *offer);
-bool offer_blocks(const struct offer *offer, size_t index);        /* the attribute's to_ids */
+/* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block". */
+bool offer_blocks(const struct offer *offer, size_t index);
 bool offer_never_blocked(const struct offer *offer, size_t index); /* a value of the attribute is on a never-block list */
 
-/* Where an object that is shown belongs. */
+/* The MISP event to which a stored object belongs. */
 struct offer_place {
-    struct misp_head event; /* UUID, author and kind of the event's first part */
-    uint64_t first, report; /* as in struct misp_row, but `first` is never 0 */
+    /* UUID, author and kind of the MISP event that the object belongs to; if a large event is split into parts, those of its first
+       part */
+    struct misp_head event;
+    /* `first`: store position of the object's earliest version with the same label and group (never 0). `report`: store position of
+       the STIX report from which the object's MISP event is made (0: none). */
+    uint64_t first, report;
 };
 void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, struct offer_place *out);
-/* The event in which release 0.2 had the object, unless that was a MISP attribute. */
+/* Finds the MISP event in which the MISP feed of Comity 0.2 listed the loaded object (offer->object). Do not call it for objects
+   that were converted from MISP attributes. */
 void offer_place_released(const struct offer *offer, struct misp_head *out);
-/* Sets the UUIDs of the row for an attribute in this part of its event. */
+/* Sets the attribute UUID and the MISP object UUID in `row`, for an attribute that is placed in `part`, one part of a MISP event
+   that may be split. */
 void offer_name(const struct offer *offer, const struct misp_written *attribute, const struct misp_head *part,
                 struct misp_row *row);
 

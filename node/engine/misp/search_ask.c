@@ -15,13 +15,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BATCH        2048         /* candidates that a piece puts in order */
-#define PIECE_ROWS   50000        /* read in one piece, unless the order by time needs more */
-#define PIECE_LOADS  4096         /* objects read in one piece; an event is finished */
-#define PIECE_BYTES  (256 * 1024) /* of text */
-#define SIGHTING_GAP 3600         /* seconds between two sightings of one object that tools cause */
+#define BATCH 2048 /* the most candidate results that one request of a search sorts and examines */
+/* the most attribute rows that one request of a search reads, unless ordering by time needs more */
+#define PIECE_ROWS 50000
+/* the most objects that one request of a search reads; an event that was begun is still finished */
+#define PIECE_LOADS 4096
+#define PIECE_BYTES (256 * 1024) /* one request of a search stops when its reply has this many bytes of text */
+/* minimum interval, in seconds, at which tools' sightings of one object are reported to its author */
+#define SIGHTING_GAP 3600
 
-/* An attribute, or in a search for events an event, that has passed the tests that need no object. */
+/* A possible search result (an attribute, or an event in a search for events) that has passed those filters that can be tested
+   without reading a stored object. */
 struct candidate {
     struct misp_place place;
     struct misp_head *event;
@@ -35,9 +39,11 @@ struct piece {
     struct search search;
     const struct ask_misp_search *ask;
     struct told_misp_search told;
-    struct candidate *batch; /* those with the lowest places after ask->after; room for 2 * BATCH */
+    /* the candidates for the next results of the MISP search: those that come first in sort order after the position that the
+       previous request reached (ask->after); at most 2 * BATCH */
+    struct candidate *batch;
     size_t count, room;
-    bool bounded; /* candidates after `bound` were left out */
+    bool bounded; /* the batch of possible search results was full, so those that sort after `bound` were left out of it */
     struct misp_place bound;
     size_t rows_read, loads;
     struct buf out;
@@ -92,7 +98,9 @@ static enum err rows_add(struct piece *piece, struct misp_head *event) {
     return err;
 }
 
-/* The times of an event's rows lie between its made_s and changed_s, and made_s rises with the event's number. */
+/* Collects the next possible results of a MISP search, in sort order. Whole events can be skipped by their times: all attributes of
+   an event changed between its creation (made_s) and its last change (changed_s), and events with higher numbers were not created
+   earlier. */
 static enum err batch_gather(struct piece *piece) {
     const struct misp_catalogue *catalogue = piece->catalogue;
     const struct misp_place *after = &piece->ask->after;
@@ -128,7 +136,8 @@ static bool event_has_match(struct piece *piece, struct misp_head *event, enum e
     bool found = false;
     if (!search_needs_attributes(&piece->query)) return true;
     *err = catalogue_rows_read(piece->search.engine, piece->catalogue, event, &rows);
-    piece->loads += rows.count / 16; /* a row costs much less than an object */
+    /* reading 16 attribute rows counts as much towards the request's work limit as reading one object */
+    piece->loads += rows.count / 16;
     for (size_t i = 0; *err == OK && i < rows.count && !found; i++) {
         if (!search_row(&piece->search, event, &rows.list[i])) continue;
         piece->loads++;
@@ -154,7 +163,8 @@ static void attribute_write(struct piece *piece, const struct candidate *found) 
     json_out_object_end(&json);
 }
 
-/* Follows the rule of `comity match --tell`. A tool reports each log line, so the author hears of an object at most hourly. */
+/* Tells an object's author that a tool reported a sighting of the object through MISP's API, under the same conditions as `comity
+   match --tell`. A tool reports every matching log line, so the author is told about one object at most once an hour. */
 static void sighting_tell(struct piece *piece, const struct candidate *found) {
     struct engine *engine = piece->search.engine;
     const struct object_view *view = &piece->search.offer->object.view;

@@ -64,7 +64,8 @@ static enum err spaced_find(struct search *search, struct bytes text) {
     return text_find(search, bytes_of(escaped, size), text);
 }
 
-/* The index has the halves of a composite value such as "domain|ip", so that is looked for by its first half too. */
+/* Looks up the values of a MISP query in the index, to find the objects that contain them. The index stores the halves of a
+   composite value such as "domain|ip" separately, so the first half of such a value is looked up too. */
 static enum err holders_find(struct search *search) {
     const struct misp_query *query = search->query;
     enum err err = OK;
@@ -102,7 +103,7 @@ void search_end(struct search *search) {
     *search = (struct search){0};
 }
 
-/* Is the cursor of an object with one of the values between these, both included? */
+/* Does any object that contains one of the query's values have a cursor from `low` to `high`, inclusive? */
 static bool holder_between(const struct search *search, uint64_t low, uint64_t high) {
     size_t from = 0, to = search->cursor_count;
     while (from < to) {
@@ -125,7 +126,7 @@ static void text_add(struct search *search, struct bytes text) {
     texts[search->text_count++] = text;
 }
 
-/* Tests the texts that were added, and forgets them. */
+/* Does the query's filter accept the texts collected in search->texts? Empties that list. */
 static bool texts_pass(struct search *search, enum misp_filter filter) {
     const size_t count = search->text_count;
     search->text_count = 0;
@@ -136,7 +137,8 @@ static bool text_passes(const struct search *search, enum misp_filter filter, st
     return misp_query_passes(search->query, filter, &text, 1);
 }
 
-/* Filters test the JSON that the reader would get, so the two cannot differ. Returns the root of search->json; 0 without memory. */
+/* Parses the JSON in search->json and returns its root node; 0: out of memory. Filters test the same JSON that the reader would
+   get, so that filter and output cannot disagree. */
 static uint32_t written_read(struct search *search) {
     struct jsonwalk_fault fault;
     uint32_t root = 0;
@@ -154,7 +156,7 @@ static bool tags_pass(struct search *search, uint32_t root, enum misp_filter fil
     return texts_pass(search, filter);
 }
 
-/* Tests an id and a UUID; `also` is a further UUID, or null. */
+/* Does the query's filter accept this UUID, the decimal id derived from it, or the further UUID `also` (which may be null)? */
 static bool names_pass(const struct search *search, enum misp_filter filter, const uint8_t *uuid, const uint8_t *also) {
     char id[ID_BYTES], text[UUID_CHARS + 1], other[UUID_CHARS + 1] = "";
     if (!misp_query_has(search->query, filter)) return true;
@@ -202,7 +204,7 @@ bool search_event(struct search *search, struct misp_head *event) {
 
 bool search_row(struct search *search, const struct misp_head *event, const struct misp_row *row) {
     const struct misp_query *query = search->query;
-    /* In a search for events, `deleted` only adds the deleted attributes to them. */
+    /* In a search for events, the parameter `deleted` only adds deleted attributes to the events; it never excludes live ones. */
     const bool wanted = misp_accepts(query->deleted, row->deleted) || (query->kind == MISP_QUERY_EVENTS && !row->deleted);
     if (!wanted || (search->indexed && !holder_between(search, row->cursor, row->cursor))) return false;
     if (!row->deleted && !search->rejudge && !misp_accepts(query->to_ids, row->to_ids)) return false;
@@ -210,7 +212,8 @@ bool search_row(struct search *search, const struct misp_head *event, const stru
            names_pass(search, MISP_FILTER_ATTRIBUTE, row->uuid, event->uuid);
 }
 
-/* A value passes as it is written, by either half if it is composite, and under any spelling with the same normal form. */
+/* Does the attribute's value match the MISP query's filter on values? It can match as written, by either half if it is composite
+   ("domain|ip"), or in any spelling with the same normal form. */
 static bool value_passes(struct search *search, const struct misp_row *row) {
     const struct misp_written *attribute = &search->attribute;
     const struct bytes value = attribute->value;

@@ -1,5 +1,6 @@
-/* search_match: which events and attributes of a catalogue pass a query of MISP's API. The tests go from cheap to dear: an event's
-   head is in memory, its rows are one record of the store, and an attribute's content needs its object. */
+/* search_match: decides which events and attributes of a MISP catalogue match a query of MISP's API. The cheapest tests come first:
+   an event's summary is in memory, its attribute rows take one read from the store, and an attribute's content requires reading its
+   stored object. */
 #ifndef NODE_MISP_SEARCH_MATCH_H
 #define NODE_MISP_SEARCH_MATCH_H
 
@@ -8,10 +9,11 @@
 
 #define SEARCH_HOLDERS_MAX (1u << 20) /* objects that the values of one query may have together */
 
-/* The API's reader is no MISP server, so it sees every event as published and with this node's timestamps. */
+/* How events are written for a client of the MISP search API. Such a client is not a MISP server, so it sees every event as
+   published and with this node's timestamps. */
 #define SEARCH_AUDIENCE ((struct misp_audience){.others = true, .published = true, .api = true})
 
-/* A normal form of a value that the query spells out. */
+/* A value from a MISP query: its normal form, and the text as the query spelled it. */
 struct search_reading {
     struct observable value;
     struct bytes spelled;
@@ -21,12 +23,13 @@ struct search {
     struct engine *engine;
     const struct misp_query *query;
     struct offer *offer;
-    bool indexed;      /* only the objects in `cursors` can pass */
-    uint64_t *cursors; /* ascending */
+    bool indexed;      /* the query's values were looked up in the index, so only the objects in `cursors` can match */
+    uint64_t *cursors; /* cursors of the objects that have one of the query's values, in ascending order */
     size_t cursor_count, cursor_room;
     struct search_reading *readings;
     size_t reading_count, reading_room;
-    struct bytes *texts; /* room for the texts that a filter compares */
+    /* scratch array for the texts of an event or attribute that one of the query's filters is tested against */
+    struct bytes *texts;
     size_t text_count, text_room;
     struct arena arena;
     struct jsontree tree;
@@ -45,9 +48,11 @@ void search_end(struct search *search);
 
 bool search_event(struct search *search, struct misp_head *event);
 bool search_row(struct search *search, const struct misp_head *event, const struct misp_row *row);
-/* For a row that has passed search_row. A deleted one has no content, and passes unless the query asks for values. */
+/* Does the attribute's content match the query? The row must have passed search_row. A deleted attribute has no content, and
+   matches unless the query asks for values. */
 bool search_attribute(struct search *search, const struct misp_row *row);
-/* False if the query has no filter on attributes, so that every event with any passes. */
+/* Does the MISP query have any filter on attributes? If not, a search for events need not test attributes: every event that has at
+   least one qualifies. */
 bool search_needs_attributes(const struct misp_query *query);
 
 #endif

@@ -14,31 +14,34 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LATE_MS (10ull * 60000) /* after this time a matter names the nodes that have not erased */
-/* delay before the final search, by which data that was in transit during the erasure has arrived */
-#define LAST_MS   (10ull * 60000)
-#define BACK_MS   5000              /* interval between searches while this node catches up */
-#define WAIT_MS   100               /* interval between checks that the erasure is on disk */
-#define AGAIN_MS  60000             /* retry delay if some data about the value could not be removed */
-#define BEHIND_MS (24ull * 3600000) /* the longest wait for data that a peer has announced */
+#define LATE_MS (10ull * 60000) /* if other nodes have not completed an erasure after this time, an open matter names them */
+/* delay between an erasure and a final search for the value, so that data that was in transit during the erasure has arrived */
+#define LAST_MS (10ull * 60000)
+/* interval between searches for the value to erase while this node is still catching up with its peers */
+#define BACK_MS  5000
+#define WAIT_MS  100   /* interval between checks that the erasure is on disk */
+#define AGAIN_MS 60000 /* retry delay if some data about the value could not be removed */
+/* longest time for which an erasure waits for data that a peer has announced but not yet delivered */
+#define BEHIND_MS (24ull * 3600000)
 
 SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
 
 struct erasures {
     struct records records;
-    struct subject_look *look; /* the running search, for the erasure with the id `id` */
+    struct subject_look *look; /* the running search for the data to erase; it belongs to the erasure with the id `id` */
     uint8_t id[QUESTION_ID_BYTES];
-    bool erasing;       /* the search is complete and its results are being removed */
-    unsigned rounds;    /* how often the current erasure has removed data so far */
+    bool erasing; /* the search for the value to erase is complete, and the data found is being removed */
+    /* how many times the current erasure has started to remove data; after each removal the search is repeated */
+    unsigned rounds;
     struct buf cursors; /* cursors of items whose text contains the value, as MessagePack integers */
     struct buf rows;    /* numbers of the ledger rows that record lookups of the value, as MessagePack integers */
     uint32_t cursor_count, row_count;
     uint64_t held;
-    struct engine *engine; /* needed by the callback found() */
+    struct engine *engine; /* the engine, kept here because the search's callback found() needs it */
     uint64_t before_ms;
     uint64_t due_ms;   /* when erasures_work must run next (monotonic) */
-    uint64_t until_ms; /* monotonic end of the wait for announced data; 0: no erasure waits */
+    uint64_t until_ms; /* monotonic time at which erasures stop waiting for data that peers have announced; 0: no erasure waits */
 };
 
 enum err erasures_load(struct engine *engine, struct erasures **out) {
@@ -136,7 +139,7 @@ static void found(void *context, const struct subject_look *look, const struct f
     buf_free(&scratch);
 }
 
-/* Makes the same request that `comity ledger erase` sends to its own node. */
+/* Starts erasing the data that the search found, by making the same request that `comity ledger erase` sends to its node. */
 static void erase(struct engine *engine, struct erasures *erasures, struct bytes reason) {
     struct subject_look *look = erasures->look;
     struct buf body = {0}, values = {0};
@@ -166,8 +169,9 @@ static size_t row_next(const struct engine *engine, const struct erasures *erasu
     return SIZE_MAX;
 }
 
-/* May data about the value still arrive soon? One member must not hold up erasures. So a log that waits for an allowance is not
-   awaited, and other data, which may never come, only for a limited time. */
+/* Should an erasure wait, because data about its value may still arrive soon? One member must not be able to hold up erasures. So
+   the erasure does not wait for a log that an allowance slows down, and waits only a limited time for other announced data, which
+   may never come. */
 static bool data_awaited(const struct engine *engine, struct erasures *erasures) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     uint64_t payloads;
@@ -180,8 +184,8 @@ static bool data_awaited(const struct engine *engine, struct erasures *erasures)
     return now_ms < erasures->until_ms;
 }
 
-/* Called when no data about the value is left. Notifies the asking node. Once no more data can be in transit, also deletes the
-   stored erasure request. */
+/* Completes an erasure that a sibling node requested, once no data about the value is left here: notifies that sibling. When enough
+   time has passed that no more such data can be in transit, also deletes the stored erasure request. */
 static void finish(struct engine *engine, struct erasures *erasures, size_t at, struct erasure *erasure) {
     const bool last = erasure->since_ms + LAST_MS <= engine_wall_ms(engine), answered = erasure->left.size > 0;
     if (data_awaited(engine, erasures)) {
@@ -207,7 +211,8 @@ static void finish(struct engine *engine, struct erasures *erasures, size_t at, 
     store_commit(engine->store, batch, 0);
 }
 
-/* Continues the running erase request. True: it has finished, and the objects found are removed, also from partners. */
+/* Continues an erase request that the engine issued to itself, through an internal client, to carry out an erasure. True: the
+   request has finished, and the objects found are removed, also from partners. */
 static bool erase_go_on(struct engine *engine, struct client *client) {
     if (client->go_on) server_end(client, client->tag, client->go_on(engine, client));
     buf_clear(&client->channel.out);
@@ -218,7 +223,8 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     struct erasure erasure;
     if (now_ms < erasures->due_ms) return;
-    /* Stay with the erasure whose search is running, even if an earlier one has become due: the search is for this one's value. */
+    /* If a search is running, continue with its erasure even if an earlier erasure has become due, because the search results
+       belong to this erasure's value. */
     size_t at = erasures->look ? row_find(erasures, erasures->id, &erasure) : SIZE_MAX;
     if (at == SIZE_MAX) {
         look_end(erasures);
@@ -242,7 +248,8 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
             erasures->due_ms = now_ms + WAIT_MS;
             return;
         }
-        look_end(erasures); /* search again until nothing is left */
+        /* the data found so far is erased, so end this search; new searches for the value follow until one finds nothing */
+        look_end(erasures);
         if (erasures->rounds > 1) erasures->due_ms = now_ms + (AGAIN_MS << (erasures->rounds < 10 ? erasures->rounds : 10));
         return;
     }

@@ -17,7 +17,9 @@ struct erasure {
     /* time of the erasure at the requesting node; data written later is not erased */
     uint64_t since_ms;
     struct bytes by, value, reason;
-    struct bytes left; /* ids of the nodes that have not erased yet; at an asked node: its own id, once it has answered */
+    /* At the node that requested the erasure: the ids of the sibling nodes that have not erased the data yet. At a node that was
+       asked to erase: empty until it has answered the request, and then its own id. */
+    struct bytes left;
 };
 SCHEMA_FOR(erasure);
 
@@ -27,7 +29,7 @@ void erasures_free(struct erasures *erasures);
 void erasures_work(struct engine *engine, struct erasures *erasures);
 uint64_t erasures_due_ms(const struct erasures *erasures);
 
-/* Records an erasure that the nodes in `left` are about to be asked for. */
+/* Records an erasure that this node is about to request from the agency's other nodes, whose ids are in `left`. */
 enum err erasure_begin(struct engine *engine, struct store_batch *batch, struct erasures *erasures,
                        const struct erasure *erasure) MUST_USE;
 /* Records an erasure that another node requests from this node. */

@@ -4,7 +4,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/control/requests_ledger.h"
 
-#define ENTRIES_MAX 4096 /* most log entries checked in one step */
+#define ENTRIES_MAX 4096 /* most entries of this node's log that are checked against the ledger in one step */
 #define ROWS_MAX    2048
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look) {
@@ -71,7 +71,8 @@ static enum err rows_turn(struct engine *engine, struct ledger_look *look) {
 
 enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) {
     enum err err = OK;
-    look->check.agency = gossip_agency(engine->gossip, 0); /* set anew in each step, because the pointer does not stay valid */
+    /* fetch the pointer to this agency's record again in each step of the check, because it may become invalid between steps */
+    look->check.agency = gossip_agency(engine->gossip, 0);
     store_wait(engine->store);
     switch (look->part) {
     case LEDGER_BLOCKS: err = entries_turn(engine, look, LEDGER_HEADS); break;

@@ -11,9 +11,11 @@ struct engine;
 struct ledger_look {
     struct ledger_check check;
     enum ledger_part part;
-    uint64_t next;       /* the next log entry or ledger row to check */
-    uint64_t last;       /* number of the last ledger row to check */
-    uint64_t last_entry; /* the last log entry to check; entries written during the check are left for the next one */
+    uint64_t next; /* the next log entry or ledger row to check */
+    uint64_t last; /* number of the last ledger row to check */
+    /* the last entry of this node's log to check against the ledger; entries written during the check are left for the next
+       check */
+    uint64_t last_entry;
 };
 
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look);

@@ -15,7 +15,7 @@
 #define ANSWER_BYTES ((size_t)ANSWER_PART_BYTES * ANSWER_PARTS_MAX)
 
 struct look {
-    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* node_id: the asking node */
+    uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* id: the id of the question. node_id: the sibling node that asked it */
     enum question_what what;
     char by[FIELDS_NAME_BYTES_MAX + 1];
     struct buf value, known;
@@ -27,7 +27,7 @@ struct looks {
     struct subject_look *subject;
     struct ledger_look *ledger;
     struct buf answer;
-    bool cut; /* the answer was truncated */
+    bool cut; /* the answer to the other node's question was truncated, because it became too long */
 };
 
 struct looks *looks_new(void) {
@@ -80,7 +80,7 @@ static void found(void *context, const struct subject_look *subject, const struc
     frame_put(looks, frame->type, frame->body);
 }
 
-/* Sends the whole answer. With an empty text, announces that an answer will follow. */
+/* Sends the whole answer to the node that asked the question. With an empty text, only announces that an answer will follow. */
 static enum err answer_say(struct engine *engine, struct store_batch *batch, const struct look *look, struct bytes text) {
     struct node_answer answer = {.parts = (text.size + ANSWER_PART_BYTES - 1) / ANSWER_PART_BYTES};
     enum err err = OK;
@@ -98,8 +98,8 @@ enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8
     struct looks *looks = questions_looks(engine);
     struct look look = {.what = question->what};
     if (looks->count == LOOKS_MAX) return ERR_FULL;
-    for (size_t i = 0; i < looks->count; i++)
-        if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK; /* duplicate question */
+    for (size_t i = 0; i < looks->count; i++) /* this question is already queued: ignore the duplicate */
+        if (memcmp(looks->waiting[i].id, question->id, sizeof look.id) == 0) return OK;
     memcpy(look.id, question->id, sizeof look.id);
     memcpy(look.node_id, node_id, sizeof look.node_id);
     (void)snprintf(look.by, sizeof look.by, "%.*s", (int)question->by.size, (const char *)question->by.data);
@@ -137,7 +137,7 @@ static void summary_put(struct engine *engine, struct looks *looks) {
     } else {
         ledger_access_end(engine, &looks->subject->client);
         document_map(&document, KEY("more", (bool)(looks->subject->more || looks->cut)), KEY("texts_read", looks->subject->read));
-        looks->cut = false; /* there is always room for the summary */
+        looks->cut = false; /* clear the truncation flag, so that the closing summary is appended even to a truncated answer */
     }
     frame_put(looks, FRAME_ANSWER_DOCUMENT, bytes_of_buf(&document));
     looks->answer.failed |= document.failed;

@@ -15,10 +15,12 @@
 #include <string.h>
 
 #define QUESTIONS_MAX 8     /* most questions to other nodes that can be pending at once */
-#define FIRST_WORD_MS 15000 /* a linked node that sends nothing within this time is reported as silent */
-/* time after which an unlinked node is reported as silent; partners may still relay the question to it */
-#define AWAY_MS   5000
-#define ANSWER_MS (10ull * 60000) /* additional time for a node that has begun to search */
+#define FIRST_WORD_MS 15000 /* a linked node that sends no reply to a question within this time is reported as not answering */
+/* when this node asks a sibling to which it has no link, it reports the sibling as not answering after this time; until then,
+   partners may still relay the question */
+#define AWAY_MS 5000
+/* additional time to wait for the answer of a node that has reported that it has begun to search */
+#define ANSWER_MS (10ull * 60000)
 /* appended to the requester's name in an erasure request that a second person has confirmed */
 #define SECOND_PERSON " (second person)"
 
@@ -137,7 +139,8 @@ enum err nodes_ask_erase_here(struct engine *engine, struct client *client, cons
 void node_question_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct node_question question;
     char by[FIELDS_NAME_BYTES_MAX + 1], hex[9];
-    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return; /* no other agency may ask */
+    /* ignore the message unless it comes from a node of this agency */
+    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     if (seen->item->valid_until_ms <= engine_wall_ms(engine) || !node_question_read(&question, seen->item->text)) return;
     hex_encode(hex, bytes_of(seen->node_id, 4));
@@ -230,7 +233,8 @@ static void answer_pass_on(struct client *client, uint64_t tag, const struct ask
             type == FRAME_ANSWER_HELD || type == FRAME_ANSWER_KEPT || type == FRAME_ANSWER_LEDGER || type == FRAME_ANSWER_DOCUMENT;
         if (known && !pack_failed(&reader)) server_answer(client, (enum frame_type)type, tag, body);
     }
-    if (text.failed || pack_failed(&reader)) client->closing = true; /* an incomplete answer is useless */
+    /* close the client's connection if a node's answer cannot be passed on in full, since an incomplete answer is useless */
+    if (text.failed || pack_failed(&reader)) client->closing = true;
     buf_free(&text);
 }
 
@@ -297,7 +301,8 @@ uint64_t questions_due_ms(const struct engine *engine) {
 
 /* --- the request --- */
 
-/* The first release does not support questions, so a node that runs it is reported at once. */
+/* Can the node `node_id` answer questions from its agency's other nodes? The first release cannot, so a node that runs it is
+   reported as not answering at once, instead of being waited for. */
 static bool knows_questions(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     return !announced_find(announced_of(engine), node_id, &features) || (features & FEATURE_SAY) != 0;
@@ -355,7 +360,8 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     random_bytes(&engine->random, question.id, sizeof question.id);
     memcpy(told.id, question.id, sizeof told.id);
     principal_text(by, &client->principal);
-    /* If erasures need two persons here, this request was already confirmed by the second: tell the other nodes so. */
+    /* If the policy here requires two persons for an erasure, a second person has already confirmed this request: tell the other
+       nodes so. */
     if (told.what == QUESTION_ERASE && needs_two_persons(engine)) snprintf(by + strlen(by), sizeof by - strlen(by), SECOND_PERSON);
     told.by = bytes_of_text(by);
     nodes_add(engine, &question, client);

@@ -28,18 +28,22 @@ enum question_what {
 struct node_question {
     uint8_t id[QUESTION_ID_BYTES];
     enum question_what what;
-    struct bytes by; /* the person who asks at the asking node */
+    struct bytes by; /* the person on whose behalf another node of the agency asks the question */
     struct bytes value;
-    struct bytes known;  /* object versions that the asking node has, and that answers omit: an 8-byte question_version_mark each */
+    /* object versions that the asking node already has, so that the answers can omit them: an 8-byte hash (question_version_mark)
+       for each */
+    struct bytes known;
     struct bytes reason; /* the reason for an erasure */
 };
 SCHEMA_FOR(node_question);
 
-/* One piece of a node's answer: number `part` of `parts`. With `parts` 0, it only says that the node has begun to search. */
+/* One piece of a sibling node's answer to a question: piece number `part` of `parts` in all. If `parts` is 0, the message says only
+   that the sibling has begun to search. */
 struct node_answer {
     uint8_t id[QUESTION_ID_BYTES];
     uint64_t part, parts;
-    /* this piece of the answer; joined, the pieces are control socket frames, each a type (uint) and a body (bin) */
+    /* this piece of the answer; the concatenated pieces form a sequence of control socket frames, each a type (uint) and a body
+       (bin) */
     struct bytes text;
 };
 SCHEMA_FOR(node_answer);
@@ -56,10 +60,10 @@ void questions_free(struct engine *engine);
 void questions_work(struct engine *engine);
 void questions_matters(struct engine *engine, const struct matter_visitor *visitor);
 uint64_t questions_due_ms(const struct engine *engine); /* when questions_work must run next (monotonic) */
-/* Sends a control message to the node `node_id` of this agency, valid for `lasts_ms`. The message appears in no log. */
+/* Sends a statement, valid for `lasts_ms`, to the node `node_id` of this agency. The statement appears in no log. */
 enum err nodes_say(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
                    const void *record, const uint8_t node_id[static NODE_ID_BYTES], uint64_t lasts_ms) MUST_USE;
-/* Reports that this node is carrying out the requested erasure; with `over`, that it has finished. */
+/* Tells the node that requested an erasure that this node is carrying it out or, if `over` is set, has finished it. */
 enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, const uint8_t id[static QUESTION_ID_BYTES],
                              const uint8_t node_id[static NODE_ID_BYTES], bool over) MUST_USE;
 /* Returns a hash of the object's id and modification time, which identifies this version at all nodes. */
@@ -69,7 +73,7 @@ statement_handler node_question_take, node_answer_take;
 /* --- looks.c: questions from other nodes --- */
 struct looks;
 struct looks *questions_looks(const struct engine *engine);
-struct looks *looks_new(void); /* null: out of memory */
+struct looks *looks_new(void); /* creates the queue of questions from the agency's other nodes; null: out of memory */
 void looks_free(struct looks *looks);
 void looks_work(struct engine *engine, struct looks *looks);
 bool looks_busy(const struct looks *looks);

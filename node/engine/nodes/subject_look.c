@@ -27,7 +27,9 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
     }
     look->found = found;
     look->context = context;
-    look->client.channel.fd = 0; /* not -1, so that answers are queued; nothing is sent */
+    /* this internal client has no socket; any fd but -1 makes the engine queue its replies, which are read from the queue and never
+       sent */
+    look->client.channel.fd = 0;
     look->client.number = ++engine->counters.sessions;
     look->client.principal = (struct principal){.role = BY_NODE};
     (void)snprintf(look->client.principal.name, sizeof look->client.principal.name, "%.*s", (int)by.size, (const char *)by.data);
@@ -71,7 +73,7 @@ static void held_found(struct subject_look *look, const struct frame *frame) {
     look->found(look->context, look, frame);
 }
 
-/* True if the row concerns the value, or a block that contained a match. */
+/* True if the ledger row concerns the searched value, or a block in which the search found that value. */
 static bool row_concerns(const struct subject_look *look, const struct disclosure_row *row, struct bytes salt,
                          struct bytes details) {
     uint8_t block[BLOCK_BYTES];
@@ -139,7 +141,8 @@ struct keeping {
     struct subject_look *look;
 };
 
-/* Checks objects that were removed from the pages and are kept for a court. */
+/* Callback for each object that was removed from the store's pages but is kept under an evidence hold: reports it if it contains
+   the searched value. */
 static void kept_visit(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                        enum tombstone_cause cause) {
     struct item item;
@@ -168,7 +171,8 @@ static void kept_turn(struct engine *engine, struct subject_look *look) {
     look->part = SUBJECT_ROWS;
 }
 
-/* Reads the next ledger rows. As for any client, the reading pauses when the output queue is full. */
+/* Searches the next ledger rows for the value. The search reads them as an internal client of the engine, so, as for any client,
+   the reading pauses when its output queue is full. */
 static void rows_turn(struct engine *engine, struct subject_look *look) {
     uint64_t counts[2];
     if (ledger_client_of(&look->client)->walk.part == 0) {

@@ -15,16 +15,18 @@ typedef void subject_found(void *context, const struct subject_look *look, const
 
 struct subject_look {
     struct client client;
-    const struct modules *modules; /* the modules that keep state for `client` */
+    /* the engine's modules; the search acts as an internal client of the engine (`client`), for which each module keeps state as
+       for a real connection */
+    const struct modules *modules;
     struct buf value;
     struct subject_meanings meanings;
     enum { SUBJECT_INDEX, SUBJECT_TEXTS, SUBJECT_KEPT, SUBJECT_ROWS } part;
     uint64_t next;      /* the position at which the scan of texts continues */
-    uint64_t read;      /* number of texts read */
+    uint64_t read;      /* number of stored objects and messages whose text the search has read */
     struct buf cursors; /* cursors of the matches found through the index, 8 bytes each */
-    struct buf blocks;  /* node id and entry of each block that contained a match */
-    bool more;          /* more data is stored than was reported */
-    enum err err;       /* the error from a reply */
+    struct buf blocks;  /* for each block in which the search found the value: its author's node id and its entry number */
+    bool more;          /* the store holds more matches for the value than the search has reported */
+    enum err err;       /* the error with which the engine answered one of the search's internal requests */
     subject_found *found;
     void *context;
 };
@@ -34,7 +36,7 @@ struct subject_look {
 struct subject_look *subject_look_new(struct engine *engine, struct bytes value, struct bytes by, subject_found *found,
                                       void *context);
 void subject_look_free(struct subject_look *look);
-/* Runs one step of the search. ERR_BUSY: there is more to do. */
+/* Runs one step of the search for this node's data about a value or person. ERR_BUSY: there is more to do. */
 enum err subject_look_turn(struct engine *engine, struct subject_look *look) MUST_USE;
 
 #endif

@@ -1,6 +1,7 @@
-/* heldlabels: an in-memory filter for the labels under which a value may be stored here. Publishing then reads the index only where
-   a match is possible. Each label has a bitmap, addressed by the values' hashes. The filter may report a label too many, but never
-   misses one. Most stored objects are TLP:GREEN, so that bitmap is small enough for the CPU cache and does not slow publishing. */
+/* heldlabels: an in-memory filter, like a Bloom filter, that tells under which labels a value may be stored at this node.
+   Publishing then reads the index only where a match is possible. Each label has a bitmap, addressed by the values' hashes. The
+   filter may report a label wrongly, but never misses one. Most stored objects are TLP:GREEN, so that bitmap is kept small enough
+   for the CPU cache, and does not slow publishing. */
 #ifndef NODE_HELDLABELS_H
 #define NODE_HELDLABELS_H
 
@@ -11,17 +12,26 @@
 #define HELDLABELS_PLACES_GREEN (1u << 23)
 #define HELDLABELS_PLACES       (1u << 26) /* bits in the bitmap of each label but TLP:GREEN (8 MB, allocated on first use) */
 
-#define HELDLABELS_AHEAD 16 /* length of the prefetch queue; must be a power of two */
+/* how many bits can wait to be set in the filter's bitmaps while their memory is prefetched into the CPU cache; must be a power of
+   two */
+#define HELDLABELS_AHEAD 16
 
 struct heldlabels {
-    uint64_t *places[TLP_RED + 1]; /* one bitmap of value hashes per label; null: nothing with that label is stored */
-    unsigned labels;               /* the labels that occur on stored items, as bits of enum tlp */
-    unsigned blind;                /* labels whose bitmap could not be allocated: any value may have them */
-    uint64_t before;               /* items below this store position predate the node's start, and are added in the background */
-    uint64_t key;                  /* random seed of the hash that maps a value to its bit */
+    /* for each label, a bitmap in which the hash of every value stored under that label sets a bit; null: nothing with that label
+       is stored */
+    uint64_t *places[TLP_RED + 1];
+    unsigned labels; /* the labels that occur on stored items, as bits of enum tlp */
+    /* labels (bits of enum tlp) for which the filter of stored values could not allocate a bitmap; for these, the filter reports
+       every value as possibly stored */
+    unsigned blind;
+    /* items below this store position were stored before the node started; a background scan adds their values to the filter that
+       tells under which labels a value is stored */
+    uint64_t before;
+    uint64_t key; /* random seed of the hash that maps a value to its bit */
     struct heldlabels_place {
         uint64_t *word, bit;
-    } ahead[HELDLABELS_AHEAD]; /* bits not written yet: their memory is being prefetched */
+        /* queue of bits that are yet to be set in the bitmaps; each waits here while its memory is prefetched into the CPU cache */
+    } ahead[HELDLABELS_AHEAD];
     unsigned ahead_next;
 };
 MODULE_STATE(heldlabels);

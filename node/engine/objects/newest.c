@@ -44,7 +44,8 @@ bool query_newest_other(struct query_newest *newest, struct engine *engine, cons
     if (newest->count == QUERY_NEWEST_MAX) return versions_superseded(engine, view);
     size_t id_bytes = view->item.id.size, count = store_find_id(engine->store, view->item.id, cursors, HITS_MAX);
     if (count == HITS_MAX) return versions_superseded(engine, view); /* the newest may be missing */
-    memcpy(id, view->item.id.data, id_bytes);                        /* copy the id, because its page may leave the cache */
+    /* copy the object's id, because reading its other versions may evict the page that holds the id from the cache */
+    memcpy(id, view->item.id.data, id_bytes);
     best->mark = mark;
     memcpy(best->author, view->author, AGENCY_ID_BYTES);
     take(best, view);

@@ -15,11 +15,15 @@ struct object_view {
     struct page_head head; /* header of the store page that contains the object */
     uint64_t cursor;
     const uint8_t *author; /* agency id of the object's author */
-    const uint8_t *via;    /* id of the agency that forwarded the object; null: we got it from its author */
+    /* id of the agency that passed the object on to this one in a share; null: the object came from its author */
+    const uint8_t *via;
     struct item item;
     struct bytes encoded;
-    struct share_facts facts;      /* details of the forwarding; set only if `via` is set */
-    struct object_verdict verdict; /* for the reader that it is sent to; zero until verdict_attach (blocking/verdicts.h) */
+    /* details of the share in which another agency passed the object on to this one; set only if `via` names such an agency */
+    struct share_facts facts;
+    /* the verdict on the object's values, computed for the reader to whom the object is being sent; zero until verdict_attach
+       (blocking/verdicts.h) sets it */
+    struct object_verdict verdict;
 };
 
 /* Fills `out` from the encoded item at store position `cursor`. ERR_EXISTS: the item is a copy of one that is shown

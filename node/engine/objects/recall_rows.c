@@ -9,7 +9,8 @@
 #include <string.h>
 
 LAYOUT_OF(recall_row, recall_row, IS8(1), U8(state), U8(reader, 0, OURS_UNKNOWN), U64(by), U64(noted_ms), U64(withdrawn_ms),
-          U64(erased_ms), U64(count), FIXED(agency_id)); /* the encoded recall follows these fields */
+          /* in the stored row, the encoded struct recall follows these fixed-size fields */
+          U64(erased_ms), U64(count), FIXED(agency_id));
 
 void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, const uint8_t *node_id, uint64_t block) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -98,7 +99,9 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq) {
     struct buf bytes = {0};
     struct entry entry;
-    bool verified, recent = true; /* an entry that is not stored here has no known date, and counts as recent */
+    /* a log entry that is not stored here has no known date, so assume that it is recent enough for the node's revocation to hide
+       it */
+    bool verified, recent = true;
     if (store_entry(engine->store, cut->node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK)
         recent = entry.time_ms >= cut->since_ms;
     buf_free(&bytes);
@@ -130,7 +133,9 @@ bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NO
     struct recall_row row;
     while (recall_row_get(engine, node_id, seq, &row) == OK) {
         if (recall_marked(&row.recall, index)) return true;
-        if (row.recall.replacement <= seq) return false; /* block numbers only grow, so the loop ends */
+        /* Follow the item into the block that republishes the items left after this partial recall. Stop unless that is a later
+           block: the block numbers then only grow, so the loop ends. */
+        if (row.recall.replacement <= seq) return false;
         index = recall_index_behind(&row.recall, index);
         seq = row.recall.replacement;
     }

@@ -17,16 +17,17 @@ struct engine;
 struct recall_row {
     enum recall_state state;
     uint64_t by; /* sequence number of the RECALL entry in the author's log */
-    /* When the recall was recorded, the objects were removed, and they were erased from all files. For a future-dated recall that
-       still waits, withdrawn_ms means only that the block's payload is gone. */
+    /* Three times in a recall: when it was recorded (noted_ms), when the objects were removed (withdrawn_ms), and when they were
+       erased from all files (erased_ms). While a recall that is dated in the future still waits, withdrawn_ms means only that the
+       block's payload is gone. */
     uint64_t noted_ms, withdrawn_ms, erased_ms;
     uint64_t count;   /* number of recalled items that this node had stored */
-    enum ours reader; /* is this node a recipient of the block, so that the author waits for its receipts? */
+    enum ours reader; /* whether this node is a reader of the recalled block, and so owes the author receipts for the recall */
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct recall recall;
 };
 
-/* Decodes a stored row. ERR_CORRUPT: it is malformed. */
+/* Decodes the stored record of a recalled block. ERR_CORRUPT: it is malformed. */
 enum err recall_row_read(struct recall_row *out, struct bytes value) MUST_USE;
 enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                         struct recall_row *out) MUST_USE;
@@ -37,34 +38,42 @@ void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, co
 /* Gets the concatenated ids of the nodes that a block of this node was encrypted for. Fails with ERR_NOT_FOUND or a store error. */
 enum err recall_block_readers(struct engine *engine, uint64_t block, struct buf *out) MUST_USE;
 
-/* The location of a block's items: its own pages, or the pages of the block that it replaces. */
+/* Where a block's items are stored: in its own pages or, if the block republishes what was left of a partly recalled block, in the
+   pages of that earlier block. */
 struct recall_place {
-    uint64_t holder; /* number of the block whose pages contain the items */
-    uint64_t cursor; /* store position of the first item of block `holder` */
-    uint32_t items;  /* number of items in block `holder` */
-    bool own;        /* true: the block is `holder` itself; false: its item i + 1 is item map[i] of `holder` */
+    /* number of the block in whose store pages the items are kept: the block that was looked up, or an earlier block from which it
+       republished them */
+    uint64_t holder;
+    uint64_t cursor; /* store position of the first item of the block whose pages contain the items (`holder`) */
+    /* number of items in the block `holder`, the block in whose pages the items are stored; that is an earlier block if they were
+       republished */
+    uint32_t items;
+    /* true: this block's items are stored in its own pages. False: the block republishes items that are stored in the pages of the
+       earlier block `holder`; its item i + 1 is then item map[i] of that block */
+    bool own;
     uint16_t map[BLOCK_ITEMS_MAX];
     uint32_t map_count;
 };
 bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                        struct recall_place *out);
-/* Reads the next page of block place->holder, from *cursor on, and moves *cursor past it. A damaged page is returned without its
-   items. */
+/* Reads the next store page of the block that contains the items (place->holder), from *cursor on, and moves *cursor past that
+   page. A damaged page is returned without its items. */
 bool recall_page_next(struct engine *engine, const struct recall_place *place, uint64_t *cursor, struct page *page);
-/* Maps item `index` of a block to its index in block place->holder. False: the item is a recall notice, or `index` is out of
-   range. */
+/* Finds where item `index` of a block is stored. A republished item stays in the pages of an earlier block, place->holder; *held
+   gets the item's index in that block. False: the item is a recall notice, or `index` is out of range. */
 bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t *held);
-/* May agency `via` forward this object, by the rules of the object's group? */
+/* Do the rules of the object's group allow the agency `via` to re-share this object? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
-/* Did the author recall item `index` of this block, or of one that replaced it? */
+/* Did the author recall item `index` of this block? Also follows the item into later blocks, in which it was republished after
+   other items of its block were recalled. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
 
 /* A revoked node, and the last entry of its log that is still valid. */
 struct tombstone_cut_known {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t after;
-    /* 0: all entries after the last valid one are hidden. Otherwise the node was revoked only with the agency's operations key, and
-       just the entries dated from this time on are hidden. */
+    /* Limits which entries after the revoked node's last valid one are hidden. 0: all of them. Otherwise the node was revoked only
+       with the agency's ops key, and just the entries dated from this time on are hidden. */
     uint64_t since_ms;
 };
 /* All node revocations that were reported to consumers such as feeds and hooks. */
@@ -77,7 +86,8 @@ MODULE_STATE(node_cuts);
 /* Does this log entry come after the last valid entry of a revoked node? Unlike gossip_retracted, this stays true after the agency
    is unpinned, when no other record of the revocation remains. */
 bool revocation_hides(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-/* Is entry `seq` of the revoked node dated cut->since_ms or later? */
+/* Is log entry `seq` of a revoked node dated cut->since_ms or later, the time from which the revocation hides that node's
+   entries? */
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq);
 
 #endif

@@ -7,11 +7,12 @@
 
 struct share_verdict {
     uint8_t key[HASH_BYTES];
-    const char *why; /* a string constant, or null */
+    const char *why; /* why the verification of the share failed, as a string constant; may be null */
     enum err err;
 };
 
-/* Hashes the share, its way, and what proof_verify reads of the author's chain. False: out of memory. */
+/* Computes the cache key for the verification of a share: a hash of the share's text, of who passed it to whom and when (`way`),
+   and of the parts of the author's chain that proof_verify reads. False: out of memory. */
 static bool key_of(uint8_t out[static HASH_BYTES], struct bytes text, const struct agency *author, const struct share_way *way) {
     struct buf inputs = {0};
     buf_put_raw(&inputs, way->via, AGENCY_ID_BYTES);
@@ -33,7 +34,8 @@ static bool key_of(uint8_t out[static HASH_BYTES], struct bytes text, const stru
     return whole;
 }
 
-/* Reads the permission of a share that was verified before. */
+/* Extracts the author's permission from a share (a re-shared object) without checking signatures, because the share was verified
+   before. */
 static bool grant_read(struct permit *out, struct item *scratch, struct bytes text) {
     struct share share;
     struct proof proof;

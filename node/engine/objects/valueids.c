@@ -24,7 +24,9 @@ void valueids_again(struct valueids *ids) { valueids_free(ids); }
 
 bool valueids_busy(struct valueids *ids) {
     bool busy = ids->going_on;
-    ids->going_on = false; /* reset it each time, as the waiting caller may have disconnected */
+    /* clear the flag at each call: the client that was told to retry may have disconnected, and must not keep the engine's loop
+       awake */
+    ids->going_on = false;
     return busy;
 }
 
@@ -58,7 +60,8 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
     return OK;
 }
 
-/* Adds the STIX ids of an item's values to the table. For a forwarded object, uses the values of the original inside. */
+/* Adds the STIX ids of an item's values to the table that finds a stored value by its STIX id. For a forwarded object, uses the
+   values of the original inside. */
 static enum err item_put(struct valueids *ids, const struct item *item, uint64_t cursor) {
     struct item original;
     struct share_facts facts;
@@ -81,7 +84,8 @@ static enum err page_put(struct valueids *ids, const struct page *page) {
     return err;
 }
 
-/* Adds the next stored items to the table, a bounded number per call. */
+/* Continues to build the table that finds a stored value by its STIX id: adds the values of a bounded number of further stored
+   items. ERR_BUSY: call again. */
 static enum err go_on(struct engine *engine) {
     struct valueids *ids = valueids_of(engine);
     for (uint64_t looked = 0; looked < TURN_ITEMS;) {

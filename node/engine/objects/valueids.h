@@ -16,8 +16,9 @@ struct valueids {
         uint64_t hash, cursor; /* hash of a STIX id, and the store position of an item with that value (0: free slot) */
     } * slots;
     size_t count, capacity;
-    uint64_t at;   /* items below this store position are in the table */
-    bool going_on; /* a caller was told to retry, because the table is still being built */
+    uint64_t at; /* the values of the items below this store position have been added to the table of STIX ids */
+    /* a caller was told to retry its look-up, because the table of the stored values' STIX ids is still being built */
+    bool going_on;
     uint8_t key[16];
 };
 MODULE_STATE(valueids);
@@ -26,7 +27,7 @@ void valueids_free(struct valueids *ids);
 /* Finds the store position of an item that contains the value with this STIX id. ERR_NOT_FOUND; ERR_BUSY: retry, each call
    continues to build the table; ERR_LIMIT: too many values are stored; ERR_MEMORY; ERR_CORRUPT. */
 enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor) MUST_USE;
-/* Discards the table so that it is rebuilt, because an item that it points to is gone. */
+/* Discards the table of the stored values' STIX ids so that it is rebuilt; call when an item that the table points to is gone. */
 void valueids_again(struct valueids *ids);
 /* Has valueids_find told a caller to retry since the last call of this function? If so, the engine's loop must not sleep. */
 bool valueids_busy(struct valueids *ids);

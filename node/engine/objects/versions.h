@@ -13,20 +13,22 @@ struct scope;
 
 enum err versions_init(struct engine *engine) MUST_USE;
 void versions_free(struct engine *engine);
-void versions_start(struct engine *engine); /* at start-up: begins the id scan at once if the store is large */
-void versions_begin(struct engine *engine); /* starts a background scan of all ids, as look-ups are expected */
+/* at start-up: if the store is large, begins at once the background scan that finds which object ids occur only once */
+void versions_start(struct engine *engine);
+/* starts the background scan that finds which object ids occur only once; call when many look-ups of versions are expected */
+void versions_begin(struct engine *engine);
 void versions_go_on(struct engine *engine);
 bool versions_busy(const struct engine *engine);
 /* Is it known that the index has at most one item with this item's id? */
 bool versions_single(struct engine *engine, const struct item *item);
-/* Is it known that no item has this id? */
+/* True if it is certain that no stored item has this id; false if one may have it. */
 bool versions_none(const struct engine *engine, struct bytes id);
 /* Prefetches the memory that versions_single or versions_none will read for this id. */
 void versions_ahead(const struct engine *engine, struct bytes id);
 void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
-/* Tells how an item ranks among the stored versions of its object, as CONTROL_VERSION_ bits and PAGE_RECORD_COPIED. `item` must
-   point into the caller's memory, not into a page, because other pages are read. A version outside `labels` and the groups in
-   `scope` counts only if it replaces this one. */
+/* Tells whether an item is the first, the last or an intermediate stored version of its object, as CONTROL_VERSION_ bits, possibly
+   with the flag PAGE_RECORD_COPIED. `item` must point into the caller's memory, not into a page, because other pages are read. A
+   version that the reader may not see (outside `labels` or the groups in `scope`) is considered only if it replaces this item. */
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
                      const struct scope *scope);
 

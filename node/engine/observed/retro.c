@@ -81,7 +81,8 @@ void retro_day_end(struct engine *engine, struct store_batch *batch, size_t inde
     store_batch_meta_delete(batch, name);
     store_batch_erase_meta(batch, name);
     memmove(day, day + 1, (--retro->day_count - index) * sizeof *day);
-    /* wipe the vacated slot: it holds this day's keys, or a stale copy of the last day's */
+    /* wipe the array's last element, which is now unused: it still holds the secret keys of the removed day, or a copy of those of
+       the last day */
     sodium_memzero(&retro->days[retro->day_count], sizeof *day);
     if (recalls_of(engine)->round_due_ms == 0) recalls_of(engine)->round_due_ms = engine_monotonic_ms(engine) + RECALL_ROUND_MS;
 }
@@ -93,8 +94,8 @@ static bool key_read(void *context, const char *key, struct bytes value) {
     return value.size != OBSERVED_KEY_BYTES || day_add(context, day, value.data) != NULL;
 }
 
-/* Adds the file with the batches `from` to `to` to the day's list. A file whose batches a larger file also holds is left over from
-   a crash, and is left out. */
+/* Adds the file that holds the batches of observed values numbered `from` to `to` to the day's list of files. A file whose batches
+   a larger file also holds is left over from a crash during a merge, and is left out. */
 static bool part_add(struct retro_day *day, uint32_t from, uint32_t to) {
     for (size_t i = 0; i < day->count; i++)
         if (day->parts[i].from <= from && day->parts[i].to >= to) return false;
@@ -124,8 +125,8 @@ static void names_read(struct engine *engine, DIR *folder) {
     }
 }
 
-/* Removes every file that is in no day's list of files. Such files remain from a write that a crash interrupted, or from an erased
-   day. */
+/* Removes the files of values seen in logs that are not listed for any remembered day. Such files remain from a write that a crash
+   interrupted, or from an erased day. */
 static void leftovers_remove(struct engine *engine, DIR *folder) {
     const struct dirent *entry;
     while ((entry = readdir(folder)) != NULL) {
@@ -216,7 +217,8 @@ void retro_free(struct engine *engine) {
 
 /* --- periodic work --- */
 
-/* Deletes expired days, and the records of indicators seen on those days. */
+/* Deletes the values remembered from this agency's logs for days that have expired, and the records of indicators that were seen on
+   those days. */
 void retro_sweep(struct engine *engine) {
     struct retro *retro = retro_of(engine);
     uint32_t today = retro_today(engine);

@@ -38,11 +38,13 @@
 #define OBSERVED_DAYS_MAX      90
 #define OBSERVED_PURPOSE_BYTES 200
 #define OBSERVED_FILES_MAX     40 /* most files of observed values per day */
-#define OBSERVED_WAITING_MAX   16 /* most batches of values that can wait for the writer thread */
-#define OBSERVED_JOINED        8  /* files of similar size are merged when there are this many */
-#define OBSERVED_SEEN_MAX      4096
-#define OBSERVED_DORMANT_MAX   1024 /* most indicators that are looked at again; the oldest makes room */
-/* a client's batch may contain values that it found up to this long before the batch arrived */
+/* most batches of values from this agency's logs that can wait for the thread that writes them to disk */
+#define OBSERVED_WAITING_MAX 16
+#define OBSERVED_JOINED      8 /* files of observed values that have a similar size are merged when there are this many */
+#define OBSERVED_SEEN_MAX    4096
+#define OBSERVED_DORMANT_MAX 1024 /* most indicators that are looked at again; the oldest makes room */
+/* a batch of log values from `comity match --remember` may contain values that the command found up to this long before the batch
+   reached the engine */
 #define OBSERVED_LATE_MS 120000
 
 struct client;
@@ -52,7 +54,8 @@ struct metrics;
 
 struct retro_settings {
     struct bytes purpose;
-    uint64_t days, since_ms; /* for how many days values are remembered (0: the feature is off), and when this was set */
+    /* for how many days the values from this agency's logs are remembered (0: the feature is off), and when this was set */
+    uint64_t days, since_ms;
 };
 SCHEMA_FOR(retro_settings);
 
@@ -63,12 +66,16 @@ struct retro_part {
 
 struct retro_day {
     uint32_t day;                    /* the day, counted from 1970 */
-    uint8_t key[OBSERVED_KEY_BYTES]; /* encrypts the day's files */
-    /* key for hashing the day's values, derived from `key`; `comity match` learns only this one */
+    uint8_t key[OBSERVED_KEY_BYTES]; /* encrypts the files with the values that appeared in this agency's logs on this day */
+    /* key for hashing the values that appeared in this agency's logs on this day, derived from `key`; `comity match` is given only
+       this derived key */
     uint8_t hash_key[FINGERPRINT_KEY_BYTES];
-    struct retro_part parts[OBSERVED_FILES_MAX]; /* the day's files, ordered by the numbers of the batches that they hold */
+    /* the files with the values from this agency's logs for this day, ordered by the serial numbers of the batches of values that
+       they hold */
+    struct retro_part parts[OBSERVED_FILES_MAX];
     size_t count;
-    uint64_t changed_ms; /* when a file of this day was last written (monotonic) */
+    /* monotonic time at which a file of this day's observed values (values seen in this agency's logs) was last written */
+    uint64_t changed_ms;
 };
 
 /* A batch of hashed log values from a client that waits to be written to disk. */
@@ -84,7 +91,9 @@ struct retro_job {
     pthread_t thread;
     bool started;
     atomic_bool done, stop;
-    struct retro_given given; /* the batch to write; if its `entries` is null, the job merges files instead */
+    /* the client's batch of hashed log values to write to a file; if its `entries` is null, the job merges existing files
+       instead */
+    struct retro_given given;
     uint8_t key[OBSERVED_KEY_BYTES];
     struct observed_sources sources;
     struct observed_file *files[OBSERVED_FILES_MAX];
@@ -100,7 +109,9 @@ struct retro_seen {
     enum tlp tlp;
     uint64_t cursor, at_ms;
     uint64_t first_day, last_day, days, times;
-    bool unmarked; /* the indicator is known to have no marks, so `tlp` alone decides who sees this row */
+    /* the indicator is known to have no handling marks, so its label `tlp` alone decides who may see that it matched this agency's
+       logs */
+    bool unmarked;
 };
 SCHEMA_FOR(retro_seen);
 /* Returns who may see the matched indicator. Reads stored pages, unless the indicator has no handling marks. */
@@ -109,8 +120,11 @@ struct secrecy retro_secrecy(struct engine *engine, const struct retro_seen *see
 /* How far `comity match --remember` has read one log file. */
 struct retro_place {
     uint8_t start[HASH_BYTES]; /* hash of the log's beginning, which identifies it (node/cmd/match/match_place.h) */
-    uint64_t at;               /* bytes read so far, counted after decompression */
-    uint32_t day;              /* the day for which the log's last lines were remembered */
+    /* how many bytes of the log file have been read so far; for a compressed log, counted after decompression */
+    uint64_t at;
+    /* the day (counted from 1970) under which the values in the last lines read from this log file were stored; when that day's
+       values are deleted, so is this record of the read position */
+    uint32_t day;
 };
 SCHEMA_FOR(retro_place);
 
@@ -121,29 +135,34 @@ struct retro_sum {
 
 struct retro {
     char purpose[OBSERVED_PURPOSE_BYTES + 1];
-    /* for how many days values are remembered (0: the feature is off), and when this was set */
+    /* for how many days the values from this agency's logs are remembered (0: the feature is off), and when this was set */
     uint64_t window, since_ms;
-    /* the remembered days, oldest first; two are spare because the clock may go back a little */
+    /* the days for which values from this agency's logs are remembered, oldest first; the array has two spare elements because the
+       clock may go back a little */
     struct retro_day days[OBSERVED_DAYS_MAX + 2];
     size_t day_count;
     struct retro_job job;
     struct retro_given waiting[OBSERVED_WAITING_MAX];
     size_t waiting_count;
-    uint64_t join_due_ms; /* monotonic: after a failure, the next merge waits until this time */
+    uint64_t join_due_ms; /* after a failure, the next merge of files of observed values waits until this monotonic time */
     struct records seen, places;
     uint64_t seen_total; /* indicators matched in this agency's logs since the node started */
-    /* `at`: indicators up to this cursor have been looked up; `noted_at`: the value of `at` that is on disk */
+    /* `at`: the indicators up to this cursor have been looked up among the values from this agency's logs; `noted_at`: the value of
+       `at` that is on disk */
     uint64_t at, noted_at;
-    /* late: `at` as it was one and two OBSERVED_LATE_MS ago; late_ms: when `late` was last shifted; note_due_ms: when `at` may next
-       be saved (both monotonic) */
+    /* New indicators are looked up among the values seen in this agency's logs, and the member `at` is the cursor that this has
+       reached. late: where `at` stood one and two periods of OBSERVED_LATE_MS ago, so that recent indicators can be looked up again
+       when log values arrive late. late_ms: when `late` was last updated. note_due_ms: when `at` may next be saved. Both times are
+       monotonic. */
     uint64_t late[2], late_ms, note_due_ms;
-    uint64_t look_due_ms; /* earliest time of the next lookup of new indicators (monotonic) */
+    /* monotonic time from which new indicators may next be looked up among the values from this agency's logs */
+    uint64_t look_due_ms;
     /* The cursors of indicators whose value was seen here, and may deserve an alarm later. `dormant_at`: the next to be looked at
        again, at `dormant_due_ms` (monotonic). */
     uint64_t dormant[OBSERVED_DORMANT_MAX], dormant_due_ms;
     size_t dormant_count, dormant_at;
     uint64_t swept_day;
-    struct buf page; /* the page whose indicators are being looked up */
+    struct buf page; /* the store page whose indicators are being looked up among the values from this agency's logs */
 };
 MODULE_LATE_STATE(retro);
 
@@ -161,24 +180,27 @@ bool retro_busy(const struct engine *engine);
 /* retro.c: the current day, counted from 1970. */
 uint32_t retro_today(const struct engine *engine);
 struct retro_day *retro_day_find(struct retro *retro, uint32_t day);
-/* Finds the day's record, or creates it with a new key and starts writing that to disk. Null: the day is outside the remembered
-   period, or out of memory. */
+/* Finds the record of one day's values from this agency's logs, or creates it with a new key and starts writing the key to disk.
+   Null: the day is outside the remembered period, or out of memory. */
 struct retro_day *retro_day_open(struct engine *engine, uint32_t day);
-/* deletes the days that are older than the remembered period */
+/* deletes the values remembered from this agency's logs for the days that are older than the retention period */
 void retro_sweep(struct engine *engine);
-/* deletes the key and the files of the day at `index` */
+/* forgets the values from this agency's logs for the day at `index`, by deleting that day's key and files */
 void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index);
 void retro_path(const struct engine *engine, char out[static 1100], uint32_t day, uint32_t from, uint32_t to);
 
-/* retro_write.c: finishes the writer thread's job if it is done, and starts the next one. */
+/* retro_write.c: if the thread that writes and merges the files of observed values has done its job, takes over the result; then
+   starts the next job. */
 void retro_write_work(struct engine *engine);
-void retro_write_settle(struct engine *engine); /* stops the thread, so that files can be removed */
-void retro_write_end(struct engine *engine);    /* stops the thread permanently */
+/* stops the thread that writes the files of observed values for the moment, so that files can be removed */
+void retro_write_settle(struct engine *engine);
+/* permanently stops the thread that writes the files of values seen in this agency's logs */
+void retro_write_end(struct engine *engine);
 
 /* --- retro_place.c: read positions in log files --- */
 struct pack_reader;
 enum err retro_places_load(struct engine *engine) MUST_USE;
-/* deletes the read positions that belong to a day that is being deleted */
+/* deletes the records of how far log files were read (struct retro_place) that belong to a day that is being deleted */
 void retro_places_end(struct retro *retro, struct store_batch *batch, uint32_t day);
 
 /* retro_look.c: finds when and how often the value appeared in this agency's logs. */

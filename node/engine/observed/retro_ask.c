@@ -20,8 +20,9 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#define OFF      "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
-#define TELL_MAX 64 /* the most objects reported for one value */
+#define OFF "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
+/* most objects for which a sighting is reported to their authors when one value was seen in this agency's logs */
+#define TELL_MAX 64
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
     struct retro *retro = retro_of(engine);
@@ -42,7 +43,8 @@ static void settings_set(struct engine *engine, const struct client *client, con
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
         retro->window = settings.days;
         retro->since_ms = settings.since_ms;
-        retro->swept_day = 0; /* force the next sweep, which deletes the days outside the new period */
+        /* make the next sweep run at once; it deletes the remembered days that are outside the new retention period */
+        retro->swept_day = 0;
     }
     buf_free(&row);
 }
@@ -103,7 +105,8 @@ enum err retro_ask_show(struct engine *engine, struct client *client, const stru
     return server_document(client, frame->tag, &document);
 }
 
-/* A person looks up a value. The ledger records the look-up and the value asked for. */
+/* Answers a person's question whether a value appeared in this agency's logs. The ledger records the look-up and the value asked
+   for. */
 enum err retro_ask_look(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_look *ask = frame->record;
     struct retro_sum best = {0}, sum;
@@ -188,7 +191,8 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
     size_t found = 0;
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || !observable_valid(value) || count == 0)
         return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
-    /* Skip values on a never-block list: everybody sees popular names, so reporting them would only reveal whose they are. */
+    /* Report sightings only for a value that deserves an alarm and is on no never-block list: everybody sees the popular names on
+       such lists, so reporting them would only reveal who uses them. */
     verdict_reader_of(&reader, engine, &client->principal);
     verdict_of_value(&reader, value, &verdict);
     if (verdict_alarms(verdict.reason) && neverblock_judge(engine, value).word == LISTS_FREE)
@@ -199,7 +203,7 @@ enum err retro_ask_tell(struct engine *engine, struct client *client, const stru
         uint8_t author[AGENCY_ID_BYTES];
         memcpy(author, view.author, AGENCY_ID_BYTES);
         buf_put(&id, view.item.id);
-        /* Only the newest version of an object counts. */
+        /* Report a sighting only for the newest version of an object. */
         bool newest = !id.failed && object_view_newest(engine, &view, bytes_of_buf(&id), author) == OK && view.cursor == cursors[i];
         uint64_t total, times = observed_times(observed_often(count));
         if (newest && sighting_count(engine, &view, SIGHTING_SEEN, times, &total) == OK) told++;

@@ -1,5 +1,5 @@
-/* Checks whether the value of an indicator was seen here. New indicators are looked up in order of arrival, a few milliseconds at a
-   time. Each match is stored as a row, and is an open matter until somebody acknowledges it. */
+/* Checks whether the values of indicators have appeared in this agency's own logs. New indicators are looked up in order of
+   arrival, a few milliseconds at a time. Each match is stored, and is an open matter until somebody acknowledges it. */
 #include "node/engine/observed/retro.h"
 
 #include "gossip/codec/schema_table.h"
@@ -17,9 +17,9 @@
 #include <string.h>
 #include <time.h>
 
-#define TURN_MS  3    /* time spent on lookups in one step */
-#define PAUSE_MS 5    /* pause between two steps of lookups */
-#define NOTE_MS  5000 /* interval at which the progress is stored */
+#define TURN_MS  3    /* time limit of one step of looking up new indicators among the values from this agency's logs */
+#define PAUSE_MS 5    /* pause between two steps of looking up new indicators among the values from this agency's logs */
+#define NOTE_MS  5000 /* interval at which the cursor of the last indicator that was looked up is saved to the store */
 
 #define DORMANT_MS   1000 /* interval at which dormant indicators are looked at again */
 #define DORMANT_STEP 8    /* and how many of them */
@@ -89,7 +89,9 @@ void retro_sum_text(char *out, size_t size, const struct retro_sum *sum) {
 
 struct looking {
     struct engine *engine;
-    struct store_batch *batch; /* the batch that stores the matches; null: no match yet */
+    /* the store batch that records which new indicators have a value that appeared in this agency's logs; null: none was found
+       yet */
+    struct store_batch *batch;
 };
 
 static bool known(struct retro *retro, uint64_t mark, struct bytes id) {
@@ -193,7 +195,9 @@ static bool indicator_look(struct looking *looking, const struct object_view *vi
     struct retro_sum best = {0}, sum;
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     size_t which = 0;
-    bool weighed = false; /* only once a value was seen, which is rare */
+    /* whether the verdicts on the indicator's values are computed; that is done only once a value is found in this agency's logs,
+       which is rare */
+    bool weighed = false;
     bool dormant = false;
     if (!claim_possible(&view->item)) return false;
     for (size_t i = 0; i < view->item.observable_count; i++) {

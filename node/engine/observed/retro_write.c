@@ -1,5 +1,6 @@
-/* A thread writes the files of observed values: writing a part and waiting for the disk, or merging ten million values, takes
-   longer than the loop may block. The thread runs one job at a time. Only the loop changes the list of files. */
+/* A separate thread writes the files of observed values, because writing a batch and waiting for the disk, or merging ten million
+   values, takes longer than the engine's loop may block. The thread runs one job at a time. Only the engine's loop changes the list
+   of files. */
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -7,9 +8,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define LOOK_MS  4      /* polling interval while the thread works */
+#define LOOK_MS  4      /* interval at which the engine's loop checks whether the writer thread has finished its job */
 #define IDLE_MS  600000 /* a past day's files are merged into one after this long without new values */
-#define AGAIN_MS 60000  /* retry delay after a failure */
+#define AGAIN_MS 60000  /* delay before merging a day's files of observed values is tried again after a merge failed */
 
 bool retro_busy(const struct engine *engine) {
     return retro_of(engine) && retro_of(engine)->job.started && !atomic_load(&retro_of(engine)->job.done);
@@ -55,7 +56,7 @@ static void given_end(struct engine *engine, struct retro_given *given, enum err
     *given = (struct retro_given){0};
 }
 
-/* Puts the new file into the day's list, and deletes the files whose batches it contains. */
+/* Adds a newly written file of observed values to its day's list of files, and deletes the older files that were merged into it. */
 static void parts_replace(struct engine *engine, struct retro_day *day, const struct retro_part *made) {
     char path[1100];
     size_t kept = 0;
@@ -69,7 +70,9 @@ static void parts_replace(struct engine *engine, struct retro_day *day, const st
         retro_path(engine, path, day->day, part.from, part.to);
         unlink(path);
     }
-    day->parts[kept] = *made; /* the new file always belongs last, since only the newest files are ever merged */
+    /* the day's files are in order of age, and the file just written always belongs last, since only the newest files are ever
+       merged */
+    day->parts[kept] = *made;
     day->count = kept + 1;
     day->changed_ms = engine_monotonic_ms(engine);
 }
@@ -90,8 +93,8 @@ static void job_end(struct engine *engine) {
     }
     memset(job->key, 0, sizeof job->key);
     if (job->given.entries) {
-        /* Look up recent indicators again: those that arrived while the client collected these values were not checked against
-           them. */
+        /* Look up recent indicators again among the values from this agency's logs: indicators that arrived while the client
+           collected this batch of values were not checked against the batch. */
         if (job->err == OK && retro->late[1] < retro->at) retro->at = retro->late[1];
         given_end(engine, &job->given, job->err);
     } else if (job->err != OK) {
@@ -104,7 +107,8 @@ static void job_end(struct engine *engine) {
 void retro_write_settle(struct engine *engine) {
     struct retro_job *job = &retro_of(engine)->job;
     if (!job->started) return;
-    /* abort only a merge: writing a batch takes just milliseconds, and its client waits */
+    /* Abort the thread's job only if it is a merge of files. Writing a client's batch of values takes just milliseconds, and the
+       client waits for it. */
     if (!job->given.entries) atomic_store(&job->stop, true);
     job_end(engine);
 }
@@ -130,8 +134,8 @@ static void given_start(struct engine *engine) {
     if (!job->started) job_end(engine);
 }
 
-/* Returns how many of the day's newest files to merge. Each is not much larger than all later files together, so that a value is
-   written only a few times. */
+/* Returns how many of the day's newest files of observed values to merge. A file is included only if it is not much larger than all
+   later files together, so that each value is rewritten only a few times. */
 static size_t joined(const struct retro_day *day, bool over) {
     uint64_t behind = 0;
     size_t count = 0;

@@ -48,7 +48,8 @@ static void keep(struct engine *engine, const uint8_t *node_id, uint32_t feature
     char name[64], hex[2 * NODE_ID_BYTES + 1];
     uint8_t value[4];
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* nothing is lost: the node sends its features again on the next link */
+    /* out of memory: the peer's protocol features are not saved, but the peer announces them again on its next link */
+    if (!batch) return;
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, META_FEATURES "%s", hex);
     put_be32(value, features);

@@ -12,8 +12,9 @@
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
 
-#define EPOCHS_HELD         512
-#define EPOCHS_PENDING_EACH 32 /* most epochs of one agency that may wait for the key process, so that no agency fills the table */
+#define EPOCHS_HELD 512
+/* most epochs of one agency that may wait for the key process to open them, so that no agency fills the table of epochs */
+#define EPOCHS_PENDING_EACH 32
 
 struct engine;
 struct store_batch;
@@ -27,18 +28,20 @@ struct epoch {
     uint64_t used;
     uint8_t secret[EPOCH_SECRET_BYTES];
 };
-/* A range of a log with EPOCH entries that the key process has not been asked about yet. */
+/* A range of a log whose EPOCH entries were postponed: the key process has yet to be asked to open them. */
 struct postponed {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t from, until;
 };
 struct epochs {
-    struct epoch *table; /* EPOCHS_HELD entries, in guarded memory */
+    struct epoch *table; /* the table of epochs in memory, with their secrets: EPOCHS_HELD entries, in guarded memory */
     uint64_t clock;
     struct postponed *postponed;
     size_t postponed_count, postponed_capacity;
-    char swept[STORE_META_KEY_BYTES_MAX + 1]; /* store key of the last row that epochs_sweep checked; it resumes there */
+    /* store key of the last epoch that the periodic deletion of unneeded epoch secrets (epochs_sweep) has checked; it resumes
+       there */
+    char swept[STORE_META_KEY_BYTES_MAX + 1];
 };
 MODULE_STATE(epochs);
 
@@ -53,24 +56,25 @@ enum err epochs_init(struct engine *engine) MUST_USE;
 void epochs_free(struct engine *engine);
 /* Called when an EPOCH entry is stored. Asks the key process to open the epoch, now or as soon as there is room. */
 void epochs_arrived(struct engine *engine, const struct entry *entry);
-/* Called for an EPOCH entry found during a scan. Asks the key process to open it if, after a crash, it is still unknown whether
-   this node can. */
+/* Called for an EPOCH entry that is found when the stored logs are scanned. If a crash has left it unknown whether this node can
+   open the epoch, asks the key process to try. */
 void epochs_seen(struct engine *engine, struct bytes entry);
-/* Returns the epoch of a block, and requests its secret (again) if necessary. Null with `busy`: its entry is still being written,
-   or there is no room for a request now. Null without `busy`: there is no such epoch. The result points into the table, and is
-   valid until the next lookup. */
+/* Returns the epoch of a block, and asks the key process for the epoch's secret (again) if necessary. Null with `busy` set: the
+   EPOCH entry is still being written, or there is no room for a request now. Null without `busy`: there is no such epoch. The
+   result points into the table of epochs, and is valid until the next lookup. */
 const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                                     uint64_t epoch_seq, bool *busy);
-/* Is the epoch sealed to this node? If that is unknown, asks the key process, which answers later. Does not touch the engine's
-   scratch buffers. */
+/* epochs_ours tells whether an epoch is sealed to this node. If that is unknown, it asks the key process, which answers later. It
+   does not touch the engine's scratch buffers. */
 enum ours { OURS_NO, OURS_YES, OURS_UNKNOWN };
 enum ours epochs_ours(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-/* Asks the key process to open the epochs that were postponed, as far as the table has room. */
+/* Asks the key process to open the epochs that were postponed because the table of epochs was full, as far as the table now has
+   room. */
 void epochs_resume(struct engine *engine);
-/* Handles the reply of the key process: the epoch's secret, or null and the reason. Work that waited for it continues
-   (reader_released). */
+/* Handles the key process's reply to a request to open an epoch: the epoch's secret, or null and the reason `why`. Work that waited
+   for the epoch then continues (reader_released). */
 void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret, enum err why);
-/* Forgets this log's epochs from `seq` on, because another branch of the log is arriving. */
+/* Forgets this log's epochs from entry `seq` on, because those entries are being replaced by another branch of the forked log. */
 void epochs_truncate(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t seq);
 void epochs_key_restarted(struct engine *engine);
 /* Adds the secret of one of this node's epochs to the batch that stores the epoch. */
@@ -84,8 +88,8 @@ enum err epochs_fit(struct engine *engine, const uint8_t node_id[static NODE_ID_
    within a step of the core. */
 enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       const uint8_t secret[static EPOCH_SECRET_BYTES]) MUST_USE;
-/* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for missing ones while it still
-   has the key that opens them. */
+/* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for secrets that are not stored
+   yet, while the prekeys that open those epochs still exist. */
 void epochs_sweep(struct engine *engine, uint64_t now_ms);
 /* Is any block of the epoch stored here, or can one still arrive? */
 bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms);

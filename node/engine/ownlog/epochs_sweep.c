@@ -30,7 +30,8 @@ static bool entry_visit(void *context, uint64_t seq, bool verified, struct bytes
     struct block_body body;
     (void)verified;
     if (++looking->seen > BLOCKS_MAX || bytes.size < ENTRY_HEADER_BYTES) return false;
-    if (bytes.data[1] != ENTRY_BLOCK) return true; /* skip other entry types without parsing them */
+    /* only BLOCK entries can use the epoch, so skip the other log entries without parsing them */
+    if (bytes.data[1] != ENTRY_BLOCK) return true;
     if (entry_parse(&entry, bytes) != OK || entry.time_ms > looking->epoch_ms + BLOCKS_MS) return false;
     if (block_body_read(&body, entry.body) != OK || body.epoch_seq != looking->epoch_seq) return true;
     looking->used = store_payload_exists(engine->store, entry.node_id, seq) ||
@@ -57,7 +58,7 @@ static bool row_visit(void *context, const char *key, struct bytes value) {
     return rows->count < EACH;
 }
 
-/* Is any block of the epoch stored here, or can one still arrive? */
+/* Is this epoch's secret still needed? It is if a block of the epoch is stored here, or can still arrive. */
 static bool needed(struct engine *engine, const struct entry *epoch, uint64_t now_ms) {
     struct looking looking = {.engine = engine, .epoch_seq = epoch->seq, .epoch_ms = epoch->time_ms, .now_ms = now_ms};
     return store_entries(engine->store, epoch->node_id, epoch->seq + 1, entry_visit, &looking) != OK || looking.used;
@@ -90,8 +91,8 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
         store_batch_meta(batch, row->name, bytes_of_text("1"));
         store_commit(engine->store, batch, 0);
     }
-    /* The first release did not store epoch secrets. Ask the key process for this one while it still has the key that opens the
-       epoch. */
+    /* The first release did not store epoch secrets. Ask the key process for this epoch's secret now, while the prekey that opens
+       the epoch still exists. */
     if (use && !row->secret && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) epochs_arrived(engine, &entry);
     buf_free(&bytes);
 }

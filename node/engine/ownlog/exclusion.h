@@ -1,8 +1,8 @@
-/* exclusion: the agencies that an author excluded, with '-' or '&', from a publication to a group. The exclusion list (`word` in
-   the code) is stored with each of this node's blocks, and stays valid when the roster changes. An agency that joins the group
-   later gets the group's history only as far as these lists allow. PROTOCOL.md 5.7
-
-   Format: mode (1 byte), agency ids (32 bytes each). The list is sealed under "secret/withheld/NUMBER". No list: all members. */
+/* exclusion: the agencies that an author excluded from a publication to a group, with '-' or '&' in the recipient expression. The
+   exclusion list (`word` in the code) is stored with each of this node's blocks, and stays valid when the group's members change.
+   An agency that joins the group later gets the group's history only as far as these lists allow. PROTOCOL.md 5.7 Format: mode (1
+   byte), agency ids (32 bytes each). The list is sealed under "secret/withheld/NUMBER". A block without a list is for all
+   members. */
 #ifndef NODE_EXCLUSION_H
 #define NODE_EXCLUSION_H
 
@@ -10,7 +10,9 @@
 #include "node/store/store.h"
 
 enum exclusion_mode {
-    EXCLUSION_COPY = 0,  /* the block is a copy for new group members: the original's exclusion list applies */
+    /* the block is a copy of an earlier block, made for a group's new members; it is withheld from the same agencies as the
+       original */
+    EXCLUSION_COPY = 0,
     EXCLUSION_FROM = 1,  /* the block is withheld from the listed agencies */
     EXCLUSION_BUT_TO = 2 /* the block is withheld from all but the listed agencies */
 };

@@ -8,9 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NAME_ID      16 /* bytes of an agency's id that go into a row's store key */
-#define HEAD_BYTES   (1 + 1 + 4 + AGENCY_ID_BYTES)
-#define NOTES_LOOKED 64 /* how many of the latest notes are searched for a range of positions to extend */
+/* number of bytes of an agency's id that go into the store keys of the objects still to be sent to that agency */
+#define NAME_ID    16
+#define HEAD_BYTES (1 + 1 + 4 + AGENCY_ID_BYTES)
+/* To record that an object must still be sent to an agency, this many of the most recently noted ranges of store positions are
+   searched for one that the object can extend. */
+#define NOTES_LOOKED 64
 
 const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES] = {0};
 const uint8_t OWED_COPIES[AGENCY_ID_BYTES] = {1};
@@ -97,8 +100,8 @@ static void row_keep(struct engine *engine, struct store_batch *batch, const str
     buf_free(&row);
 }
 
-/* Adds ranges of store positions to the list's last row. Publications are consecutive, so usually its last range just grows. False:
-   the row has other flags, or is full. */
+/* Adds ranges of store positions to the last stored row of the objects that an agency must still get. Publications are stored
+   consecutively, so usually the row's last range just grows. False: the row has other flags, or is full. */
 static bool row_grow(struct owed_list *list, unsigned flags, const struct span *runs, size_t count) {
     if (list->number == 0 || list->flags != flags) return false;
     struct span *last = &list->runs[list->run_count - 1];
@@ -202,8 +205,8 @@ void owed_free(struct engine *engine) {
 
 /* --- updates from publications --- */
 
-/* Items that were republished in this block have new store positions. Agencies that were still to get them at the old positions now
-   get them at the new ones. */
+/* Updates the lists of objects that agencies must still get, for items that this block republishes: those items have new store
+   positions, so the agencies are now to get them from there. */
 static void moved(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     const struct owed *owed = owed_of(engine);
     struct bytes none = {0};
@@ -224,7 +227,9 @@ static void moved(struct engine *engine, struct store_batch *batch, const struct
 void owed_block(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until) {
     struct span run = {from, until};
     struct bytes none = {0};
-    if (from >= until) return; /* the block has no pages of its own: its items are in another block's */
+    /* the block has no store pages of its own (its items are stored in another block's pages), so there are no positions to record
+       as still to be sent to an agency */
+    if (from >= until) return;
     moved(engine, batch, draft, from, until);
     if (draft->copy) owed_add(engine, batch, OWED_COPIES, 0, none, &run, 1);
     if (draft->everybody) owed_add(engine, batch, OWED_EVERYBODY, 0, none, &run, 1);

@@ -23,10 +23,14 @@
 #include "node/base/spans.h"
 #include "node/engine/runtime/state.h"
 
-#define OWED_NAMED       1   /* flag: the publisher named the recipients instead of choosing "all" */
-#define OWED_ANEW        2   /* flag: the block was encrypted for the agency before, but may never have been fetched */
-#define OWED_RUNS_MAX    32  /* most ranges of store positions in a row that can still be extended */
-#define OWED_FIGURES_MAX 256 /* most agencies that the metrics list by name */
+/* flag on objects that an agency must still get: the publisher named the recipients instead of choosing "all" */
+#define OWED_NAMED 1
+/* flag on objects that an agency must still get: their block was encrypted for the agency before, but the agency may never have
+   fetched it */
+#define OWED_ANEW 2
+/* a stored row of objects to send is extended with further ranges of store positions only until it has this many */
+#define OWED_RUNS_MAX    32
+#define OWED_FIGURES_MAX 256 /* most agencies with objects waiting to be sent that the metrics list by name */
 
 extern const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES], OWED_COPIES[AGENCY_ID_BYTES];
 
@@ -40,16 +44,19 @@ struct store_batch;
 /* A range of stored objects that an open publication must still send to one agency. Kept in memory, in publication->owing. */
 struct owed_note {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct span run; /* the objects' range of store positions */
+    struct span run; /* the range of cursors of the objects that must still be sent to the agency */
 };
 
 struct owed_list {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct spans spans;
     size_t rows;
-    unsigned held; /* labels (bits of enum tlp) of the objects that the last sending left to wait for an ML-KEM key */
-    bool added;    /* other objects were added since that sending began */
-    /* Number of the agency's last stored row, which further ranges with the same flags extend; 0: none. */
+    /* labels (bits of enum tlp) of the objects that the last attempt could not send to the agency, because they wait for its ML-KEM
+       key */
+    unsigned held;
+    bool added; /* more objects were queued for the agency since the last attempt to send began */
+    /* Number of the newest stored row of objects that the agency must still get; further ranges of objects with the same flags are
+       added to that row. 0: none. */
     uint64_t number;
     unsigned flags;
     struct span runs[OWED_RUNS_MAX];
@@ -60,52 +67,69 @@ struct owed_list {
 struct owed_sending {
     bool active;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t limit; /* rows numbered below this are closed to additions, and can be sent */
-    bool open;      /* a row is being sent; `flags`, `number`, `row` and `runs` describe it */
+    /* objects still to be sent to the agency are listed in numbered rows of the store; the rows numbered below this get no further
+       additions, so their objects can be sent */
+    uint64_t limit;
+    /* the objects of one stored row are being sent to the agency; `flags`, `number`, `row` and `runs` describe that row */
+    bool open;
     unsigned flags;
     uint64_t number;
-    struct buf row; /* the row being sent, as read from the store */
+    struct buf row; /* the stored row (struct owed_row) that lists the objects being sent, as read from the store */
     struct span *runs;
     size_t run_count, run;
-    uint64_t at;                  /* the next store position to send, within runs[run] */
-    uint64_t last;                /* the last entry of this node's log before the current batch of copies */
-    uint64_t taken;               /* number of objects copied in the current batch */
-    bool flushing;                /* the current batch of copies is being written to disk */
-    struct buf page;              /* the page that is being read */
-    bool *lacks;                  /* for each node in `all`: true if it lacks the objects and so gets this publication */
-    uint64_t rows, sent, refused; /* rows completed; objects sent and refused */
-    unsigned held;                /* labels of the objects that wait for an ML-KEM key */
+    uint64_t at; /* store position of the next object to send; it lies in the range runs[run] */
+    /* number of the last entry in this node's log before it began the current batch of copies for an agency that lacks the objects;
+       the batch's own entries come after it */
+    uint64_t last;
+    uint64_t taken;  /* number of objects that the current batch has sealed again for the agency that lacks them */
+    bool flushing;   /* the current batch of objects that were sealed again for the agency is being written to disk */
+    struct buf page; /* the store page from which the objects to send are being read */
+    /* for each of the agency's nodes (`all`): true if the node lacks the objects that are being sent again, and so gets them */
+    bool *lacks;
+    /* totals of sending an agency the objects that it lacks: stored rows (lists of such objects) that were completed, objects sent,
+       and objects refused */
+    uint64_t rows, sent, refused;
+    /* labels (bits of enum tlp) of the objects that cannot be sent until the agency has an ML-KEM key */
+    unsigned held;
     char refused_why[POLICY_REASON_BYTES];
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
     struct publication publication;
 };
 
 struct owed {
-    struct owed_list *lists; /* objects still to be sent, one list per agency; lists[0] instead records which items are copies */
+    /* the objects still to be sent, one list per agency. lists[0] is special: it holds the store positions of the duplicates that
+       arose from sealing objects again for an agency that lacked them */
+    struct owed_list *lists;
     size_t count, capacity;
-    uint64_t next;    /* number of the next row */
-    uint64_t look_ms; /* monotonic time of the next check for agencies that we can encrypt for again */
+    uint64_t next;    /* number to give to the next stored row of objects that an agency must still get */
+    uint64_t look_ms; /* monotonic time of the next check whether agencies that wait for objects can be encrypted for again */
     struct owed_sending sending;
 };
 MODULE_STATE(owed);
 
-enum err owed_load(struct engine *engine) MUST_USE; /* call once the store is open */
+/* loads the lists of objects that agencies must still get; call once the store is open */
+enum err owed_load(struct engine *engine) MUST_USE;
 void owed_free(struct engine *engine);
 
-/* Records in `batch` that the objects in these ranges of store positions must still be sent to the agency. The id may also be
-   OWED_EVERYBODY or OWED_COPIES. `word`: the agencies excluded from the objects' group; empty: nobody is excluded. */
+/* Records in `batch` that the objects in these ranges of store positions must still be sent to the agency. Two reserved agency ids
+   record something else about the objects. OWED_EVERYBODY: they were published for everybody. OWED_COPIES: they are duplicates,
+   which were sealed for an agency that lacked the originals. `word`: the group members from which the objects are withheld; empty:
+   none. */
 void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
               struct bytes word, const struct span *runs, size_t count);
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
-bool owed_is_set(const struct owed_list *list); /* true for the lists OWED_EVERYBODY and OWED_COPIES, which belong to no agency */
+/* True if this is not an agency's list of objects still to be sent, but one of two special lists of store positions: the objects
+   published for everybody (OWED_EVERYBODY), or the duplicates that were sealed for agencies that lacked the originals
+   (OWED_COPIES). */
+bool owed_is_set(const struct owed_list *list);
 /* Is the item at this store position a copy, made for an agency that lacked it? Local readers see only the original. */
 bool owed_is_copy(const struct engine *engine, uint64_t cursor);
 /* Returns the list of objects that must still be sent to this agency; null: there is none. */
 const struct owed_list *owed_list_of(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Writes the key prefix under which the store lists the objects still to be sent to this agency. */
 void owed_prefix(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Rewrites stored row `number` with only the ranges of objects (`runs`) that are still to be sent. With none left, deletes the
-   row. */
+/* Updates the stored row `number`, which lists objects that an agency must still get, so that it holds only the ranges of store
+   positions in `runs`. With none left, deletes the row. */
 void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number, struct bytes row, const struct span *runs,
                size_t count);
 /* The stored record of some objects that must still be sent to one agency. */
@@ -113,22 +137,24 @@ struct owed_row {
     unsigned flags;
     uint32_t word_bytes;
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes word;  /* agencies excluded from the objects' group (node/engine/ownlog/exclusion.h) */
+    struct bytes word;  /* the list of group members from which these objects are withheld (node/engine/ownlog/exclusion.h) */
     struct cursor runs; /* ranges of store positions: for each, the first position (8 bytes) and the one after the last (8) */
 };
-bool owed_row_read(struct owed_row *out, struct bytes row); /* Parses a stored row; false: it is not valid. */
+/* Parses a stored record of objects that must still be sent to an agency; false: it is not valid. */
+bool owed_row_read(struct owed_row *out, struct bytes row);
 
 /* Called when a block of this node is stored at the positions `from` to `until`. Records which agencies must get its objects
    later. */
 void owed_block(struct engine *engine, struct store_batch *batch, const struct draft *draft, uint64_t from, uint64_t until);
 /* Notes that the already stored item at `cursor` must be sent to an agency that lacks it. The note is only in memory until
-   owed_keep. */
+   owed_keep stores it. */
 void owed_note(struct publication *publication, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
-/* Stores the notes that owed_note collected. They become durable with the publication's records in the outbox (outbox_durable). */
+/* Stores the ranges of objects that owed_note has collected for agencies that lack them. They reach the disk together with the
+   publication's records in the outbox (outbox_durable). */
 enum err owed_keep(struct engine *engine, struct publication *publication) MUST_USE;
 
-/* Called when this batch stores a RECALL entry of this node. Queues the block's remaining items for recipients that cannot be
-   encrypted for now. */
+/* Called when `batch` stores a RECALL entry of this node. The items of the block that were not recalled are republished in a new
+   block; this function queues those items for later delivery to the recipients for which this node cannot encrypt at present. */
 void owed_recalled(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 
 /* --- owed_ask.c: client requests, status and metrics --- */
@@ -138,7 +164,8 @@ void owed_status(const struct engine *engine, struct buf *out);
 void owed_figures(const struct engine *engine, struct metrics *out);
 
 /* --- owed_send.c: sending agencies the objects that they lack --- */
-void owed_pump(struct engine *engine);  /* continues sending objects to the agencies that lack them */
-void owed_again(struct engine *engine); /* call when trust changes: rechecks which agencies we can encrypt for */
+void owed_pump(struct engine *engine); /* continues sending objects to the agencies that lack them */
+/* call when trust changes: checks again whether the agencies that wait for objects can now be encrypted for */
+void owed_again(struct engine *engine);
 
 #endif

@@ -12,11 +12,16 @@
 #include <string.h>
 
 #define SECRET_BYTES (4 + 32 + NODE_ID_BYTES)
-#define OWN_ROW      0 /* index of this node's secret with itself; never stored, as the key process derives it from its key */
-#define KEY_BYTES    96
-#define TEXT_BYTES   (8 + PAIR_GIVEN_BYTES)
-#define TEXTS_GIVEN  8             /* how many of an author's newest ML-KEM ciphertexts go to the key process with an epoch */
-#define FORGET_EVERY PREKEY_DAY_MS /* how often ML-KEM ciphertexts are deleted whose decryption keys no longer exist */
+/* index of the row with the ML-KEM secret that this node uses to seal to itself; never stored, because the key process derives it
+   from the node's key */
+#define OWN_ROW    0
+#define KEY_BYTES  96
+#define TEXT_BYTES (8 + PAIR_GIVEN_BYTES)
+/* how many of an author's newest ML-KEM ciphertexts are passed to the key process when it is asked to open one of that author's
+   epochs */
+#define TEXTS_GIVEN 8
+/* interval between deletions of the stored ML-KEM ciphertexts whose decryption keys no longer exist */
+#define FORGET_EVERY PREKEY_DAY_MS
 #define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
@@ -47,8 +52,8 @@ static struct pair_row *row_get(struct pairs *pairs, const uint8_t *node_id) {
     return row;
 }
 
-/* Loads one stored ML-KEM secret. Ignores those shared under an earlier key of this node, because recipients search only the new
-   key's log for the ciphertexts. */
+/* Loads one stored ML-KEM secret that this node shares with a recipient. Ignores a secret that was shared while this node had
+   another key and id, because recipients look for the ciphertexts only in the log of the current key. */
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
@@ -100,7 +105,8 @@ bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
     return shared;
 }
 
-/* Should a new ML-KEM secret be shared with this recipient? `reserved` more rows of the table count as taken. */
+/* Should a new ML-KEM secret be shared with this recipient? `reserved`: the number of secrets that are about to be added to the
+   table, and so count towards its limit. */
 static bool due(const struct engine *engine, const struct epoch_reader *reader, size_t reserved) {
     const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
     if (row ? row->prekey_id == reader->prekey_id : pairs_of(engine)->count + reserved >= PAIRS_MAX) return false;
@@ -113,7 +119,7 @@ bool pairs_due(const struct engine *engine, const struct audience *audience) {
     return false;
 }
 
-/* Reads a recipient's ML-KEM public key, and waits for pending writes if it is not on disk yet. */
+/* Reads a recipient's ML-KEM public key from the store; if the key is not on disk yet, first waits for pending writes. */
 static bool announced_key(struct engine *engine, const struct epoch_reader *reader, struct buf *out) {
     if (kem_key(engine, reader, out)) return true;
     store_wait(engine->store);
@@ -280,7 +286,7 @@ static bool text_give(void *context, const char *key, struct bytes value) {
     struct buf *texts = context;
     (void)key;
     if (value.size != TEXT_BYTES) return true;
-    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* full: drop the oldest ciphertext */
+    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* the buffer is full: drop the oldest ML-KEM ciphertext */
         memmove(texts->data, texts->data + PAIR_GIVEN_BYTES, texts->size - PAIR_GIVEN_BYTES);
         texts->size -= PAIR_GIVEN_BYTES;
     }

@@ -25,11 +25,11 @@ struct pair_row {
     uint8_t secret[32];
 };
 struct pairs {
-    struct pair_row *rows; /* the shared secrets, in guarded memory */
+    struct pair_row *rows; /* the ML-KEM secrets that this node shares with recipient nodes, in guarded memory */
     size_t count;
     bool asked; /* the key process was asked for this node's ML-KEM public key */
-    /* Ids of two of this node's short-lived keys. `told`: the one whose ML-KEM key was published. `without`: one that the first
-       release made, which has no ML-KEM key. */
+    /* Ids of two of this node's prekeys. `told`: the prekey whose ML-KEM key was published last. `without`: a prekey that the first
+       release made, and that therefore has no ML-KEM key. */
     uint32_t told, without;
     uint64_t forget_ms;
 };
@@ -48,8 +48,9 @@ void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body);
 bool pairs_fill(const struct engine *engine, struct epoch_reader *reader);
 /* Has any recipient node published an ML-KEM key for which we have not yet made a shared secret? */
 bool pairs_due(const struct engine *engine, const struct audience *audience);
-/* Makes ML-KEM shared secrets for some of the recipient nodes that have none yet. The ciphertexts go into `body`, for an entry
-   before the EPOCH entry. The secrets go into `kept`; pass it to pairs_keep when that entry is stored. */
+/* Makes an ML-KEM shared secret for some of the recipient nodes with which this node shares none yet. `body` receives the
+   ciphertexts, as the body of a log entry that must precede the EPOCH entry. `kept` receives the secrets; pass it to pairs_keep
+   when the entry with the ciphertexts is stored. */
 enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) MUST_USE;
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 

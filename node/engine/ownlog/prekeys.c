@@ -10,15 +10,17 @@
 
 #include <string.h>
 
-#define WEEK_MS    (7 * PREKEY_DAY_MS)
-#define SAVE_MS    (10ull * 60000)
-#define STILL_MS   (25ull * 3600 * 1000)
-#define NODES_EACH 100 /* each this many nodes add a day between key rotations, as a new key costs a ciphertext per pair */
+#define WEEK_MS  (7 * PREKEY_DAY_MS)
+#define SAVE_MS  (10ull * 60000)
+#define STILL_MS (25ull * 3600 * 1000)
+/* for every this many nodes in the mesh, a prekey is used a day longer, because each new prekey costs one ML-KEM ciphertext from
+   every node that seals to this one */
+#define NODES_EACH 100
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
     if (announced_find(announced_of(engine), node_id, &features)) return (features & FEATURE_SAY) != 0;
-    /* We never had a link to the node, so infer its version: only later releases publish an ML-KEM key. */
+    /* We never had a link to the node, so infer its release: only releases after the first publish an ML-KEM key. */
     for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
         if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
     return false;
@@ -46,7 +48,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
     const struct prekeys *prekeys = prekeys_of(engine);
     if (!newest || prekey_rotate_due(newest, now_ms)) return true;
     if (now_ms < newest->created_ms + every_ms(engine) || prekeys->counted_ms == 0) return false;
-    /* The key file holds at most eight short-lived keys, so a new one needs a free slot. */
+    /* The key file holds at most eight prekeys, so make a new one only if there is room for it. */
     return newest->id - (prekeys->over > 0 ? prekeys->over - 1 : 0) < KEYFILE_PREKEYS_MAX && !prekeys_kept_for(engine);
 }
 
@@ -54,7 +56,7 @@ static void save(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
-    if (!batch) return; /* the save is retried in a minute */
+    if (!batch) return; /* out of memory: saving the state of this node's prekeys is tried again in a minute */
     buf_put_u64(&value, prekeys->together_ms);
     for (size_t i = 0; i < prekeys->count; i++) {
         buf_put_u32(&value, prekeys->noted[i].id);
@@ -77,7 +79,8 @@ static bool newest_note(struct engine *engine) {
     return true;
 }
 
-/* Records when prekeys were last deleted. An epoch from well before then can no longer be opened if it arrives now. */
+/* Records the time at which this node last deleted old prekeys. An epoch that was made well before that time and arrives only now
+   can no longer be opened, because its prekey is gone. */
 static void gone_note(struct engine *engine) {
     struct prekeys *prekeys = prekeys_of(engine);
     struct store_batch *batch = prekeys->over > prekeys->gone[0] ? store_batch_new(engine->store) : NULL;
@@ -92,10 +95,12 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
     struct prekeys *prekeys = prekeys_of(engine);
     uint64_t payloads;
     const bool behind = !gossip_entries_here(engine->gossip, &payloads) || payloads > 0;
-    /* After a gap longer than STILL_MS, the machine cannot have been linked all the time. */
+    /* Add the time since the last call to the total time for which this node has been linked, which decides when old prekeys are
+       deleted. A gap longer than STILL_MS is not added, because the machine cannot have been linked all that time. */
     uint64_t passed_ms = together && prekeys->counted_ms ? monotonic_ms - prekeys->counted_ms : 0;
     if (passed_ms > STILL_MS) passed_ms = 0;
-    /* Any member can announce data that never comes, so being behind must not stop the count. */
+    /* While this node still lacks data that peers have announced, time counts half towards the deletion of old prekeys. It must not
+       stop counting, because any member can announce data that never comes. */
     prekeys->together_ms += behind ? passed_ms / 2 : passed_ms;
     prekeys->counted_ms = together ? monotonic_ms : 0;
     if (newest_note(engine) || prekeys->together_ms >= prekeys->kept_ms + SAVE_MS) save(engine);

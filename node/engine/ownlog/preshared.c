@@ -10,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NAME_BYTES 16                  /* bytes of an agency's id that go into its store keys */
+/* number of bytes of an agency's id that go into the store key under which its pre-shared key is kept */
+#define NAME_BYTES 16
 #define KEYS_MAX   (PRESHARED_MAX + 1) /* one key per partner, plus the secret that this agency's own nodes share */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
 
@@ -20,7 +21,8 @@ static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
 
 /* --- other nodes' proofs that they hold a pre-shared key --- */
 
-/* The type of the statements that are exchanged with this agency. */
+/* Returns the type of the statements that announce a pre-shared key to this agency: one type for this node's own agency, another
+   for partners. */
 static const char *type_with(const struct engine *engine, const uint8_t *agency_id) {
     return is_own(engine, agency_id) ? PRESHARED_OWN_TYPE : PRESHARED_TYPE;
 }
@@ -60,13 +62,17 @@ void preshared_take(struct engine *engine, struct store_batch *batch, const stru
     struct preshared_word word;
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
-    if (!bytes_equal_text(seen->item->type, type_with(engine, seen->agency_id))) return; /* about a key with somebody else */
+    /* ignore the statement if its type shows that it is about a pre-shared key that the sender has with some other agency, not with
+       this one */
+    if (!bytes_equal_text(seen->item->type, type_with(engine, seen->agency_id))) return;
     if (!preshared_word_read(&word, seen->item->text) || (word.proof.size != 0 && word.proof.size != HASH_BYTES)) {
         engine->counters.blocks_bad++;
         return;
     }
     struct preshared_told *told = told_get(engine, seen->node_id);
-    if (!told) return; /* no room: we keep encrypting for that node without the pre-shared key */
+    /* There is no room to record that the sending node holds the pre-shared key, so this node goes on encrypting for that node
+       without the key. */
+    if (!told) return;
     memcpy(told->agency_id, seen->agency_id, AGENCY_ID_BYTES);
     memset(told->proof, 0, sizeof told->proof);
     if (word.proof.size > 0) memcpy(told->proof, word.proof.data, sizeof told->proof);
@@ -111,8 +117,8 @@ static struct preshared_key *key_add(struct preshared *preshared, const uint8_t 
     return key;
 }
 
-/* Makes `wanted` the current pre-shared key, and keeps the old one as a former key. Setting the same key again evicts no former
-   key. */
+/* Makes `wanted` the current pre-shared key, and keeps the old one among the former keys, which open data still in transit. Setting
+   the current key again pushes no former key out. */
 static void key_replace(struct preshared_key *key, struct bytes wanted) {
     const bool same = wanted.size > 0 && sodium_memcmp(key->keys[0], wanted.data, PRESHARED_BYTES) == 0;
     if (!same && !sodium_is_zero(key->keys[0], PRESHARED_BYTES)) memmove(key->keys[1], key->keys[0], KEYS_ALL - PRESHARED_BYTES);
@@ -160,7 +166,7 @@ void preshared_work(struct engine *engine) {
         struct preshared_key *key = &preshared->keys[i];
         if (memcmp(key->told_as, engine->node_id, NODE_ID_BYTES) == 0 || !has_listener(engine, key->agency_id)) continue;
         struct store_batch *batch = store_batch_new(engine->store);
-        if (!batch) return; /* retried at the next start */
+        if (!batch) return; /* out of memory: telling the agency about the pre-shared key is tried again at the next start */
         memcpy(key->told_as, engine->node_id, NODE_ID_BYTES);
         key_keep(batch, key);
         if (say(engine, batch, key->agency_id, true) == OK)
@@ -192,8 +198,8 @@ static bool told_load(void *context, const char *name, struct bytes value) {
     return true;
 }
 
-/* Loads the secret that this agency's nodes share. Its file decides which secret is current, because the file outlives the store.
-   The stored row adds the former secrets. */
+/* Loads the pre-shared key that this agency's nodes use among themselves. The current key is taken from its file in the node's
+   directory, because that file outlives the store. The former keys come from the store. */
 static enum err agency_secret_load(struct engine *engine) {
     struct preshared_key *key = preshared_find(engine, engine->agency_id);
     uint8_t secret[PRESHARED_BYTES];

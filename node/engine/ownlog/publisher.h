@@ -20,8 +20,9 @@
 struct engine;
 struct client;
 
-#define PUBLISHER_DRAFTS_MAX  8
-#define PUBLISHER_HITS_MAX    64 /* index matches for one object id that fit without a heap allocation */
+#define PUBLISHER_DRAFTS_MAX 8
+/* number of index matches for one object id that fit into a fixed array; more need a heap allocation */
+#define PUBLISHER_HITS_MAX    64
 #define PUBLISHER_READERS_MAX 8
 #define PUBLISHER_EXPIRE_MS   (75ull * 24 * 3600 * 1000)
 
@@ -34,36 +35,50 @@ struct draft {
     struct block *block;       /* the plaintext items, kept to build the store's pages; returned to the pool afterwards */
     struct store_batch *batch; /* the store batch to write into; set only while the gossip core processes the draft */
     struct block_body body;
-    struct buf readers;        /* for an EPOCH entry, the recipients' node ids; for KEM_TEXTS, the secrets for pairs_keep */
+    /* for an EPOCH entry: the recipients' node ids; for a KEM_TEXTS entry: the new ML-KEM secrets, which pairs_keep saves when the
+       entry is stored */
+    struct buf readers;
     unsigned strength;         /* for EPOCH and BLOCK entries: the kinds of keys that protect the epoch for every recipient */
     struct buf recipients;     /* for a BLOCK entry: the recipients' agency ids, for the ledger */
     struct buf withheld;       /* for a BLOCK entry: the group members excluded from it (ownlog/exclusion.h) */
     struct ledger_basis cause; /* for a BLOCK entry: why its items may be disclosed, for the ledger */
-    /* for a BLOCK entry: older versions to recall, as the new ones go to fewer agencies (recall/narrow.h) */
+    /* for a BLOCK entry: older versions of its objects, which must be recalled because the new versions go to fewer agencies
+       (recall/narrow.h) */
     struct buf narrowed;
-    struct buf moved;            /* for a BLOCK entry with republished items: their previous store positions */
-    struct buf away;             /* for a BLOCK entry: ids of recipients that we cannot encrypt for yet (ownlog/owed.h) */
-    bool named, everybody, copy; /* for a BLOCK entry: the flags of the same names in its struct publication */
-    bool given;                  /* the entry has been passed to the gossip core */
-    bool waits;                  /* the entry is signed, and waits to be passed to the gossip core */
-    bool joined;                 /* the entry must be stored atomically with the next draft */
+    struct buf moved; /* for a BLOCK entry with republished items: their previous store positions */
+    /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
+       (ownlog/owed.h) */
+    struct buf away;
+    /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
+       agencies. copy: it resends earlier objects to agencies that lack them. */
+    bool named, everybody, copy;
+    bool given;  /* the entry has been passed to the gossip core */
+    bool waits;  /* the entry is signed, and waits to be passed to the gossip core */
+    bool joined; /* this new entry of the node's own log must be stored atomically with the entry that follows it */
     uint64_t ticket;
 };
 
 /* Collects items of one publication until they are sealed into a block. */
 struct builder {
     struct block *block;
-    uint64_t valid_until_ms; /* the latest expiry of its items; UINT64_MAX if one has no end */
+    uint64_t valid_until_ms; /* the latest expiry time among the block's items; UINT64_MAX if one of them never expires */
     struct ledger_basis cause;
-    struct buf recent;   /* its items' 8-byte hashes in publisher->inflight; removed there if the builder is dropped */
-    struct buf narrowed; /* store positions (8 bytes each) of older versions to recall, as the new ones go to fewer agencies */
-    struct buf moved;    /* previous store positions of republished items, 8 bytes each; empty: none */
+    /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
+       duplicates, and are removed from that set if the block is abandoned */
+    struct buf recent;
+    /* store positions (8 bytes each) of older versions of the collected objects, which must be recalled because the new versions go
+       to fewer agencies */
+    struct buf narrowed;
+    /* for items that are published again in this block: the store positions that they had before, 8 bytes each; empty: there are no
+       such items */
+    struct buf moved;
 };
 
 /* The cached last policy decision of a publication, with all its inputs. */
 struct decision {
-    uint64_t made_ms; /* when the decision was made; 0: nothing is cached */
-    uint64_t facts;   /* engine->facts_changes when the decision was made */
+    uint64_t made_ms; /* when the cached policy decision was made; 0: no decision is cached */
+    /* the value of engine->facts_changes (a counter of changes to the policy's inputs) when the cached decision was made */
+    uint64_t facts;
     enum tlp tlp;
     uint64_t until_ms;
     char type[ITEM_TYPE_BYTES_MAX + 1];
@@ -74,29 +89,38 @@ struct decision {
     struct verdict verdict;
 };
 
-/* The user for whom a client publishes, and which stored objects that user may see (publish/sender.h). */
-#define SENDER_SOURCE_BYTES 400 /* size limit of the user's declaration of where values come from */
+/* struct sender describes the user for whom a client publishes, and which stored objects that user may see (publish/sender.h). */
+/* Size limit of the text in which a user names the agency's own source for published values (--own-source). Such a source allows
+   publishing values that this node also holds under a stricter label. */
+#define SENDER_SOURCE_BYTES 400
 struct sender {
-    bool set; /* false: the node itself republishes items that were approved before */
+    bool set; /* true: a user publishes; false: the node itself republishes items that were approved before, and there is no user */
     /* the output channel (command line, web ...) whose policy limits what the user reads */
     enum policy_exit exit;
-    unsigned labels;                          /* the labels that the user may read, as bits of enum tlp */
-    char who[TOKENS_NAME_BYTES_MAX + 1];      /* name of the user's access token; "": the account that the node runs under */
-    char by[PRINCIPAL_TEXT_BYTES];            /* the user's name in the ledger; "": the node itself */
-    uint32_t uid;                             /* uid of the requesting process, if `by` is set */
-    struct scope scope;                       /* the groups that the user may see */
-    char own_source[SENDER_SOURCE_BYTES + 1]; /* the user's statement of where the values were independently obtained; "": none */
+    unsigned labels;                     /* the labels that the user may read, as bits of enum tlp */
+    char who[TOKENS_NAME_BYTES_MAX + 1]; /* name of the user's access token; "": the account that the node runs under */
+    char by[PRINCIPAL_TEXT_BYTES];       /* the user's name in the ledger; "": the node itself */
+    uint32_t uid;                        /* uid of the requesting process, if `by` is set */
+    struct scope scope;                  /* the groups that the user may see */
+    /* Where the agency found the published values by itself, as the user states it (--own-source), such as "our own sinkhole". This
+       allows publishing values that this node also holds under a stricter label. "": none */
+    char own_source[SENDER_SOURCE_BYTES + 1];
     /* The strictest label, and the groups, of stored objects that the user may replace with a newer version. */
     enum tlp replace_max;
     struct scope replace_scope;
-    /* the last statement of an independent source (the user's or the policy file's) that let a value pass; null: none */
+    /* A value that this node holds under a stricter label may still be published under a weaker one if the user or the policy file
+       names an independent origin of the value, such as the agency's own sinkhole. This is the origin that last justified such a
+       value; null: none */
     const char *relied;
-    const char *told; /* the last statement of an independent source that was written to the ledger */
+    /* the source last recorded in the ledger as the place where the agency found published values by itself, although this node
+       also holds them under a stricter label */
+    const char *told;
 };
 
-/* Are there objects that the user may not replace? */
+/* True if the publishing user acts through an access token, and so may replace only some stored objects with a newer version. */
 static inline bool sender_limited(const struct sender *sender) { return sender->set && sender->who[0] != 0; }
-/* May the user replace this item, and so have it recalled from readers that the new version leaves out? */
+/* May the user replace this stored item with a newer version? That also recalls the item from readers that the new version leaves
+   out. */
 bool sender_replaces(const struct sender *sender, const struct item *held);
 
 /* One publish operation: its recipients, its label, and the state of the items submitted so far. */
@@ -105,23 +129,31 @@ struct publication {
     bool lint; /* dry run: report the policy's decisions, but publish nothing */
     enum tlp tlp;
     bool named;
-    /* rows: agencies listed in the ANSWER_AUDIENCE reply, including group members that we cannot encrypt for */
+    /* rows: number of agencies in the reply that tells the client the publication's audience (ANSWER_AUDIENCE), including group
+       members that we cannot encrypt for */
     size_t recipients, rows;
     bool group_set; /* the publication goes to a group */
     uint8_t group_id[HASH_BYTES];
-    uint64_t group_changes;      /* the group's change counter when the recipients were resolved */
-    uint64_t recipients_changes; /* engine->recipients_changes when the recipients were resolved */
-    enum tlp ceiling;            /* the strictest label that all of the named groups allow */
-    struct buf withheld;         /* group members that are excluded for good (ownlog/exclusion.h); empty: nobody */
-    bool everybody;              /* the publication goes to all currently pinned agencies, without exception */
-    bool copy;                   /* it resends objects published before, to agencies that lack them */
-    bool acknowledged;           /* its objects come from the outbox, so the client was already told that they are accepted */
+    /* the group's counter of membership changes when the recipients were resolved, to detect a later change */
+    uint64_t group_changes;
+    /* the value of the counter engine->recipients_changes when the recipients were resolved, to detect that they may have changed
+       since */
+    uint64_t recipients_changes;
+    enum tlp ceiling; /* the strictest label that all of the named groups allow */
+    /* group members from which the publication is permanently withheld (ownlog/exclusion.h); empty: nobody */
+    struct buf withheld;
+    bool everybody; /* the publication goes to all currently pinned agencies, without exception */
+    bool copy;      /* the publication resends objects that were published before, to agencies that lack them */
+    /* the publication's objects come from the outbox, so the client was already told that they are accepted */
+    bool acknowledged;
     struct audience audience;
-    unsigned needs;          /* the kinds of keys (ML-KEM, pre-shared) that must protect its blocks */
-    struct sender user;      /* who publishes; unset: the node republishes items that were approved before */
+    unsigned needs;          /* the kinds of keys (ML-KEM, pre-shared) that must protect the publication's blocks */
+    struct sender user;      /* the user who publishes; unset if the node itself publishes items again that were approved before */
     struct bytes references; /* the current item's references to other objects, as the client extracted them */
     struct bytes answers;    /* the operator's decisions on the item's unknown markings, for the ledger; empty: none were needed */
-    struct buf answers_told; /* the value of `answers` that was last written to a ledger row of its own */
+    /* the operator's decisions on unknown markings that were last written to the ledger as a separate row, so that they are not
+       written twice */
+    struct buf answers_told;
     struct decision decision;
     struct builder builders[CARRIAGE_DIRECT + 1];
     uint64_t accepted, known, refused;
@@ -129,15 +161,25 @@ struct publication {
     uint64_t last_seq;                      /* the last log entry that carries items of this publication; 0: none */
     bool boxed;                             /* the publication is queued in the outbox */
     struct buf agencies; /* ids of all recipients, including this agency: for the policy decisions and the outbox */
-    struct buf away;     /* recipients that we cannot encrypt for now; they get the objects later (ownlog/owed.h) */
-    /* An object that is already stored goes only to the agencies that lack it. These fields describe the item that was checked
-       last. */
-    bool parts;       /* the item comes from a client or the outbox, so it may go to only some recipients */
-    uint64_t held;    /* store position of this node's earlier item with the same content */
-    bool unmarked;    /* the item is now published to all agencies, but its stored duplicate was not */
-    struct buf lacks; /* ids of the agencies that lack the item; empty: it goes to all, or to nobody */
+    /* the publication's recipient agencies for which this node cannot encrypt at present; they get the objects later
+       (ownlog/owed.h) */
+    struct buf away;
+    /* An item that was published before goes only to the recipients that lack it. The following fields hold the result of that
+       check for the last item. */
+    /* the item comes from a client or the outbox, so if it was published before, it may be sent to only those recipients that do
+       not have it yet */
+    bool parts;
+    /* store position of an item that this node published earlier with the same content as the item now being published */
+    uint64_t held;
+    /* the item is being published to all agencies, and an identical item published earlier is stored but not yet flagged as
+       published to all */
+    bool unmarked;
+    /* ids of the recipients that do not have the item yet, if only some of them got it in an earlier publication; empty if all
+       recipients lack it, or none does */
+    struct buf lacks;
     struct buf owing; /* already stored items that some recipients must still get (struct owed_note) */
-    struct buf box;   /* accepted items that are in no outbox record yet: flags (1 byte), length (4), encoded item */
+    /* accepted items that have yet to be written to the outbox on disk; for each: flags (1 byte), length (4), encoded item */
+    struct buf box;
     uint64_t box_items;
     uint64_t box_ticket; /* id of the commit that writes the publication's last outbox record */
 };
@@ -151,14 +193,20 @@ struct publisher {
     uint64_t shared_seq; /* sequence number of the last drafted entry with ML-KEM ciphertexts (KEM_TEXTS) */
     uint64_t durable;    /* sequence number of this node's last entry that is synced to disk */
     uint64_t joined_tickets[PUBLISHER_DRAFTS_MAX];
-    size_t joined_count; /* drafts passed to the gossip core whose common batch is about to be committed */
+    /* number of drafted log entries that were passed to the gossip core and are about to be stored atomically, in one batch */
+    size_t joined_count;
     struct block *pool[2 * PUBLISHER_DRAFTS_MAX + 2 * CONTROL_CLIENTS_MAX];
-    size_t pool_count, blocks_out; /* blocks_out: blocks taken from the pool and not yet returned */
-    struct inflight inflight;      /* hashes of items that are accepted but not stored yet, to detect duplicates */
+    /* pool_count: number of unused block buffers in the pool. blocks_out: number of those taken from the pool and not yet
+       returned */
+    size_t pool_count, blocks_out;
+    struct inflight inflight; /* hashes of items that are accepted but not stored yet, to detect duplicates */
     uint64_t hits_few[PUBLISHER_HITS_MAX], *hits_all;
-    const uint64_t *hits; /* store positions of the items with the id that was looked up last */
+    /* store positions of the stored items that have the same object id as the item that was looked up last (publisher_find) */
+    const uint64_t *hits;
     size_t hit_count;
-    struct buf same;      /* the `hits` with the same content as the new item: store position (8 bytes), block number (8) */
+    /* the stored items that have the same id and content as the item being published: for each, store position (8 bytes) and block
+       number (8) */
+    struct buf same;
     uint64_t before;      /* store position of this node's item that the new item updates; 0: none */
     bool unmarked_change; /* the new item differs from our stored version, but has the same `modified` time */
     struct block_readers {
@@ -174,14 +222,14 @@ struct block *publisher_block_take(struct engine *engine);
 void publisher_block_give(struct engine *engine, struct block *block); /* returns a block to the pool; accepts null */
 enum err publisher_init(struct engine *engine) MUST_USE;
 void publisher_free(struct engine *engine);
-/* Starts a new entry of this node's log. ERR_BUSY: too many entries are in progress, or this node's log is behind: try again
-   later. */
+/* Starts a new entry of this node's log. ERR_BUSY: too many entries are in progress, or this node has not caught up with its own
+   log yet: try again later. */
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) MUST_USE;
-/* Prepares to encrypt for these recipients: drafts the log entries that share ML-KEM secrets with new ones, then sets each
-   recipient's secrets (slots.h). ERR_BUSY: too many log entries are in progress to draft those now. */
+/* Prepares to encrypt for these recipients: drafts the log entries that share ML-KEM secrets with recipients that have none yet,
+   then sets each recipient's secrets (slots.h). ERR_BUSY: too many log entries are in progress to draft those now. */
 enum err publisher_slots(struct engine *engine, struct audience *audience) MUST_USE;
-/* Adds an encoded control message to the publication's block, unless it is already published. `cause`: why the object that the
-   message carries may be disclosed, if it carries one. ERR_BUSY, ERR_MEMORY. */
+/* Adds an encoded statement to the publication's block, unless it is already published. If the statement carries an object, `cause`
+   gives the grounds on which that object may be disclosed. Fails with ERR_BUSY or ERR_MEMORY. */
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
                              const struct ledger_basis *cause) MUST_USE;
 /* Adds an item that was published earlier, at store position `before`, to a block of the publication, without any checks. ERR_BUSY,
@@ -207,28 +255,32 @@ void publisher_join(struct engine *engine, uint64_t seq);
 /* call when this node's log has forked: drops the entries not yet passed to the gossip core */
 void publisher_stop(struct engine *engine);
 void publisher_key_restarted(struct engine *engine);
-/* Adds a payload or an entry of this node to the batch of its draft. Returns the draft, so that the caller can add more to the
-   batch. Null: the engine is stopping. */
+/* These two functions add a payload, or an entry, of this node's log to the store batch of its draft (the log entry in progress).
+   They return the draft, so that the caller can add more to the batch. Null: the engine is stopping. */
 struct draft *publisher_store_payload(struct engine *engine, const struct action *action, struct page_head *head);
 const struct draft *publisher_store_entries(struct engine *engine, const struct action *action, struct store_batch **batch);
-/* Handles a completed commit; call it after the gossip core was told. Sets `type` to the type of this node's entry that is now
-   durable. */
+/* Call when the store commit `ticket` is on disk, after telling the gossip core. If the commit stored an entry of this node's log,
+   releases the entry's draft, sets `type` to the entry's type, and returns true. */
 bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type);
-/* May this node's log be written now? */
+/* May this node append entries to its own log now? If not, *why gets the reason. */
 bool publisher_open(const struct engine *engine, const char **why);
-/* Returns a reason why this node's log may not be written, whichever peers are reachable; null: there is none. */
+/* Returns a reason that forbids writing this node's log even if all peers were reachable; null: there is none. */
 const char *publisher_barred(const struct engine *engine);
-/* Are publications accepted, into blocks or into the outbox? `why` is the reason for a refusal or a wait; otherwise null. */
+/* Does the node accept publications now, either into blocks or into the outbox? *why is set to the reason why they are refused or
+   must wait, and otherwise to null. */
 bool publisher_accepts(const struct engine *engine, const char **why);
 /* Looks up the item's id in the index, and puts the matching store positions into publisher->hits. */
 void publisher_find(struct engine *engine, const struct item *item);
 /* Was this item published before to all recipients of this publication? If publication->parts is set, also lists the agencies that
    lack it in publication->lacks. */
 bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags);
-void publisher_known_none(struct engine *engine); /* call instead of publisher_known if no stored item has the item's id */
+/* Clears the results of the previous check whether an item was published before. Call instead of publisher_known if no stored item
+   has the new item's id. */
+void publisher_known_none(struct engine *engine);
 void publisher_known_free(struct engine *engine);
-/* publisher_same finds this node's items with the same content as `item`. publisher_reads checks whether `node_id` is a reader of
-   one of them; with `copies`, only items that were sealed again count. */
+/* publisher_same finds this node's stored items with the same content as `item`. publisher_reads then checks whether `node_id` is a
+   reader of one of those items; with `copies`, it considers only copies that were sealed later for agencies that lacked the
+   object. */
 void publisher_same(struct engine *engine, const struct item *item);
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies);
 

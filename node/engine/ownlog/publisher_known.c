@@ -55,8 +55,8 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     return same;
 }
 
-/* Compares two items' markings, ignoring the selector that names the most strictly marked part: once the whole object has that
-   part's label, the part is no longer stricter. */
+/* Compares two items' markings, but ignores the selector that names the object's most strictly marked part. The selector may differ
+   between equal objects: once the whole object has that part's label, no part is stricter than the rest. */
 static bool same_marks(struct bytes a, struct bytes b) {
     struct marks marks_a, marks_b;
     struct buf plain_a = {0}, plain_b = {0};
@@ -86,7 +86,8 @@ void publisher_find(struct engine *engine, const struct item *item) {
     if (!publisher->hits) publisher->hit_count = 0;
 }
 
-/* Finds this node's next item with the same content, from the newest to the oldest. `left` starts at hit_count. */
+/* Finds the next of this node's stored items that has the same content as `item`, going from the newest to the oldest. *left: the
+   number of index matches still to check; it starts at hit_count. */
 static bool same_next(struct engine *engine, const struct item *item, unsigned flags, size_t *left) {
     struct item held;
     struct publisher *publisher = publisher_of(engine);
@@ -98,7 +99,8 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
         if (held.tlp != item->tlp || !same_marks(held.marks, item->marks)) continue;
         if (!same_version(engine, &held, item, flags)) {
-            /* Undoing a correction repeats the content of an older version. That version is superseded, so the search stops. */
+            /* If the stored version is older and differs, the item is an update, so stop searching. An even older version may have
+               the same content (when a correction is undone), but it is superseded and must not make the item a duplicate. */
             bool newer = (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms > held.modified_ms;
             if (newer && publisher->before == 0) publisher->before = cursor;
             if (newer) *left = 0;
@@ -132,7 +134,8 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
     return false;
 }
 
-/* Is a stored duplicate of the current item already queued for this agency? The id may also be OWED_EVERYBODY. */
+/* Is an identical stored copy of the item being published already queued for sending to this agency? With the id OWED_EVERYBODY: is
+   such a copy recorded as published to all? */
 static bool is_owed(const struct engine *engine, const uint8_t *agency_id) {
     const struct buf *same = &publisher_of(engine)->same;
     for (size_t at = 0; at < same->size; at += 16)
@@ -147,7 +150,8 @@ static void lacks_add(const struct engine *engine, struct publication *publicati
     if (!is_owed(engine, agency_id)) buf_put_raw(lacks, agency_id, AGENCY_ID_BYTES);
 }
 
-/* Did an agency that we cannot encrypt for now already receive the current item earlier? */
+/* For a recipient agency that this node cannot encrypt for at present: was the item being published already sealed to one of that
+   agency's nodes earlier? */
 static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)
@@ -155,8 +159,8 @@ static bool away_has(struct engine *engine, const uint8_t *agency_id) {
     return false;
 }
 
-/* Lists in publication->lacks the recipients that can read none of the item's stored duplicates. True: all have the object, and
-   nothing has to be recorded. */
+/* Lists in publication->lacks the recipients that cannot read any stored copy of the item being published. True: all recipients
+   have the object already, and nothing has to be recorded. */
 static bool all_have(struct engine *engine, struct publication *publication) {
     const struct audience *audience = &publication->audience;
     const struct buf *away = &publication->away;

@@ -20,8 +20,8 @@ const char *recipients_unreachable(const struct engine *engine, const uint8_t ag
    and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 
-/* Call it after the last recipient was added. A partner that requires a pre-shared key shares no epoch with other partners: it is
-   taken out of the recipients here, and is sent a separate copy at once. */
+/* Completes the publication's list of recipients; call it after the last one was added. A partner that requires a pre-shared key
+   shares no epoch with other partners, so it is taken out of the list here, and is sent a separate copy at once. */
 void recipients_close(struct engine *engine, struct publication *publication);
 
 #define RECIPIENTS_PROBLEM_MAX 480
@@ -31,11 +31,12 @@ void recipients_close(struct engine *engine, struct publication *publication);
 enum err recipients_resolve(struct engine *engine, struct publication *publication, const struct bytes *expressions, size_t count,
                             struct buf *rows, char problem[static RECIPIENTS_PROBLEM_MAX]) MUST_USE;
 
-/* Queues a control message like statement_publish, but a recipient without a usable key does not delay the others: it gets a
-   separate message, which waits for its key. A partner that requires a pre-shared key also gets a separate one, if the message
+/* Queues a statement like statement_publish, but a recipient without a usable key does not delay the others: that recipient gets a
+   separate statement, which waits for its key. A partner that requires a pre-shared key also gets a separate one, if the statement
    carries an object. Agencies that are not pinned are left out. */
 enum err recipients_say(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
-/* Sends `record` as a control message to these agencies only, under TLP:AMBER+STRICT, by way of recipients_say. */
+/* Encodes `record` with `schema` and sends it as a statement of this type to these agencies only, under TLP:AMBER+STRICT. It is
+   queued with recipients_say. */
 enum err recipients_tell(struct engine *engine, struct store_batch *batch, const char *type, const struct schema *schema,
                          const void *record, const uint8_t *agencies, size_t agency_count) MUST_USE;
 

@@ -16,7 +16,9 @@
 #define ANSWER_MS   30000
 #define DIAL_MS     15000 /* pause between attempts to connect to a node with queued messages; doubles up to 32 times this value */
 #define DIALS_MAX   5
-#define LOG_MS      (24ull * 3600 * 1000) /* after this long without a link to a live node, messages for it go through the log */
+/* if a node is known to be running but has had no link to this one for this long, messages for it are sent through the log
+   instead */
+#define LOG_MS (24ull * 3600 * 1000)
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t number) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -49,7 +51,8 @@ static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id)
     return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_SAY) == 0;
 }
 
-/* Appends the unrevoked nodes of the agency, except this node. False: one of them does not support direct messages. */
+/* Appends the ids of the agency's unrevoked nodes, except this node. False: one of them does not support messages sent directly
+   over a link. */
 static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const uint8_t *only) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++) {
@@ -90,7 +93,8 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
 
 /* --- sending --- */
 
-/* Moves a node's queued direct messages to the log, or drops them if `gone` is set. */
+/* Empties the queue of statements that were to go to one node directly over the link: publishes them in this node's log instead or,
+   if `gone` is set, drops them. */
 static void queue_leave(struct engine *engine, struct say_queue *queue, bool gone) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf record = {0};
@@ -110,15 +114,16 @@ static void queue_leave(struct engine *engine, struct say_queue *queue, bool gon
     queue->at = queue->first;
     queue->open = 0;
     buf_free(&record);
-    /* Commit only if something moved: empty commits would keep the store from ever becoming idle. */
+    /* Commit only if a message has left the queue: empty commits would keep the store from ever becoming idle. */
     if (moved > 0)
         store_commit(engine->store, batch, 0);
     else if (batch)
         store_batch_free(batch);
 }
 
-/* Moves a direct message to the log's queue, where it waits for the keys that it requires without delaying others. ERR_NOT_FOUND:
-   it is no longer in this queue. ERR_NO_PREKEY: try later. */
+/* Moves a message from the queue for direct delivery to the queue of messages to publish in this node's log, where it can wait for
+   the keys that it requires without delaying other messages. ERR_NOT_FOUND: the message is no longer queued for direct delivery.
+   ERR_NO_PREKEY: try later. */
 static enum err record_move(struct engine *engine, const char *name, struct bytes record) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_NO_PREKEY;
@@ -131,8 +136,9 @@ static enum err record_move(struct engine *engine, const char *name, struct byte
     return ERR_NOT_FOUND;
 }
 
-/* Encrypts and sends queued message `number`. OK: sent. ERR_BUSY: the record is still being written, or the session is not ready.
-   ERR_NO_PREKEY: try later. Any other error: the record is missing, damaged or too old. */
+/* Encrypts and sends message `number` of the queue for direct delivery to one node. OK: sent. ERR_BUSY: the message is still being
+   written to the store, or the session key is not ready. ERR_NO_PREKEY: try later. Any other error: the stored message is missing,
+   damaged or too old. */
 static enum err record_send(struct engine *engine, const struct say_queue *queue, uint64_t number) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id, .number = number}};
     struct buf record = {0}, sealed = {0};
@@ -166,7 +172,8 @@ static bool record_resend(struct engine *engine, struct say_queue *queue, unsign
 static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t now_ms) {
     bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;
     enum err err = OK;
-    if (again) say_session_again(engine, queue->node_id); /* the peer may have forgotten the session */
+    /* messages went unacknowledged: send the encrypted session key again with the next one, since the peer may have forgotten it */
+    if (again) say_session_again(engine, queue->node_id);
     for (unsigned i = 0; again && i < WINDOW; i++)
         if (queue->open & 1ull << i) sent |= record_resend(engine, queue, i);
     if (queue->open == 0) queue->first = queue->at;
@@ -183,7 +190,8 @@ static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t 
     queue->due_ms = err == ERR_NO_PREKEY ? now_ms + ANSWER_MS : err == ERR_BUSY || queue->open == 0 ? 0 : queue->answer_ms;
 }
 
-/* Dials a node that has no link. If its log keeps growing meanwhile, the node is alive, but neither side can reach the other. */
+/* Dials a node that has queued messages but no link. False: the node's log has kept growing without a link for longer than LOG_MS,
+   so the node is running but neither side can reach the other. */
 static bool queue_dial(struct engine *engine, struct say_queue *queue, uint64_t head, uint64_t now_ms) {
     struct event event = {.kind = EVENT_SAY, .say = {.node_id = queue->node_id}};
     if (queue->head == 0) queue->head = head + 1;
@@ -245,7 +253,7 @@ void say_confirmed(struct engine *engine, const struct action *action) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (!queue || number < queue->first || number >= queue->at || (queue->open & 1ull << (number - queue->first)) == 0) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the message stays queued, and will be sent again */
+    if (!batch) return; /* out of memory: the acknowledged message stays queued, and will be sent again */
     name_of(name, queue->node_id, number);
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);
@@ -264,7 +272,7 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     struct gossip_log_view log;
     if (says->heard_count == SAY_HEARD_MAX || !gossip_log_find(engine->gossip, node_id, &log)) return;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* unacknowledged, so the peer will send the message again */
+    if (!batch) return; /* out of memory: the message is not acknowledged, so the peer will send it again */
     struct statement_seen seen = {
         .agency_id = log.agency_id, .node_id = node_id, .arrived_ms = engine_wall_ms(engine), .item = &item};
     if (item_decode(&item, encoded) != OK || !statement_take_said(engine, batch, &seen)) engine->counters.statements_unknown++;
@@ -274,8 +282,8 @@ static void item_take(struct engine *engine, const uint8_t *node_id, uint64_t nu
     store_commit(engine->store, batch, heard->ticket);
 }
 
-/* Decrypts and handles a direct message. ERR_BUSY: retry after the key process has replied. The peer repeats a message that cannot
-   be decrypted. */
+/* Decrypts and handles a statement that a peer sent directly over a link. ERR_BUSY: retry after the key process has replied. A
+   statement that cannot be decrypted is not lost: the peer sends it again. */
 static enum err message_take(struct engine *engine, const uint8_t *node_id, uint64_t number, struct bytes sealed, bool again) {
     struct buf item = {0};
     const struct meter meter = meter_start(node_id);
@@ -306,8 +314,8 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
     for (size_t i = 0; node_id && i < says->waiting_count; i++) {
         struct say_waiting waiting = says->waiting[i];
         bool other = memcmp(waiting.node_id, node_id, NODE_ID_BYTES) != 0;
-        /* If the session key cannot be decrypted, it was encrypted for a key that we have deleted. Drop the message: the peer
-           resends it, encrypted for the key that it knows by then. */
+        /* If the session key cannot be decrypted, the peer encrypted it for a prekey that this node has deleted. Drop the waiting
+           message: the peer sends it again, for the newest prekey that it knows by then. */
         bool busy = other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed), true) ==
                                            ERR_BUSY);
         if (busy)

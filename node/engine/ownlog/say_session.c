@@ -17,7 +17,9 @@
 #define VERSION       1
 #define OPENING_BYTES sizeof(((struct say_session *)NULL)->opening)
 #define EPOCH_BYTES   (OPENING_BYTES - SIGN_BYTES)
-#define LINK_SAY      3 /* type tag of a session's signature; the link handshake uses 1 and 2 */
+/* a number that is signed along with the session key for direct messages, to set this signature apart from those of the link
+   handshake, which use 1 and 2 */
+#define LINK_SAY 3
 
 static struct say_session *session_find(struct engine *engine, const uint8_t *node_id, bool out) {
     for (size_t i = 0; i < SAY_SESSIONS_MAX; i++) {
@@ -30,7 +32,7 @@ static struct say_session *session_find(struct engine *engine, const uint8_t *no
     return NULL;
 }
 
-/* Returns a free slot, or that of the least recently used session. */
+/* Returns a cleared slot for a new session with this node: a free slot, or else the slot of the least recently used session. */
 static struct say_session *session_place(struct engine *engine, const uint8_t *node_id, bool out) {
     struct say_session *place = says_of(engine)->sessions;
     for (size_t i = 0; i < SAY_SESSIONS_MAX && place->state != SAY_SESSION_NONE; i++) {
@@ -49,7 +51,8 @@ static uint64_t tag_of(const struct engine *engine, const struct say_session *se
     return key_tag(KEY_TAG_SAY, session->serial * SAY_SESSIONS_MAX + (uint64_t)(session - says_of(engine)->sessions));
 }
 
-/* Builds the data to be signed for a session: its encrypted key (`opening`) and the recipient's node id. */
+/* Builds the data that is signed when a session for direct messages to another node is opened: the encrypted session key
+   (`opening`) and the recipient's node id. */
 static void subject_of(struct sign_subject *subject, const uint8_t *agency_id, const uint8_t *opening, const uint8_t *reader) {
     *subject = (struct sign_subject){.purpose = SIGN_LINK, .type = LINK_SAY, .suite = AGENCY_SUITE};
     memcpy(subject->agency, agency_id, AGENCY_ID_BYTES);
@@ -78,8 +81,9 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
     return err;
 }
 
-/* Sets the secrets that protect a session with this recipient. A new ML-KEM secret is shared only if `needs` demands it, because
-   its log entry reveals that this node has a message to send. */
+/* Sets the secrets that protect the session key for direct messages to this recipient. A new ML-KEM secret is shared only if
+   `needs`, the required kinds of keys, includes ML-KEM: sharing one takes a log entry, which reveals that this node has a message
+   to send. */
 static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, unsigned needs, unsigned *strength) {
     struct audience one = {.readers = reader, .count = 1};
     uint32_t features = 0;
@@ -87,7 +91,8 @@ static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, un
     if (err != OK) return err;
     /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
-    /* Earlier releases try no pre-shared key when they open a session. */
+    /* Use a pre-shared key only if the recipient announced FEATURE_STRENGTH: earlier releases do not try one when they decrypt a
+       session key. */
     if (announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_STRENGTH))
         *strength = slots_fill_one(engine, reader);
     else
@@ -158,7 +163,8 @@ enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 
 /* --- incoming sessions --- */
 
-/* Verifies a signed session that this node has not opened yet, and asks the key process to open it. */
+/* Verifies the signature on an encrypted session key that a peer has sent and this node has not seen before, and asks the key
+   process to decrypt it. */
 static enum err session_take(struct engine *engine, const uint8_t *node_id, const uint8_t *opening) {
     struct gossip_log_view log;
     struct sign_subject subject;
@@ -218,7 +224,8 @@ void say_session_again(struct engine *engine, const uint8_t node_id[static NODE_
     if (session) session->told = false;
 }
 
-/* After a restart of the key process, pending requests get no reply. Drops their sessions, so that the next message asks again. */
+/* Called after a restart of the key process, which will not answer earlier requests. Drops the sessions that wait for such an
+   answer, so that the next message makes the request again. */
 void say_key_restarted(struct engine *engine) {
     for (size_t i = 0; says_of(engine) && i < SAY_SESSIONS_MAX; i++) {
         struct say_session *session = &says_of(engine)->sessions[i];

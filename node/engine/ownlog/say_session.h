@@ -1,6 +1,7 @@
-/* say_session: seals the statements on a link (say.h) from engine to engine. The network process, which holds the link's keys, sees
-   which node answers but not the content. A session is a secret that one node has sealed to another, like an epoch, and signed. The
-   first statement on a link carries this *opening*. PROTOCOL.md 6.9 */
+/* say_session: encrypts the statements that are sent directly over a link (say.h), from engine to engine. So the network process,
+   which holds the link's keys, sees which node sends a statement but not its content. A session is a secret key that one node has
+   sealed to another, like an epoch's, and signed. The sealed and signed key is called the *opening*; the first statement on a link
+   carries it. PROTOCOL.md 6.9 */
 #ifndef NODE_SAY_SESSION_H
 #define NODE_SAY_SESSION_H
 
@@ -20,16 +21,22 @@ struct say_session {
     bool out;
     bool told; /* outgoing sessions: `opening` (the encrypted session key) was sent over the current link */
     uint32_t prekey_id;
-    unsigned strength;         /* outgoing sessions: the kinds of keys that protect the secret (gossip/records/strength.h) */
-    uint64_t created_ms, used; /* wall time of creation; counter value at the last use, for LRU eviction */
-    uint64_t serial;           /* distinguishes key process replies for different sessions in the same slot */
+    /* for an outgoing session: the kinds of keys (ML-KEM, pre-shared) with which the session key was encrypted
+       (gossip/records/strength.h) */
+    unsigned strength;
+    /* created_ms: wall time at which this session key was made. used: the value of a counter at the session's last use, so that the
+       least recently used session can be replaced */
+    uint64_t created_ms, used;
+    /* unique number of this session, so that a reply of the key process is not taken for a later session in the same slot */
+    uint64_t serial;
     uint8_t secret[EPOCH_SECRET_BYTES];
     uint8_t commitment[HASH_BYTES]; /* hash that identifies the session */
     uint8_t opening[EPOCH_HEAD_BYTES + EPOCH_SLOTS_MIN * EPOCH_SLOT_BYTES + SIGN_BYTES];
 };
 
-/* Encrypts `item` as direct message `number` to that node. ERR_BUSY: the session is being set up. ERR_DENIED: no session with that
-   node is protected by the kinds of keys in `needs`. ERR_NO_PREKEY and other errors: nothing can be encrypted for the node. */
+/* Encrypts `item` into `out` as message `number` for direct delivery to the node `node_id`, under a session key. ERR_BUSY: the
+   session is being set up. ERR_DENIED: no session with that node is protected by the kinds of keys in `needs`. ERR_NO_PREKEY and
+   other errors: nothing can be encrypted for the node. */
 enum err say_seal(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t number, struct bytes item,
                   unsigned needs, struct buf *out) MUST_USE;
 /* Decrypts a direct message from that node. ERR_BUSY: the session is being opened; retry the message after say_answered. Any other

@@ -31,13 +31,13 @@ unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader
     unsigned strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
     if (!preshared_held(engine, reader->agency_id, reader->node_id)) return strength;
     pair_mix(reader, preshared_with(engine, reader->agency_id));
-    /* The author's copy of the secret involves no key exchange, so the agency's own secret protects it as well as ML-KEM protects
-       the others. */
+    /* This node's own slot in an epoch involves no key exchange, so mixing in the agency's own secret makes it as strong as ML-KEM
+       makes other slots: report full strength. */
     return memcmp(reader->node_id, engine->node_id, NODE_ID_BYTES) == 0 ? STRENGTH_ALL : strength | STRENGTH_PRESHARED;
 }
 
-/* Sets each recipient's secrets. audience->slots becomes a hash of each recipient's kinds of keys and pre-shared key. It leaves out
-   the ML-KEM secrets, which change with every key rotation. */
+/* Sets the ML-KEM and pre-shared secrets of each recipient node. Also sets audience->slots to a hash over each recipient's kinds of
+   keys and its pre-shared key. The hash leaves out the ML-KEM secrets, because they change with every new prekey. */
 void slots_fill(const struct engine *engine, struct audience *audience) {
     uint8_t next[HASH_BYTES];
     audience->strength = STRENGTH_ALL;
@@ -115,7 +115,8 @@ void slots_used(struct engine *engine, const struct audience *audience) {
         partners &= strength_of(engine, &audience->readers[i]);
         any = true;
     }
-    /* If no partner is a recipient, a missing pre-shared key does not count as a weakness. */
+    /* Record the kinds of keys (ML-KEM, pre-shared) that do not protect this epoch only because one of this agency's own nodes
+       lacks them. If no partner is a recipient, only missing ML-KEM is recorded, not a missing pre-shared key. */
     slots_of(engine)->weakened |= (any ? partners : STRENGTH_ML_KEM) & ~audience->strength;
 }
 

@@ -1,9 +1,9 @@
 /* slots: an epoch's secret is encrypted once for each recipient node, in that node's *slot*. This module picks the keys for each
-   slot, and reports their *strength*: which of X25519, ML-KEM and a pre-shared key are used. Every epoch and every session of a
-   link gets its readers' secrets here, so the strength is that of the slots which are written. PROTOCOL.md 5.18
-
-   Meta key "secret/strength/SEQ": the strength of an epoch of this node, 1 byte. Earlier releases stored none; their epochs
-   have a slot that X25519 alone opens. A block has such a row if a recall has sealed its objects in another epoch too. */
+   slot, and reports their *strength*: which of X25519, ML-KEM and a pre-shared key are used. Every epoch and every session key for
+   direct messages gets its readers' secrets here, so the reported strength is that of the slots which are really written.
+   PROTOCOL.md 5.18 Meta key "secret/strength/SEQ": the strength of an epoch of this node, 1 byte. Earlier releases stored none;
+   their epochs have a slot that X25519 alone opens. A block has such a row too if, after a recall of some of its objects, the rest
+   were sealed again in another epoch. */
 #ifndef NODE_SLOTS_H
 #define NODE_SLOTS_H
 
@@ -16,22 +16,27 @@ struct store_batch;
 
 /* Which kinds of keys have protected the blocks of objects published since this node started. Zero-initialise. */
 struct slots {
-    /* for each combination of key kinds, the wall time of the last block it protected; 0: none */
+    /* for each combination of kinds of keys (STRENGTH_ bits, such as ML-KEM and pre-shared), the wall time at which a block was
+       last sealed with it; 0: never */
     uint64_t used_ms[STRENGTH_ALL + 1];
-    unsigned weakened; /* kinds of keys that an epoch lacked only because of this agency's own nodes */
+    /* kinds of keys (STRENGTH_ bits) that an epoch lacked only because one of this agency's own nodes did not have them */
+    unsigned weakened;
 };
 MODULE_STATE(slots);
 
-/* Switches each recipient to its node's newest short-lived key, if that includes an ML-KEM key. The recipient list may predate that
-   key. */
+/* Updates a list of recipient nodes, which may have been made before their newest prekeys arrived: each recipient is switched to
+   its newest prekey, provided that an ML-KEM key is known for that prekey. */
 void slots_renew(const struct engine *engine, struct audience *audience);
 /* Sets reader->pair_secret from the ML-KEM and pre-shared secrets now shared with that node. Returns the kinds of keys used, as
    STRENGTH_ bits. */
 unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader);
-/* Calls slots_fill_one for every recipient node, and sets audience->strength and audience->slots. */
+/* Sets the ML-KEM and pre-shared secrets of every recipient node (slots_fill_one). Also sets audience->strength, the kinds of keys
+   that protect all recipients, and audience->slots, a hash that changes when a recipient's kinds of keys or pre-shared key
+   change. */
 void slots_fill(const struct engine *engine, struct audience *audience);
-/* After slots_fill: do the recipients' keys (ML-KEM, pre-shared) meet what the policy file requires for these partners, and for
-   objects with these labels (bits of enum tlp)? Keys can change between the policy's decision and the block. */
+/* Do the recipients' keys (ML-KEM, pre-shared) meet what the policy file requires for these partners, and for objects with these
+   labels (bits of enum tlp)? Call it after slots_fill. The check is repeated here because keys can change between the policy's
+   decision and the sealing of the block. */
 bool slots_allowed(const struct engine *engine, const struct audience *audience, unsigned labels);
 /* If the recipients include several partners, takes out those that require a pre-shared key, because each gets an epoch of its own.
    Appends their ids to `apart`. Call it before audience_seal. */
@@ -44,8 +49,8 @@ void slots_used(struct engine *engine, const struct audience *audience);
 bool slots_weakest(struct engine *engine, unsigned *strength);
 
 void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength);
-/* Return the kinds of keys (STRENGTH_ bits) that protected one of this node's epochs, or the weakest epoch that has carried the
-   objects of one of its blocks. */
+/* slots_of_epoch returns the kinds of keys (STRENGTH_ bits) that protected one of this node's epochs. slots_of_block returns those
+   of the weakest epoch that has carried the objects of one of this node's blocks. */
 unsigned slots_of_epoch(struct engine *engine, uint64_t epoch);
 unsigned slots_of_block(struct engine *engine, uint64_t block);
 

@@ -4,8 +4,9 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/store/keys.h"
 
-/* Partners as witnesses: this node publishes a signed checkpoint of the ledger in its log, at most once an hour. If someone
-   restores yesterday's store to hide today's requests, the partners send that entry back. */
+/* Publishes a signed checkpoint of the ledger in this node's log, at most once an hour, so that partners serve as witnesses. If
+   someone restores yesterday's store to hide today's requests, the partners send the log entry with the checkpoint back, which
+   exposes the rollback. */
 
 void witness_work(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);

@@ -19,7 +19,7 @@ struct accounts {
     struct users users;
     bool unreadable; /* DIR/web.users is unreadable: it is neither used nor overwritten */
     struct session sessions[ACCOUNTS_SESSIONS_MAX];
-    uint64_t numbers; /* session numbers assigned so far */
+    uint64_t numbers; /* how many console sessions have been numbered so far; gives each new session its number */
     struct login_limits limits;
 };
 
@@ -41,7 +41,7 @@ static void file_read(struct engine *engine) {
 
 /* --- sessions on disk, by slot --- */
 
-/* Stores the session, or deletes it if its number is 0. */
+/* Saves a console session to the store, or deletes it from the store if the session has ended (its number is 0). */
 static void session_keep(struct engine *engine, struct session *session) {
     struct store_batch *batch = store_batch_new(engine->store);
     char key[STORE_META_KEY_BYTES_MAX + 1];
@@ -166,7 +166,8 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
     ledger_access(engine, client, command);
 }
 
-/* Returns a slot for a new session: the user's oldest if the user is at the limit, else a free slot, else the oldest session's. */
+/* Returns the slot for a new console session: that of the user's oldest session if the user has the most sessions allowed; else a
+   free slot; else that of the oldest session of any user. */
 static struct session *place_for(struct accounts *accounts, const char *user, uint64_t now_ms) {
     struct session *own = NULL, *oldest = &accounts->sessions[0], *open = NULL;
     size_t count = 0;

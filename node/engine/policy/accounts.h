@@ -23,33 +23,39 @@ struct engine;
 struct session {
     uint64_t number; /* the session's serial number; 0: free slot */
     uint8_t hash[HASH_BYTES];
-    uint8_t key[HASH_BYTES]; /* the user's key at login: a new passphrase ends the session, even if set at another node */
+    /* the user's passphrase key as it was at login; the session ends when the user's key differs, even if the new passphrase was
+       set at another node */
+    uint8_t key[HASH_BYTES];
     char user[FIELDS_NAME_BYTES_MAX + 1];
     char address[ACCOUNTS_ADDRESS_BYTES];
     uint64_t began_ms, asked_ms;
-    /* The fields from here on are not saved to the store. */
-    uint64_t kept_ms; /* the value of asked_ms that was last saved to disk */
+    /* The following fields of a console session are kept in memory only, not saved to the store. */
+    uint64_t kept_ms; /* the time of the session's last request (asked_ms) as it was last saved to disk */
     struct {
         const char *command;
         uint64_t at_ms;
-    } noted[ACCOUNTS_NOTED_MAX]; /* when the ledger last recorded a request for totals or lists */
+        /* for each console command that asks for totals or a list: when the ledger last recorded that command for this session,
+           so that repeating it soon needs no new ledger row */
+    } noted[ACCOUNTS_NOTED_MAX];
 };
 SCHEMA_FOR(session);
 
-struct accounts; /* opaque; get it with accounts_of(engine) */
+struct accounts; /* the console's users and their sessions; opaque, get it with accounts_of(engine) */
 
 enum err accounts_load(struct engine *engine) MUST_USE;
 void accounts_free(struct engine *engine);
 /* Returns the user whose session has this hash, sets the session's number, and extends the session. Null: expired or unknown. */
 const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], uint64_t *number);
 
-/* Records a user's request for totals or a list. Pages repeat such requests, so the ledger gets a row only for the first one in 15
-   minutes. `command` must be a literal. Does nothing for clients without a console session. */
+/* Records in the ledger that a console user asked for totals or a list. The console's pages repeat such requests, so only the first
+   one in 15 minutes gets a row. `command` must be a string literal. Does nothing for clients without a console session. */
 void accounts_look(struct engine *engine, struct client *client, const char *command);
 
 /* --- for the code that changes accounts: node/engine/admin/accounts_ask.h --- */
-struct users *accounts_users(struct engine *engine);      /* null: DIR/web.users cannot be read, and nobody is let in */
-struct session *accounts_sessions(struct engine *engine); /* returns an array of ACCOUNTS_SESSIONS_MAX slots */
+/* returns the console's users; null: DIR/web.users cannot be read, and nobody can log in */
+struct users *accounts_users(struct engine *engine);
+/* returns the table of console sessions, which has ACCOUNTS_SESSIONS_MAX slots */
+struct session *accounts_sessions(struct engine *engine);
 struct login_limits *accounts_limits(struct engine *engine);
 /* Has the session expired? Also true for a free slot. */
 bool accounts_session_over(const struct session *session, uint64_t now_ms);

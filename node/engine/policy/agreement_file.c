@@ -18,7 +18,7 @@ struct work {
     agreement_file_name *resolve;
     void *context;
     struct buf *out;
-    enum err err; /* result of writing to `out` */
+    enum err err; /* result of encoding the parsed agreement into `out` */
 };
 
 static bool time_read(struct yaml_tree *tree, const struct yaml_node *node, void *time_ms) {

@@ -15,7 +15,7 @@ static void known_free(struct agreement_known *known) {
     free(known);
 }
 
-/* Frees the agreement on an error. */
+/* Returns `err`. If that is an error, first frees the agreement and sets *known to null. */
 static enum err known_end(struct agreement_known **known, enum err err) {
     if (err != OK) {
         known_free(*known);
@@ -91,7 +91,8 @@ static enum err load_one(void *context, const char *key, struct bytes value) {
     return err == OK ? known_end(&known, list_add(context, known)) : err;
 }
 
-/* An unreadable agreement stops the start: ignoring it would allow sharing that it forbids. */
+/* Loads the stored agreements. An unreadable one keeps the node from starting, because ignoring it would allow sharing that it
+   forbids. */
 enum err agreements_load(struct engine *engine) { return meta_load(engine->store, META_AGREEMENT, load_one, engine); }
 
 /* --- signatures and terminations by the parties --- */
@@ -150,7 +151,8 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
     static struct policy_agreement facts[2][AGREEMENTS_OF_PAIR_MAX];
     uint64_t now_ms = engine_wall_ms(engine);
     size_t count = 0;
-    /* Lapsed agreements count only if no agreement is in force. */
+    /* Collect this agency's agreements with the other agency that are in force; only if there is none, collect the expired ones,
+       which block the sharing that they covered. */
     for (int over = 0; over <= 1 && count == 0; over++)
         for (size_t i = 0; i < agreements_of(engine)->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
             const struct agreement_known *known = agreements_of(engine)->list[i];

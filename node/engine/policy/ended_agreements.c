@@ -18,7 +18,8 @@ static bool policy_follows(const struct agreement *agreement) {
     return false;
 }
 
-/* Was the agreement terminated? After it has expired, only a termination by this agency counts, not one by a partner. */
+/* Was the agreement terminated, as opposed to merely expired? Once it has expired, a partner's termination is ignored, and only one
+   by this agency counts. */
 static bool ended(const struct engine *engine, const struct agreement_known *known) {
     const struct agreement_state *state = &known->state;
     if (state->ended_ms == 0) return false;

@@ -6,13 +6,13 @@
 
 #include "node/engine/policy/agreements.h"
 
-/* An agreement stores the setting `on_end: policy` as a pseudo-row with this key and value in its table of equivalent
-   classification levels. Versions that do not know the setting keep the row and ignore it. */
+/* An agreement stores the setting `on_end: policy` (after expiry, the policy file alone decides) as a pseudo-row with this key in
+   its table of equivalent classification levels. Releases that do not know the setting keep the row and ignore it. */
 #define AGREEMENT_ON_END        "comity:on-end"
 #define AGREEMENT_ON_END_POLICY "policy"
 
-/* At start-up. An expired agreement blocks the sharing that it covered, unless it expired before this node first ran a version with
-   that rule. Such older agreements are only reported, once. */
+/* Call at start-up. An expired agreement blocks the sharing that it covered, unless it expired before this node first ran a release
+   that has this rule. Such older agreements block nothing, and are only reported to the operator once. */
 enum err ended_agreements_load(struct engine *engine) MUST_USE;
 
 bool ended_agreements_has(const struct engine *engine, const struct agreement_known *known, uint64_t now_ms);

@@ -10,7 +10,8 @@
 
 #define PERMISSIONS_MAX 256
 
-enum { SLOT_READER, SLOT_AUTHOR }; /* indexes of the buffers for agreements with the recipient and with the author */
+/* indexes of two buffers: one for the agreements with the recipient, one for those with the object's author */
+enum { SLOT_READER, SLOT_AUTHOR };
 
 static void strength_fill(struct policy_facts *facts, struct engine *engine) {
     struct policy_reader *reader = &facts->reader;
@@ -49,7 +50,8 @@ void policy_context_author(struct policy_facts *facts, struct engine *engine, co
     facts->serial = ++serials;
     context->author_agreement_count = agreements_facts(engine, SLOT_AUTHOR, author_id, &context->author_agreements);
     if (facts->reader.exit != POLICY_RESHARE) return;
-    /* The author's permissions for this agency to pass objects on to the reader. Only the author can give them for its objects. */
+    /* Add the permissions that the author gave this agency to pass its objects on to the reader. Permissions from anybody else do
+       not count. */
     context->permissions = permissions;
     context->permission_count = permission_facts(engine, permissions, PERMISSIONS_MAX, NULL, author_id, facts->reader.agency_id);
 }

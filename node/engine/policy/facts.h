@@ -15,14 +15,16 @@ struct policy_facts {
     struct policy_reader reader;
     struct policy_context context;
     char keyless[SEALING_NAMES_BYTES]; /* storage for reader.keyless: names of nodes that lack a required key */
-    /* changes each time the facts are filled; a cached decision holds while this and the kind of object are the same */
+    /* a number that changes each time this struct of inputs to the policy is filled; a cached policy decision can be reused while
+       this number and the kind of object stay the same */
     uint64_t serial;
 };
 
 /* Gathers the policy's inputs about one reader for the output channel `exit`. With an agency's id (exits POLICY_PUBLISH and
-   POLICY_RESHARE): the agency's local name, its declarations in the policy file, its status in groups, and the agreements with it.
-   With null (all other exits): the facts of this agency, whose users those exits serve. The default is one named recipient; the
-   caller corrects that if needed. For a foreign object, policy_context_author adds the agreements with its author. */
+   POLICY_RESHARE), these are the agency's local name, its declarations in the policy file, its status in groups, and the agreements
+   with it. With null (all other exits), they are the facts of this agency, whose users those exits serve. The facts assume a single
+   recipient that the publisher named; the caller corrects that if needed. For another agency's object, policy_context_author adds
+   the agreements with its author. */
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id);
 
 /* Adds the agreements with the author of a foreign object and, for POLICY_RESHARE, that author's permissions. */

@@ -28,7 +28,8 @@ static group_owner owner_of(const char *label, struct bytes a, struct bytes b) {
     return get_be64(hash) | 1; /* set the low bit, because 0 means "no owner" */
 }
 
-/* Binary search: returns the index of the binding with hash `mark`, or the index at which to insert it. */
+/* Binary search among the bindings of names to groups: returns the index of the binding with hash `mark`, or the index at which to
+   insert it. */
 static size_t place_of(const struct group_names *names, uint64_t mark) {
     size_t low = 0, high = names->count;
     while (low < high) {
@@ -46,7 +47,7 @@ static struct group_meaning *row_find(struct group_names *names, uint64_t mark) 
     return at < names->count && names->rows[at].mark == mark ? &names->rows[at] : NULL;
 }
 
-/* Inserts a binding with hash `mark`. Returns null if there is no room. */
+/* Inserts a new binding of a name to a group, with hash `mark`. Returns null if there is no room. */
 static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
     size_t at = place_of(names, mark);
     if (names->count == GROUP_NAMES_MAX) return NULL;
@@ -59,7 +60,8 @@ static struct group_meaning *row_add(struct group_names *names, uint64_t mark) {
     return &names->rows[at];
 }
 
-/* Binds the name with hash `mark` to a group. With a null group, the name is reserved for the next group that has it. */
+/* Records which group a group name in a token, subscription or hook stands for; `mark` is a hash of the name and of that token,
+   subscription or hook. With a null group, the name will stand for the next group that gets it. */
 static void bind(struct engine *engine, uint64_t mark, const struct group_known *known) {
     struct group_names *names = &groups_of(engine)->names;
     char key[sizeof META_GROUP_NAME + MARK_DIGITS];
@@ -103,8 +105,10 @@ static const struct group_known *at_work(const struct engine *engine, struct byt
     return group_phase(found, engine_wall_ms(engine)) == ROSTER_OVER ? NULL : found;
 }
 
-/* Binds a group name to a group, unless it is already bound for this owner. `before`: the name may have been in use before bindings
-   were stored, so it is bound to the last group that had it, not to a later one. */
+/* Group names can be reused, so this records which group the name `text` stands for in one token, subscription or hook (`owner`),
+   unless that is recorded already. It is the active group of that name, or else the next group to get the name. `before` says that
+   the owner may date from a release that did not record this; then, if no active group has the name, the name stands for the ended
+   group that had it. */
 static void settle(struct engine *engine, group_owner owner, struct bytes text, bool before) {
     uint64_t mark = mark_of(owner, text);
     if (row_find(&groups_of(engine)->names, mark)) return;
@@ -130,8 +134,9 @@ group_owner group_owner_token(const uint8_t token_hash[static HASH_BYTES]) {
     return owner_of("comity-group-token", bytes_of(token_hash, HASH_BYTES), bytes_of(NULL, 0));
 }
 
-/* A subscription's id for name bindings. It includes the creation time, because a number may be reused after the last subscription
-   was removed. */
+/* Returns a subscription's id in the table that records which group each group name in a subscription, token or hook stands for.
+   The id includes the subscription's creation time, because a subscription's number may be reused after the last subscription was
+   removed. */
 group_owner group_owner_subscription(uint64_t number, uint64_t created_ms) {
     uint8_t which[16];
     put_be64(which, number);

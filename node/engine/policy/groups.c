@@ -64,7 +64,8 @@ enum roster_place group_standing(const struct engine *engine, const struct group
     const struct standing *standing = &known->membership.standing;
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
         return standing_admin(standing, agency_id) ? ROSTER_MEMBER : ROSTER_NEVER;
-    if (!membership_begun(&known->membership)) return ROSTER_NEVER; /* too few admins have confirmed the membership */
+    /* this agency is not a member of the hidden group yet: too few admins have confirmed its membership */
+    if (!membership_begun(&known->membership)) return ROSTER_NEVER;
     return standing->removed ? ROSTER_REMOVED : ROSTER_MEMBER;
 }
 
@@ -146,10 +147,14 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
 }
 
 struct group_row {
-    bool roster; /* true: `part` holds the encoded member list; false: only this agency's membership */
+    /* true: the stored record's field `part` holds the group's encoded member list; false: it holds only this agency's own
+       membership */
+    bool roster;
     uint8_t introducer[AGENCY_ID_BYTES], told[HASH_BYTES];
     bool over;
-    uint64_t purge_from; /* store position at which an interrupted purge restarts; this also covers late arrivals */
+    /* store position at which the removal of an ended group's objects restarts if it was interrupted; the range also covers objects
+       that arrived during the removal */
+    uint64_t purge_from;
     uint64_t pass_cursor, pass_old_until;
     struct bytes newcomers, part;
 };

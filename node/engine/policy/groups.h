@@ -30,8 +30,9 @@ struct group_known {
     uint8_t id[HASH_BYTES];
     uint8_t introducer[AGENCY_ID_BYTES]; /* the agency that first told this node about the group */
     struct group *group;                 /* the group's member list; null if this node does not know it */
-    /* What the admins told this agency about its membership; used when `group` is null. Otherwise it holds only a notice of the
-       group's end, if the admins sent one to us as a former member. */
+    /* What the admins of a hidden group told this agency about its own membership; used if this node does not know the member list
+       (`group` is null). If it does, this field holds only the notice of the group's end that the admins may have sent to this
+       agency as a former member. */
     struct membership membership;
     uint64_t left_ms;                        /* when this agency left, even if the admins do not know yet; 0: it has not left */
     uint8_t agreement_id[HASH_BYTES];        /* the sharing agreement linked to the group; zeros: none */
@@ -43,25 +44,41 @@ struct group_known {
     uint8_t told[HASH_BYTES];          /* hash of the last member list that this node, as one of its signers, sent to the members */
     bool over;                         /* this node has noticed that the group ended, and has begun to clean up */
     uint64_t purge_from, purge_cursor; /* start and current position of the scan that removes the group's objects; 0: no scan */
-    uint64_t purge_late;               /* store position of objects that arrived during the purge, checked afterwards; 0: none */
-    bool purged;                       /* the group's objects were purged once since start-up; later purges are not reported */
+    /* store position from which objects arrived while the ended group's objects were being removed; they are checked afterwards; 0:
+       none */
+    uint64_t purge_late;
+    /* the ended group's objects were already removed once since start-up; later removals are not reported to the operator */
+    bool purged;
     /* New members that still need this node's objects from before they joined. */
     uint8_t newcomers[GROUPS_NEWCOMERS_MAX][AGENCY_ID_BYTES];
     size_t newcomer_count;
-    uint64_t pass_cursor;    /* on an admin of a hidden group: objects before this position were forwarded to members */
-    uint64_t pass_old_until; /* when history is shared: objects before this position go only to members who joined later */
+    /* if this agency is an admin of a hidden group: members' objects before this store position have been forwarded to the other
+       members */
+    uint64_t pass_cursor;
+    /* used while this agency, as admin of a hidden group, forwards the group's earlier objects to new members: objects before this
+       store position go only to the members who joined after the object arrived here */
+    uint64_t pass_old_until;
     bool history_begun, history_over;
     uint64_t history_cursor, history_until; /* current and final store position of the scan that sends new members old objects */
-    bool history_apart;   /* some old objects are withheld from some new members, so each also needs its own scan */
-    size_t history_alone; /* 1-based index into `newcomers` of the member that the current scan serves; 0: all */
-    bool history_lacks[GROUPS_NEWCOMERS_MAX]; /* the current scan could not give this new member everything, for want of a key */
-    unsigned history_labels;                  /* the labels (bits of enum tlp) of the objects that waited for a key */
-    uint64_t history_look_ms; /* all remaining new members wait for a key, and are checked again then (monotonic); 0: they do not */
+    /* some of the group's old objects are withheld from some new members, so besides the common scan that sends old objects, each
+       new member needs a scan of its own */
+    bool history_apart;
+    /* the new member to which the current scan sends the group's old objects, as a 1-based index into `newcomers`; 0: all new
+       members */
+    size_t history_alone;
+    /* for each new member: the current scan could not send it all of the group's old objects, because it lacks a required key */
+    bool history_lacks[GROUPS_NEWCOMERS_MAX];
+    /* the labels (bits of enum tlp) of the group's old objects that could not be sent to new members because a required key was
+       missing */
+    unsigned history_labels;
+    /* if all new members that still need the group's old objects lack a required key: monotonic time at which to check them again;
+       otherwise 0 */
+    uint64_t history_look_ms;
 };
 
 /* A group's data besides its member list. Stored under "secret/group-more/" and 16 bytes of the id, unless it is all empty. */
 struct group_more {
-    struct bytes ending; /* the encoded `membership` with the admins' notice of the group's end */
+    struct bytes ending; /* the admins' notice that the group has ended, as an encoded struct membership */
     uint64_t left_ms;
     struct bytes agreed;
     struct bytes agreement, case_ref;
@@ -78,10 +95,11 @@ struct groups {
 };
 MODULE_STATE(groups);
 
-enum err groups_load(struct engine *engine) MUST_USE; /* call once the store is open */
+enum err groups_load(struct engine *engine) MUST_USE; /* loads the groups that this node knows; call once the store is open */
 void groups_free(struct engine *engine);
 
-/* These accessors also work for a group whose member list this node does not know. */
+/* This and the following functions return properties of a group, such as its name. They also work for a group whose member list
+   this node does not know. */
 const char *group_name(const struct group_known *known);
 enum tlp group_ceiling(const struct group_known *known);
 enum roster_phase group_phase(const struct group_known *known, uint64_t now_ms);
@@ -93,7 +111,7 @@ bool group_admin(const struct group_known *known, const uint8_t agency_id[static
 bool group_led(const struct engine *engine, const struct group_known *known); /* is this agency one of the group's admins? */
 
 /* Shown in reports instead of the name of a hidden group's member, since only the admins may know the members. group_conceals tells
-   when to use it: never for an admin, or for this agency. */
+   when to use it; the names of admins and of this agency are never concealed. */
 #define GROUP_MEMBER_NAMELESS "(a member of the group)"
 bool group_hidden(const struct group_known *known);
 bool group_conceals(const struct engine *engine, const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
@@ -107,14 +125,15 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
 
 /* When the agency agreed to join the group; 0: it has not, or this node does not know. */
 uint64_t group_agreed_ms(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Adds a group's state to a batch, under the group's key. */
+/* Adds the writing of a group's state to the store batch, under the group's store key. */
 enum err group_keep(struct store_batch *batch, const struct group_known *known) MUST_USE;
 void group_keep_now(struct engine *engine, const struct group_known *known); /* saves the group's state in a commit of its own */
 /* Adds a group to this node's known groups. ERR_LIMIT: there are too many. */
 enum err groups_add(struct engine *engine, struct group_known *known) MUST_USE;
 void group_known_free(struct group_known *known);
 
-/* Facts for policy_decide about one reader: every known group, with the agency's status in it. Borrowed until the next call. */
+/* Sets *out to the list of all known groups, each with the status that the reading agency `agency_id` has in it, as input for
+   policy_decide. Returns their number. The list is valid until the next call. */
 size_t groups_facts(struct engine *engine, enum policy_exit exit, const uint8_t agency_id[static AGENCY_ID_BYTES],
                     const struct policy_group **out);
 /* Had the author been removed from this group when its object arrived? Such an object is never shown. */
@@ -124,7 +143,7 @@ bool groups_shut_out(const struct engine *engine, struct bytes group_id, const u
    `scratch` holds the result. An item that cannot be marked is returned unchanged, and is then refused as malformed. */
 struct bytes groups_mark(const struct engine *engine, const uint8_t *group_id, struct bytes encoded, struct buf *scratch);
 
-/* group_tell.c: messages to other agencies */
+/* The following functions are in group_tell.c; they handle the messages about a group that agencies exchange. */
 /* Sends a version of the member list that this node has just signed: to the admins while signatures are missing, to all members
    once it is in force. `before` is the preceding list. Does nothing if there is nothing new to send. */
 enum err group_tell(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before,
@@ -135,7 +154,8 @@ statement_handler group_hear;
 bool group_belongs(const struct engine *engine, const struct group_known *known);
 /* Callback for exporting the groups' state to the other nodes of this agency. They merge it with group_copy_take. */
 struct copy_visitor {
-    /* `essence` is the part of the exported `value` that is equal on all nodes of the agency. */
+    /* Called with each group's exported state, `value`. `essence` is the part of that state that is equal at all nodes of the
+       agency. */
     void (*visit)(void *context, struct bytes value, struct bytes essence);
     void *context;
 };
@@ -146,24 +166,26 @@ enum err group_copy_take(struct engine *engine, struct store_batch *batch, struc
 void group_changed(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before);
 /* group_purge.c: continues to remove the objects of groups that were closed or have expired. */
 void groups_pump(struct engine *engine);
-/* Call while a received item is being stored. An item of an ended group is removed again. */
+/* Call while a received item is being stored. If the item belongs to a group that has ended, its removal is scheduled. */
 void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 
-/* group_history.c: a group's earlier objects, for newcomers */
+/* Queues a new member of the group to be sent the group's earlier objects (group_history.c). */
 void group_history_add(struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 void group_history_free(struct engine *engine);
-/* restarts the sending of old objects for this group; null: any */
+/* restarts the sending of a group's earlier objects to its new members; `known` null: whichever group is being sent */
 void group_history_again(struct engine *engine, const struct group_known *known);
-/* sends new members more old objects; false: nothing to do */
+/* sends the next of a group's earlier objects to its new members; false: nothing to do */
 bool group_history_pump(struct engine *engine);
 
 /* group_pass.c: in hidden groups, the admins forward members' contributions to the other members */
-bool group_pass_pump(struct engine *engine); /* forwards more objects in hidden groups; false: nothing to do now */
+/* at an admin of a hidden group: forwards the next objects that members contributed to the other members; false: nothing to do
+   now */
+bool group_pass_pump(struct engine *engine);
 /* May agency `via` pass objects of the group on to this node's agency without a further permission? */
 bool groups_passes(const struct engine *engine, struct bytes group_id, const uint8_t via[static AGENCY_ID_BYTES]);
 /* Selects in `marked` the page's items that belong to the group, including re-shared ones. False: there are none. */
 bool group_page_marks(const struct page *page, const uint8_t group_id[static HASH_BYTES], struct recall *marked);
 
-/* group_ask.c, group_link.c, group_reply.c: FRAME_ASK_GROUP */
+/* Requests about groups (FRAME_ASK_GROUP) are handled in group_ask.c, group_link.c and group_reply.c. */
 
 #endif

@@ -18,8 +18,8 @@ bool lifetime_over(const struct item *item, uint64_t now_ms) {
     return end_ms != 0 && end_ms <= now_ms;
 }
 
-/* Retention limits do not apply to control messages, which are kept as long as they are needed. They do apply to forwarded
-   objects. */
+/* Returns when an item that arrived at `arrived_ms` reaches the policy's retention limit for its label; 0: never. The limit does
+   not apply to statements, which are kept as long as they are needed, except for statements that carry a re-shared object. */
 uint64_t lifetime_label_end_ms(const struct engine *engine, uint64_t arrived_ms, const struct item *item) {
     uint64_t most_ms = item->tlp <= TLP_RED ? engine->policy.labels[item->tlp].retention_max_ms : 0;
     if (most_ms == 0 || (statement_is(item->type) && !bytes_equal_text(item->type, SHARE_TYPE))) return 0;

@@ -21,7 +21,7 @@ size_t permission_facts(const struct engine *engine, struct policy_permission *o
         if (memcmp(row.head.other, author, AGENCY_ID_BYTES) != 0 || memcmp(row.permit.reader, reader, AGENCY_ID_BYTES) != 0)
             continue;
         if (leaf && memcmp(row.permit.leaf, leaf, HASH_BYTES) != 0) continue;
-        /* Mark it as verified: the permission came in its author's own log, whose signatures are checked before it is read. */
+        /* Mark the permission as verified: it came in its author's own log, whose signatures are checked before it is read. */
         out[count] = (struct policy_permission){
             .object_id = row.permit.object_id, .handling = row.permit.codes, .until_ms = row.permit.until_ms, .verified = true};
         memcpy(out[count++].to, row.permit.reader, AGENCY_ID_BYTES);

@@ -17,10 +17,12 @@ enum permission_state {
 
 /* One stored permission to forward an object. Its pointers refer to the stored row's bytes. */
 struct permission_row {
-    struct topic_head head; /* head.of_us is set if the object is ours and another agency asks to forward it */
+    /* the other agency and the permission's state; head.of_us is set if the object is this agency's, and the other agency asks to
+       pass it on */
+    struct topic_head head;
     struct permit
-        /* The permission's terms. Its node, number and index are zero if only the object's hash (leaf) is known. Its reason is that
-           of the request or of the denial. */
+        /* The permission's terms. The fields that locate the object (node, entry number and index) are zero if only the object's
+           hash (leaf) is known. The reason is the one given in the request for permission, or in its denial. */
         permit;
 };
 SCHEMA_FOR(permission_row);

@@ -9,7 +9,7 @@
 
 /* The policy file's authorities and agencies: the accepted classification levels, and the declarations about each agency. */
 
-/* Writes rows that begin with their name: as a map by name in YAML, as a list in JSON. */
+/* Writes an array of structs whose first member is a name: as a map keyed by name if `yaml` is set, otherwise as a JSON list. */
 static void named_write(struct json_out *json, const struct yaml_table *table, const void *rows, size_t size, size_t count,
                         bool yaml) {
     if (yaml)
@@ -34,7 +34,8 @@ static void named_write(struct json_out *json, const struct yaml_table *table, c
 
 /* --- authorities --- */
 
-/* The levels of a built-in authority, lowest first, ended by null. Returns null for any other authority. */
+/* Returns the classification levels of a built-in classification authority, lowest first, in an array that ends with null. Returns
+   null for any other authority. */
 static const char *const *levels_known(const char *authority) {
     static const struct {
         const char *name, *levels[6];
@@ -80,7 +81,7 @@ static YAML_TABLE(authority_table, policy_authority, "setting of an authority", 
                       NAMES("caveats", caveats),
                   });
 
-/* Reads an authority: either its levels alone, or a map that contains them. */
+/* Reads one classification authority from the policy file: either just the list of its levels, or a map that contains that list. */
 bool policy_authority_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_settings *settings = record;
     struct policy_authority *authority = &settings->authorities[settings->authority_count];
@@ -100,7 +101,7 @@ void policy_authorities_write(struct json_out *json, const void *record, bool ya
 
 /* --- agencies --- */
 
-/* Finds or adds the agency of that name. */
+/* Finds the agency of that name in the policy settings being parsed, or adds it to them. */
 static bool agency_get(struct yaml_tree *tree, const struct yaml_node *place, const char *name, struct policy_agency **out) {
     struct policy_settings *settings = tree->context;
     for (size_t i = 0; i < settings->agency_count; i++) {
@@ -221,8 +222,8 @@ void policy_communities_write(struct json_out *json, const void *record, bool ya
 
 /* --- introductions --- */
 
-/* Reads "2 of [cert.a, cert.b]". Inside a YAML map in braces the brackets and commas would end the value, so policy_file.c has
-   rewritten it as "2 of (cert.a; cert.b)". */
+/* Reads a quorum of agencies, such as "2 of [cert.a, cert.b]". Inside a YAML map in braces the brackets and commas would end the
+   value, so policy_file.c has rewritten it as "2 of (cert.a; cert.b)". */
 static bool quorum_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_introductions *out = record;
     struct policy_names *by = &out->by;

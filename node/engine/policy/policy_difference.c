@@ -10,7 +10,8 @@
 #define DEPTH_MAX 4
 #define INDENT    2
 
-/* Appends one line for each setting, with the keys above it in front: "exits: taxii: {...}". False: the file is invalid. */
+/* Appends one line for each setting of the policy file, prefixed with the keys of its enclosing sections: "exits: taxii: {...}".
+   False: the file is invalid. */
 static bool lines_put(struct buf *out, struct bytes file) {
     struct policy_settings *settings = policy_text_parse(file);
     struct bytes keys[DEPTH_MAX] = {0};

@@ -4,8 +4,8 @@
 
 #include "crypto/bytes.h"
 
-/* Appends the lines of `comity policy show` that the change adds and removes, on one line: "+ min_sources: 1; - min_sources: 2". An
-   empty text stands for the defaults. */
+/* Appends, joined into one line, the lines of `comity policy show` that the change from `before` to `after` adds and removes: "+
+   min_sources: 1; - min_sources: 2". An empty `before` or `after` stands for the default policy. */
 void policy_difference(struct buf *out, struct bytes before, struct bytes after);
 
 #endif

@@ -102,7 +102,8 @@ const struct policy_errors *policy_errors_of(const struct policy_settings *setti
     return settings->errors.given ? &settings->errors : &errors_defaults;
 }
 
-/* Kinds of observables that share one half-life setting in the file, such as IPv4 and IPv6, get the same value here. */
+/* Some kinds of observables, such as IPv4 and IPv6, share one setting for the half-life of their score in the policy file. Copies
+   that setting to each of these kinds. */
 static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     unsigned *days = ((struct policy_score *)record)->half_life_days;
     (void)tree;
@@ -172,7 +173,8 @@ static bool refuse_read(struct yaml_tree *tree, const struct yaml_node *node, vo
     return lists_read(tree, node, record, true);
 }
 
-/* Reads the warninglists that only flag values. "all" is allowed here, but not for refusing: some lists contain known attackers. */
+/* Reads the warninglists whose values are only flagged for review, not refused. "all" is allowed here, but not among the lists that
+   refuse values, because some lists contain known attackers. */
 static bool flag_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_warninglists *lists = record;
     lists->all = node->kind == YAML_VALUE && strcmp(node->text, "all") == 0;
@@ -221,7 +223,8 @@ static const char *identity_problem(const char *text) {
                : "this is not the id of a STIX identity or MISP organisation";
 }
 
-/* Reads the name of the source that a token or identity belongs to. */
+/* Reads one entry of the policy setting `own_sources`: the name of a token or identity, and where it finds its values by itself,
+   such as "our DNS sinkhole". It may then publish values that this node also holds under a stricter label. */
 static bool source_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct policy_settings *settings = record;
     struct policy_names *names = &settings->own_sources, *texts = &settings->own_source_texts;
@@ -268,7 +271,8 @@ static bool settings_whole(struct yaml_tree *tree, const struct yaml_node *root,
     return purposes_known(tree, root, settings);
 }
 
-/* Sections are read in this order, whatever their order in the file, because accreditations name levels of authorities. */
+/* The sections of the policy file. They are read in this order, whatever their order in the file, because agencies' accreditations
+   refer to the classification levels that `authorities` defines. */
 YAML_TABLE(
     policy_table, policy_settings, "section", settings_whole,
     {
@@ -298,8 +302,8 @@ YAML_TABLE(
         TABLE("source_errors", errors, errors_table, .said_at = offsetof(record, errors.given), .defaults = &errors_defaults),
     });
 
-/* Masks the list in "{accept: 2 of [a, b]}": inside braces, YAML ends a plain value at a bracket or comma. Replacing single
-   characters keeps line and column numbers correct. `text` is zero-terminated. */
+/* Rewrites the list in "{accept: 2 of [a, b]}" as "(a; b)" before parsing, because inside braces YAML ends a plain value at a
+   bracket or comma. Only single characters are replaced, so line and column numbers stay correct. `text` is zero-terminated. */
 static void quorum_mask(char *text) {
     while ((text = strstr(text, "accept: ")) != NULL) {
         text += strlen("accept: ");

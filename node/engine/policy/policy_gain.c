@@ -7,9 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Calls `rule`, which undoes a widening of one setting, on that member of the structs `now`, `before` and `after`. */
+/* Calls the function `rule` on one policy setting (`member`), to undo in the current policy `now` whatever the change from `before`
+   to `after` newly permitted. */
 #define BACK(rule, member) rule(&now->member, &before->member, &after->member)
-/* Resets a setting to `before` if it was changed. For settings whose values are neither wider nor narrower than each other. */
+/* Undoes a change of one setting: resets it to its value in `before` if `after` differs. For settings whose values cannot be ranked
+   as more or less permissive. */
 #define RESTORE(member) restore(&now->member, &before->member, &after->member, sizeof now->member)
 
 /* --- rules for single settings --- */
@@ -26,7 +28,8 @@ static void requirement(bool *now, const bool *before, const bool *after) {
     if (*before && !*after) *now = true;
 }
 
-/* Returns `now`, lowered to `before` if the change from `before` to `after` raised this upper limit. 0 means no limit. */
+/* Undoes the raising of an upper limit: returns the current limit `now`, lowered to `before` if the policy change from `before` to
+   `after` raised the limit. 0 means no limit. */
 static uint64_t limit_of(uint64_t now, uint64_t before, uint64_t after) {
     const bool raised = before != 0 && (after == 0 || after > before);
     return raised && (now == 0 || now > before) ? before : now;
@@ -48,7 +51,8 @@ static void minimum(unsigned *now, const unsigned *before, const unsigned *after
 
 static bool has(const struct policy_names *names, const char *name) { return policy_names_has(names, bytes_of_text(name)); }
 
-/* For a list in which each name permits something: removes the names that the change added. A null `after` contains every name. */
+/* Undoes the widening of a policy list in which each name permits something: removes from the current list `now` the names that a
+   change from `before` to `after` added. A null `after` stands for a list of all names. */
 static void permissions(struct policy_names *now, const struct policy_names *before, const struct policy_names *after) {
     size_t kept = 0;
     for (size_t i = 0; i < now->count; i++)
@@ -57,7 +61,8 @@ static void permissions(struct policy_names *now, const struct policy_names *bef
     now->count = kept;
 }
 
-/* For a list in which each name requires something: restores the names that the change removed. */
+/* For a list in which each name requires something: puts back into `now` the names that the policy change from `before` to `after`
+   removed. */
 static void requirements(struct policy_names *now, const struct policy_names *before, const struct policy_names *after) {
     for (size_t i = 0; i < before->count && now->count < POLICY_NAMES_MAX; i++)
         if (!has(after, before->names[i]) && !has(now, before->names[i]))
@@ -155,7 +160,8 @@ static const struct policy_agency *declared(const struct policy_settings *settin
 
 static enum err agencies_back(struct policy_settings *now, const struct policy_settings *before,
                               const struct policy_settings *after) {
-    /* Deleting an agency's section also deleted its limits, so bring deleted sections back. */
+    /* If the policy change deleted an agency's section, it also lifted the limits on that agency, so add the section to the current
+       policy again. */
     for (size_t i = 0; i < before->agency_count; i++) {
         const char *name = before->agencies[i].name;
         if (policy_settings_agency(now, name) || policy_settings_agency(after, name)) continue;
@@ -169,7 +175,8 @@ static enum err agencies_back(struct policy_settings *now, const struct policy_s
         struct policy_agency *agency = &now->agencies[i];
         const struct policy_agency *earlier = declared(before, agency->name);
         struct policy_agency changed = *declared(after, agency->name);
-        /* Without communities TLP:GREEN goes to everybody, so a first list of communities restricts. */
+        /* If the earlier policy had no communities, TLP:GREEN went to everybody. Adding the first communities then only restricted
+           sharing, so do not undo it. */
         if (!before->green_to_communities) changed.community = earlier->community;
         if (!after->green_to_communities && !now->green_to_communities) agency->community = earlier->community;
         agency_back(after, agency, earlier, &changed);
@@ -187,8 +194,8 @@ static void introductions_back(struct policy_introductions *now, const struct po
     if (before->accept == 0 || now->accept > now->by.count) *now = (struct policy_introductions){.label_max = now->label_max};
 }
 
-/* Undoes changes to the classification authorities. A removal stays, because it restricts: the authority's levels are then
-   refused. */
+/* Undoes a policy change to the classification authorities. The removal of an authority is not undone, because it only restricts:
+   objects with that authority's levels are then refused. */
 static void authorities_back(struct policy_settings *now, const struct policy_settings *before,
                              const struct policy_settings *after) {
     size_t kept = 0;

@@ -1,4 +1,5 @@
-/* policy_gain: undoes what one change of the policy file permitted, and keeps what it restricted. No I/O. */
+/* policy_gain: undoes everything that one change of the policy file newly permitted, but keeps the restrictions that the change
+   added. No I/O. */
 #ifndef NODE_POLICY_GAIN_H
 #define NODE_POLICY_GAIN_H
 
@@ -9,9 +10,9 @@
 enum err policy_take_back(struct policy_settings *now, const struct policy_settings *before,
                           const struct policy_settings *after) MUST_USE;
 
-/* Applies policy_take_back to the texts of three policy files; an empty text stands for the defaults. Appends `now` or `before`
-   unchanged if the result has the same settings, and otherwise a file without comments. Appends `before` if a file cannot be
-   parsed. */
+/* Undoes what the policy change from `before` to `after` permitted (policy_take_back), working on the texts of the three policy
+   files; an empty text stands for the defaults. Appends the resulting file to `out`: the text of `now` or `before` if it has the
+   same settings as the result, otherwise a new file without comments. Appends `before` if a file cannot be parsed. */
 void policy_file_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after);
 
 /* Parses the text of a policy file; an empty text gives the defaults. Null: it is invalid. Release the result with

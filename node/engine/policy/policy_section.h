@@ -1,5 +1,5 @@
-/* policy_section: internal to policy_file: the tables of the policy file's sections. Their readers find the settings in
-   tree->context. */
+/* policy_section: the tables that describe the sections of the policy file; internal to policy_file.c. The functions that read a
+   section find the struct policy_settings in tree->context. */
 #ifndef NODE_POLICY_SECTION_H
 #define NODE_POLICY_SECTION_H
 

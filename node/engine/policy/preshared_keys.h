@@ -15,7 +15,8 @@ struct engine;
 /* The keys pre-shared with one agency. Contains only byte arrays, so that it has the layout of its stored row. */
 struct preshared_key {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    /* this node's id when it told the agency that it holds the key; a restored node has another id */
+    /* the id that this node had when it told the agency that it holds the pre-shared key; a restored node has another id, and so
+       tells the agency again */
     uint8_t told_as[NODE_ID_BYTES];
     uint8_t keys[1 + PRESHARED_FORMER][PRESHARED_BYTES];
 };

@@ -94,7 +94,8 @@ void principal_of_process(struct engine *engine, struct client *client) {
     struct principal *principal = &client->principal;
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;
-    /* Acting for itself, the live process may read only what its PUB socket, which has no known clients, may show. */
+    /* When it acts for no particular client, the live process may read only the labels that are allowed on its PUB socket, whose
+       subscribers are unknown. */
     principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : rights_labels(engine->settings.live_pub_max);
     principal->exits = 1u << POLICY_LIVE;
     principal->scope.any = true;
@@ -172,7 +173,8 @@ static void reader_take(struct principal *out, enum principal_role role, struct 
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct principals *principals = known(engine);
     struct principal *out = &client->principal;
-    ledger_access_end(engine, client); /* the queries so far belong to the previous principal */
+    /* write the ledger row for the queries so far, because they belong to the previous principal */
+    ledger_access_end(engine, client);
     *out = (struct principal){0};
     if (!principals) return;
     if (frame->body.size == 0) {
@@ -199,7 +201,7 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
 bool principal_sights(const struct engine *engine, const struct client *client) {
     if (client->principal.role != BY_TOKEN || !principals_of(engine)) return false;
     const struct token *token = tokens_of_name(&principals_of(engine)->tokens, bytes_of_text(client->principal.name));
-    /* Two nodes may each have issued a token of one name. */
+    /* Compare the token's hash too, because two nodes may each have issued a token with the same name. */
     return token && token->sightings && group_owner_token(token->hash) == client->principal.group_names;
 }
 
@@ -220,7 +222,8 @@ bool principal_takes(const struct engine *engine, const struct client *client, s
            bytes_equal(own, bytes_of(name.data + prefix, name.size - prefix));
 }
 
-/* Checks "group:ID" with a whole id: the web process names this recipient for a POST to a group's collection. */
+/* True if the recipient `name` is "group:" followed by the whole id of a group in `scope`. The web process names such a recipient
+   for a TAXII POST to a group's collection. */
 static bool group_reached(const struct scope *scope, struct bytes name) {
     uint8_t id[HASH_BYTES];
     size_t prefix = sizeof GROUP_PREFIX - 1;
@@ -235,7 +238,8 @@ static bool listed(struct bytes list, struct bytes name) {
     return false;
 }
 
-/* Returns the token that authenticated this principal. One name may have a token from each node of the agency. */
+/* Returns the token that authenticated this principal. The token's name alone is not unique: each node of the agency may have
+   issued a token of that name. */
 static const struct token *token_named(const struct tokens *tokens, const struct principal *principal) {
     for (size_t i = 0; i < tokens->count; i++)
         if (bytes_equal_text(tokens->items[i].name, principal->name) &&

@@ -15,8 +15,8 @@ struct frame;
 struct principals;
 
 void principals_free(struct engine *engine);
-/* Reloads DIR/web.tokens. `told` receives a copy for the web process in which each token's hash is replaced by an identifier that
-   grants no access (token_mark). An unreadable file permits nobody. */
+/* Reloads the access tokens from DIR/web.tokens. `told` receives a copy of the tokens for the web process, in which each token's
+   hash is replaced by an identifier that grants no access (token_mark). If the file cannot be read, no token is accepted. */
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
 /* Called when the parent starts a hook process: takes the hooks' rights from these settings
@@ -25,7 +25,8 @@ void principals_hooks(struct engine *engine, struct bytes settings);
 
 /* Sets the client's principal to the process at the other end of the connection. */
 void principal_of_process(struct engine *engine, struct client *client);
-/* FRAME_ASK_AS: sets the principal for the following requests. An unknown or removed principal may make no request. */
+/* Handles FRAME_ASK_AS, by which a process names the principal for whom it makes its following requests. An unknown or removed
+   principal may make no request. */
 void principal_ask(struct engine *engine, struct client *client, const struct frame *frame);
 
 /* May the client fetch from the subscription `name`, which delivers through the output channel `exit`? */
@@ -33,7 +34,7 @@ bool principal_takes(const struct engine *engine, const struct client *client, s
 /* May the principal publish to these recipients with labels up to `tlp`? Returns null if so, else the reason. */
 const char *principal_sends(const struct engine *engine, const struct client *client, bool to_all, const struct bytes *names,
                             size_t count, enum tlp tlp);
-/* May the principal see this item of this node, and therefore recall it? */
+/* May the principal see this item, which this node published? Only then may the principal recall it. */
 struct item;
 bool principal_sees(const struct principal *principal, const struct item *item);
 

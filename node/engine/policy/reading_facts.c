@@ -12,7 +12,7 @@ const struct policy_facts *reading_facts(struct engine *engine, const struct pol
     if (!reading_facts_needed(marks) || memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0) return facts;
     reading = *facts;
     if (marks->level_count > 0) policy_context_author(&reading, engine, author);
-    /* The permission is for this agency alone: it does not cover an output channel that is open to the public. */
+    /* The author's permission is for this agency alone, so do not apply it to an output channel that is open to the public. */
     if (!grant || facts->context.settings->exits[exit].world) return &reading;
     permission = (struct policy_permission){.object_id = grant->object_id, .handling = grant->codes, .verified = true};
     memcpy(permission.to, reading.reader.agency_id, AGENCY_ID_BYTES);

@@ -1,6 +1,6 @@
-/* reading_facts: facts that let this agency read a foreign object, in addition to its own declarations: levels that are equivalent
-   under an agreement with the author, and the author's permission under which the object was passed on. So an object that was
-   accepted for sending can be read on arrival. */
+/* reading_facts: the facts, beyond this agency's own declarations in the policy file, that let it read another agency's object:
+   classification levels that are equivalent under an agreement with the author, and the author's permission under which the object
+   was passed on. With these facts, an object that the sender's policy allowed can also be read on arrival. */
 #ifndef NODE_READING_FACTS_H
 #define NODE_READING_FACTS_H
 

@@ -29,7 +29,8 @@ unsigned sealing_node(const struct engine *engine, const uint8_t agency_id[stati
            (preshared_held(engine, agency_id, node_id) ? STRENGTH_PRESHARED : 0);
 }
 
-/* Lists the agency's nodes that a new epoch would be encrypted for. If none can be now, lists those that may be once it is back. */
+/* Lists the agency's nodes that a new epoch would be encrypted for. If nothing can be encrypted for the agency now, lists instead
+   its unrevoked nodes that have a prekey. */
 static size_t nodes_find(struct engine *engine, const uint8_t *agency_id, uint8_t out[static AGENCY_NODES_MAX][NODE_ID_BYTES]) {
     struct audience audience = {0};
     size_t index = 0;

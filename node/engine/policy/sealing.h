@@ -9,7 +9,7 @@
 #include "node/engine/runtime/state.h"
 
 #define SEALING_NAMES_BYTES 120
-/* The rules of the policy that refuse only as long as a key is missing. */
+/* Names of the policy rules whose refusal is temporary: it lasts only until a recipient has the required key. */
 #define SEALING_RULE_ML_KEM    "keys.ml-kem"
 #define SEALING_RULE_PRESHARED "keys.pre-shared"
 
@@ -41,15 +41,17 @@ bool sealing_weak_nodes(struct engine *engine, const uint8_t agency_id[static AG
 /* Does the policy file require a pre-shared key for this partner? Given this node's own agency: does it require one for any
    partner? */
 bool sealing_needs_key(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* True while a pre-shared key is required for the agency and an epoch for it would lack that key. */
+/* True while the policy requires a pre-shared key for the agency, and an epoch sealed to that agency now would not be protected by
+   such a key. */
 bool sealing_awaits_key(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* True while the policy file requires ML-KEM for this partner, or for one of these labels (bits of enum tlp), and a node of the
    partner has no ML-KEM key. */
 bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned labels);
 /* Does the policy file mention `pre_shared_key`? Earlier releases refuse such a file. */
 bool sealing_policy_is_new(const struct policy_settings *settings);
-/* Returns the kinds of keys that every node of the agency is expected to use: ML-KEM, and the pre-shared key once one of its nodes
-   has proved that it holds it. The agency's own secret counts only if there is a key with some partner. */
+/* Returns the kinds of keys (STRENGTH_ bits) that every node of the given agency is expected to use: always ML-KEM, and also a
+   pre-shared key once one of that agency's nodes has proved that it holds the key. The secret that this agency's own nodes share
+   counts as such a key only if this agency has a pre-shared key with some partner. */
 unsigned sealing_expected(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

@@ -19,7 +19,8 @@ static struct secrecy of_marks(struct engine *engine, const struct item *item, c
     if (!policy_object_of(&object, &marks, item)) return secrecy_unknown();
     if (marks.group.size == HASH_BYTES) memcpy(secrecy.group_id, marks.group.data, HASH_BYTES);
     object.foreign = memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    object.valid_until_ms = 0; /* ignore expiry: data about an object, such as the record of its end, outlives it */
+    /* ignore the object's expiry: data derived from it, such as the record that it ended, must still be shown afterwards */
+    object.valid_until_ms = 0;
     for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
         policy_context_fill(&facts, engine, exits[i], NULL);
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);

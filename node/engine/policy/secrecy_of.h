@@ -10,8 +10,9 @@
 
 struct engine;
 
-/* Returns the access restrictions of an object or message by this author; a forwarded object has those of the original. `grant`:
-   the author's permission under which it was passed on to this agency; null: none. Reads no page. */
+/* Returns the access restrictions of an object or statement by this author. For an object that a reader re-shared, they are those
+   of the original object. `grant`: the author's permission under which the object was re-shared to this agency; null: none. Reads
+   no page of the store. */
 struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES],
                                const struct permit *grant);
 

@@ -1,5 +1,5 @@
-/* suspended: the partners that get no new objects, because a node that was stolen pinned them. They keep their links, and still
-   receive revocations and recalls. node/engine/sharing/suspensions.c keeps this list current. */
+/* suspended: the partners that get no new objects, because they were pinned by a node that was stolen. They keep their links, and
+   still receive revocations and recalls. node/engine/sharing/suspensions.c keeps this list current. */
 #ifndef NODE_SUSPENDED_H
 #define NODE_SUSPENDED_H
 

@@ -18,7 +18,7 @@
 
 /* --- at the first start with a new key --- */
 
-/* The first sequence number at which the old log has two entries; 0: no fork is known. */
+/* Returns the first sequence number at which the log of this node's earlier key has two different entries; 0: no fork is known. */
 static uint64_t fork_seq(struct engine *engine, const uint8_t *old_node) {
     char name[STORE_META_KEY_BYTES_MAX + 1] = META_FORK;
     struct buf proof = {0};
@@ -79,15 +79,17 @@ enum err forked_keep(struct engine *engine, const uint8_t old_node[static NODE_I
 
 struct work {
     struct engine *engine;
-    struct publication publication; /* the items collected for the current readers */
+    struct publication publication; /* collects the items to publish again that have the same readers as the current block */
     struct buf readers;
-    struct store_batch *done; /* batch that deletes the finished rows; null: only list, publish nothing */
+    /* batch that deletes the stored records of the blocks that were published again; null: only list the objects, and publish
+       nothing */
+    struct store_batch *done;
     struct buf ids, agencies;
     uint64_t count, listed, agency_count;
     enum err err;
 };
 
-/* Reads the object at this cursor. False: it is a control message, was recalled, or has expired. */
+/* Reads the object at this cursor, to publish it again. False: the item is a statement, was recalled, or has expired. */
 static bool object_at(struct engine *engine, uint64_t cursor, struct item *item, struct bytes *encoded) {
     struct page_head head;
     return store_item(engine->store, cursor, &head, item, encoded) == OK && encoded->size > 0 && !statement_is(item->type) &&
@@ -98,7 +100,8 @@ static void record_put(struct work *work) {
     if (work->publication.box_items > 0 && work->err == OK) work->err = outbox_put(work->engine, &work->publication);
 }
 
-/* Sets the recipients to the agencies of these nodes, each once. The outbox omits unpinned agencies and tells the operator. */
+/* Sets the recipients of the objects that are published again after a fork: the agencies of the nodes in `readers`, each once.
+   Agencies that are no longer pinned are dropped later by the outbox, which tells the operator. */
 static void readers_set(struct work *work, struct bytes readers) {
     struct buf *agencies = &work->publication.agencies;
     if (bytes_equal(bytes_of_buf(&work->readers), readers) && agencies->size > 0) return;
@@ -164,8 +167,8 @@ enum err forked_ask(struct engine *engine, struct client *client, const struct f
     enum err err = work.err == OK ? store_meta_each(engine->store, META_FORKED, row_work, &work) : work.err;
     record_put(&work);
     if (err == OK) err = work.err;
-    /* Delete the rows only once the outbox records are on disk. After a crash in between, all objects are published again and
-       recognised as duplicates. */
+    /* Delete the records of the forked blocks only once their objects are on disk in the outbox. After a crash in between, the
+       objects are published again and recognised as duplicates. */
     if (err == OK && work.done) {
         store_wait(engine->store);
         store_commit(engine->store, work.done, 0);

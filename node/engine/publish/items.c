@@ -19,7 +19,7 @@ bool items_key_missing(const struct item_verdict *verdict) {
            (strcmp(verdict->rule, SEALING_RULE_ML_KEM) == 0 || strcmp(verdict->rule, SEALING_RULE_PRESHARED) == 0);
 }
 
-/* Checks the item's form, the policy, and earlier publications. */
+/* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
 static void judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags, struct item *item,
                   enum carriage *carriage, struct item_verdict *verdict) {
     *verdict = (struct item_verdict){.err = OK};
@@ -61,7 +61,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "it was recalled, and stays so until it is changed or published with --again");
     else
         items_look(engine, publication, item, flags, verdict);
-    /* A MISP event is a report of its day: pulling it again says nothing about its values. */
+    /* Items converted from MISP are not renewed: a MISP event describes its own day, so fetching it again does not say that its
+       values are still in use. */
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
@@ -113,7 +114,8 @@ static enum err item_put(struct engine *engine, struct publication *publication,
     return OK;
 }
 
-/* For a new version of an object generated from a value: keeps the start time of the previous version. */
+/* For a new version of an object that was generated from a plain value: copies the item to `out`, and gives the copy's JSON text
+   the creation time of the previous version. */
 static void version_begin(struct engine *engine, struct buf *out, struct item *item, struct bytes encoded) {
     struct item before;
     struct page_head head;

@@ -8,9 +8,11 @@
 struct item_verdict {
     enum err err; /* OK: accepted; ERR_EXISTS: already published; ERR_BUSY: not decided yet; any other: refused */
     const char *rule, *reason;
-    bool repeats; /* the item is an indicator that all recipients have, and its source thus says that it still lists it */
+    /* the item is an unchanged indicator that all recipients already have; publishing it again says that its source still lists
+       it */
+    bool repeats;
 };
-/* Was the item refused only as long as a key is missing that the policy file requires? */
+/* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
@@ -22,23 +24,26 @@ enum err items_copy(struct engine *engine, struct publication *publication, stru
 /* Checks an item's form, the policy, and whether it is already published, as items_publish does, but adds it to no block. */
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict);
-/* Dry run: gives the verdict that an item would get if it were not already published. Sets rule and reason for an accepted item
-   too. */
+/* Dry run of publishing one item: decides whether the item would be accepted or refused, as if it had not been published before.
+   Fills in the deciding rule and its reason even if the item is accepted. */
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                 struct item_verdict *verdict);
 
-/* items_decide.c: the policy's verdict on an item for all recipients of the publication; valid until the next call. */
+/* items_decide.c: returns the policy's verdict on sending an item to all recipients of the publication; the result is valid until
+   the next call. */
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item);
 
-/* items_look.c: checks the item's origin, and whether it reveals anything with a stricter label. May change the verdict on an item
-   that the policy allows. */
+/* items_look.c: checks whether the item belongs to another agency, and whether it reveals anything stored under a stricter label.
+   May therefore refuse an item that the policy allows. */
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                 struct item_verdict *verdict);
-/* If the item was accepted because the user stated an independent source for its values, adds that statement to `cause`, for the
-   ledger row of its block. */
+/* An item that contains a value stored here under a stricter label is accepted only if the user declares that the value also came
+   from another source. If the item was accepted for that reason, adds the declaration to `cause`, the grounds that the ledger
+   records for the item's block. */
 void items_answer(const struct publication *publication, const struct item_verdict *verdict, struct ledger_basis *cause);
-/* Writes the user's statement of an independent source to a ledger row of its own at once, because an item in the outbox gets its
-   block, and that block's row, much later. */
+/* A user may publish values that are stored here under a stricter label by declaring that they also came from another source.
+   Records such a declaration, if there is one, in a separate ledger row at once, because an item in the outbox gets its block, and
+   the block's ledger row, only much later. */
 void items_source(struct engine *engine, struct client *client);
 
 #endif

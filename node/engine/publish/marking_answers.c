@@ -18,7 +18,8 @@ enum err marking_answers_ask(struct engine *engine, struct client *client, const
 void marking_answers_boxed(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing_of(client)->publication;
     struct buf *told = &publication->answers_told;
-    /* The item gets its block later, and that block's ledger row will lack the operator's decisions on markings. */
+    /* True if the item is put into a block only later. That block's ledger row would lack the operator's definitions of the item's
+       unknown markings, so in this case the definitions are recorded in the ledger now. */
     bool later = publication->boxed || publication->lacks.size > 0;
     if (!later || publication->lint || publication->answers.size == 0) return;
     if (bytes_equal(publication->answers, bytes_of_buf(told))) return;

@@ -8,8 +8,8 @@ struct engine;
 struct client;
 struct frame;
 
-/* Called when an item was accepted. An item in the outbox gets its ledger row later, without the operator's decisions on its
-   unknown markings, so this function records those in separate rows. */
+/* Called when an item was accepted. If the item waits in the outbox, its later ledger row will not show how the operator defined
+   the item's unknown markings, so this function records those definitions in separate rows. */
 void marking_answers_boxed(struct engine *engine, struct client *client);
 
 #endif

@@ -20,7 +20,7 @@
 
 /* --- does the object name this agency as its creator? --- */
 
-/* Is the identity with this UUID in a list of "identity--..."? */
+/* Does `identities`, a list of STIX ids of the form "identity--UUID" from the policy file, contain an id with this UUID? */
 static bool among(const struct policy_names *identities, struct bytes uuid) {
     for (size_t i = 0; uuid.size > 0 && i < identities->count; i++)
         if (bytes_equal(stixid_uuid(bytes_of_text(identities->names[i])), uuid)) return true;
@@ -34,7 +34,7 @@ bool origin_catalogue(const struct engine *engine, const struct item *item) {
            (among(catalogues, stixid_uuid(item->id)) || among(catalogues, property_creator(item->text, room)));
 }
 
-/* Did this agency publish that identity, under its own name? */
+/* Has this agency published a STIX identity object with this UUID whose name is the agency's own name? */
 static bool identity_published(struct engine *engine, struct bytes uuid) {
     struct object_view view;
     char id[sizeof "identity--" + UUID_CHARS];
@@ -64,19 +64,25 @@ static bool nobodys(const struct item *item) {
 
 /* --- who published the stored versions of the object --- */
 
-/* The first stored version of an object id from this agency, and the first from another agency. */
+/* The result of the search for who published an object first: this agency's first stored version of the object, and the first
+   stored version by another agency. */
 struct texts {
-    uint64_t own, other; /* store positions of this agency's version and the other agency's; 0: none */
-    /* This agency's version came from another of its nodes, so the order of arrival does not show who published first. */
+    /* cursors of the first stored version of the object that this agency published (`own`), and of the first that another agency
+       published (`other`); 0: none */
+    uint64_t own, other;
+    /* This agency's version of the object came from a sibling node, so the order of arrival does not show which agency published
+       first. */
     bool replicated;
-    uint8_t author[AGENCY_ID_BYTES]; /* author of the other agency's version, which `id`, `tlp` and `reads` also describe */
+    /* the other agency that published a stored version of the object being checked; the fields `id`, `tlp` and `reads` describe
+       that agency's version too */
+    uint8_t author[AGENCY_ID_BYTES];
     char id[ITEM_ID_BYTES_MAX + 1];
     enum tlp tlp;
-    bool reads; /* the publishing user may read the other agency's version */
+    bool reads; /* the user who is publishing may read the stored version of the same object that another agency published */
 };
 
-/* Are two objects with the same name-based UUID really one? Anybody can derive that id, so the creator or the modification time
-   must match too. */
+/* Are two objects with the same name-based UUID really the same object? Anybody can derive such an id, so their creators or their
+   modification times must match too. */
 static bool same_making(const struct item *item, const struct item *held) {
     uint8_t room[UUID_CHARS], held_room[UUID_CHARS];
     if (item->modified_ms != 0 && item->modified_ms == held->modified_ms) return true;
@@ -84,8 +90,8 @@ static bool same_making(const struct item *item, const struct item *held) {
     return creator.size > 0 && bytes_equal(creator, property_creator(held->text, held_room));
 }
 
-/* Records the stored version `view` in `texts`. `exact`: the item has that version's id. Otherwise its id was derived from that id,
-   which cannot be chance. */
+/* Records the stored object `view` in `texts` as a possible original of the item that is being published. `exact`: both have the
+   same id. Otherwise the item's id was derived from the stored object's id, which cannot be a coincidence. */
 static void text_add(struct engine *engine, const struct publication *publication, const struct item *item,
                      const struct object_view *view, bool exact, struct texts *texts) {
     if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
@@ -96,7 +102,8 @@ static void text_add(struct engine *engine, const struct publication *publicatio
     if (texts->other != 0) return;
     bool named = stixid_named(view->item.id), reads = sender_reads(engine, &publication->user, view);
     if (named && exact && !same_making(item, &view->item)) return;
-    /* Anyone who guesses a value can derive its name-based id, so ignore objects that the user may not read. */
+    /* A name-based id can be computed by anyone who guesses the object's value. So ignore a stored object with such an id if the
+       user may not read it; otherwise a refusal to publish would reveal that the value is stored. */
     if (named && !reads) return;
     texts->other = view->cursor;
     texts->tlp = view->item.tlp;
@@ -113,8 +120,8 @@ static void texts_find(struct engine *engine, const struct publication *publicat
             text_add(engine, publication, item, &view, true, texts);
 }
 
-/* A MISP attribute becomes an indicator or an observation, depending on its current flag, but keeps its UUID. So look it up under
-   both types. */
+/* Looks up the item's UUID under the other STIX type. A MISP attribute is converted to an indicator or to observed-data, depending
+   on a flag that may change, and has the same UUID in both cases. */
 static void texts_of_attribute(struct engine *engine, const struct publication *publication, const struct item *item,
                                struct texts *texts) {
     uint64_t cursors[HITS_MAX];
@@ -126,7 +133,8 @@ static void texts_of_attribute(struct engine *engine, const struct publication *
     texts_find(engine, publication, item, bytes_of_text(id), cursors, count, texts);
 }
 
-/* `comity export misp` gives an object that was not an attribute a UUID derived from its id and value. Finds it by the value. */
+/* Finds the stored object from which `comity export misp` made this item. The export derives a new UUID from the object's id and
+   value, unless the object came from a MISP attribute, so the search goes by the item's values. */
 static void texts_exported(struct engine *engine, const struct publication *publication, const struct item *item,
                            struct texts *texts) {
     struct object_view view;
@@ -159,7 +167,8 @@ static void texts_of_row(struct engine *engine, const struct publication *public
 
 /* --- the rule against publishing another agency's object as our own --- */
 
-/* Has the author given permission for every recipient? The author itself needs none. */
+/* Has the object's author permitted passing the object on to every recipient of the publication? Sending it to the author needs no
+   permission. */
 static bool permitted(const struct engine *engine, const struct publication *publication, const struct texts *texts) {
     static struct policy_permission permissions[PERMISSIONS_MAX];
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
@@ -188,7 +197,8 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
     static const char hint[] = "`comity share` passes it on as theirs; it cannot be published as yours";
     struct texts texts = {0};
     bool row = flags & CONTROL_ITEM_GENERATED;
-    /* Fast path: nearly always, no stored object can match the item. */
+    /* Fast path of the check whether the item being published is really another agency's object: for nearly all items, the store
+       has no object from which the item could have been copied. */
     if (row ? publication->references.size == 0 : count == 0 && !(flags & CONTROL_ITEM_CONVERTED) && !stixid_named(item->id))
         return false;
     if (nobodys(item)) return false;

@@ -14,16 +14,16 @@
 /* Client requests about objects that agencies still lack: send an agency the objects published for everybody before it joined, and
    list what each agency is still to get. */
 
-#define ROW_RUNS_MAX 4096 /* most ranges of store positions in one row: 64 KiB */
+#define ROW_RUNS_MAX 4096 /* most ranges of store positions in one stored row that lists objects owed to an agency: 64 KiB */
 
 /* --- sending a new partner the objects published before it joined --- */
 
-/* Queues all objects that were published for everybody for this agency. Those that it has, or may not have, are skipped when
-   sending. */
+/* Queues, for sending to the given agency, all objects that were published for everybody. Objects that the agency already has, or
+   is not allowed to have, are skipped later, when the queue is sent. */
 static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, OWED_EVERYBODY);
     struct bytes none = {0};
-    struct buf runs = {0}; /* a copy of the ranges, because adding rows may reallocate the lists */
+    struct buf runs = {0}; /* a copy of the ranges of store positions, because owed_add may reallocate the list that holds them */
     uint64_t total = list ? list->spans.total : 0;
     if (list) buf_put_raw(&runs, list->spans.list, list->spans.count * sizeof(struct span));
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");

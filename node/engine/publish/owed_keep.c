@@ -4,10 +4,11 @@
 
 #include <string.h>
 
-/* Saves which already stored objects of a publication must still be sent to which agency. */
+/* This file handles the objects of a publication that are stored already, but that some recipients lack: it saves which objects
+   must still be sent to which agency. */
 
-/* Takes the first agency in publication->owing, stores all its pending objects, and removes them from that list. Other agencies'
-   stay. */
+/* For the first agency in publication->owing, stores which objects must still be sent to it, and removes its entries from that
+   list. The entries of other agencies stay in the list. */
 static void notes_take(struct engine *engine, struct store_batch *batch, struct publication *publication) {
     struct buf *notes = &publication->owing;
     struct buf runs = {0};

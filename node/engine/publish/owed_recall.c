@@ -7,9 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The remaining items of a recalled block are sealed again to its readers. A reader that we cannot encrypt for at that time cannot
-   open the new block and no longer gets the recalled one, so it would lose any items that it had not fetched. The remaining items
-   are therefore queued for it. It went offline after its newest key was made, so it already has older blocks. */
+/* After a partial recall, the block's remaining items are sealed to its readers in a new block. A reader that we cannot encrypt for
+   at that time cannot open the new block and no longer gets the recalled one, so it would lose the items that it had not fetched.
+   Those items are therefore queued for the reader. This is not needed for blocks from before the reader's newest prekey: the reader
+   was online then, and already has them. */
 
 static bool reads(const struct agency *agency, struct bytes node_ids) {
     for (size_t at = 0; at + NODE_ID_BYTES <= node_ids.size; at += NODE_ID_BYTES)
@@ -17,7 +18,7 @@ static bool reads(const struct agency *agency, struct bytes node_ids) {
     return false;
 }
 
-/* When the agency was last online, judging by its newest short-lived key; 0: it has none. */
+/* Returns when the agency was last online, judging by the creation time of its nodes' newest prekey; 0: it has no prekey. */
 static uint64_t seen_ms(const struct engine *engine, const struct agency *agency) {
     uint64_t newest = 0;
     for (size_t i = 0; i < agency->node_count; i++) {

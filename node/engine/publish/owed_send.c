@@ -10,13 +10,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Sends agencies the stored objects that they still lack (ownlog/owed.h): one agency at a time, row by row. A batch of a row's
-   objects becomes blocks; once they are on disk, the row is rewritten with the remainder. After a crash in between, that batch is
-   checked again, and nodes that have its objects do not get them twice. */
+/* Sends agencies the stored objects that they still lack (ownlog/owed.h), one agency at a time. The objects are listed in stored
+   rows. A batch of one row's objects is sealed into blocks; once the blocks are on disk, the row is rewritten to list only the
+   remaining objects. After a crash in between, that batch is checked again, and nodes that have its objects do not get them
+   twice. */
 
-#define LOOK_MS   2000  /* interval between checks for agencies that we can encrypt for again */
-#define PAGES_MAX 16    /* most store pages read per step */
-#define PART_MAX  16384 /* most objects sent before the progress is saved */
+/* interval at which to check whether an agency that is owed objects can be sent them now, because keys to encrypt for it are
+   available again */
+#define LOOK_MS   2000
+#define PAGES_MAX 16    /* most store pages that one step of sending owed objects reads */
+#define PART_MAX  16384 /* most owed objects that are sent to an agency before the progress is saved in the store */
 
 /* --- the recipient agency --- */
 
@@ -56,7 +59,8 @@ static bool session_begin(struct engine *engine) {
         if (list->held != 0 && !list->added && sealing_awaits_kem(engine, list->agency_id, list->held)) continue;
         memcpy(sending->agency_id, list->agency_id, AGENCY_ID_BYTES);
         if (!readers_resolve(engine, sending)) continue;
-        /* Later additions go into new rows. The existing rows are read once all additions to them are on disk. */
+        /* Objects that are queued for the agency from now on go into new rows of its queue. The existing rows are read only once
+           all writes to them are on disk. */
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return false;
         list->number = 0;
@@ -79,7 +83,8 @@ static void session_end(struct engine *engine) {
     if (sending->sent > 0)
         log_info("%llu object%s queued for %s %s sealed to it", (unsigned long long)sending->sent, sending->sent == 1 ? "" : "s",
                  name, sending->sent == 1 ? "is" : "are");
-    /* If this agency's rows made progress, look for the next waiting agency at once. Otherwise keep the pause before the retry. */
+    /* If sending to this agency made progress, look for the next agency with queued objects at once. Otherwise keep the pause
+       before the next attempt. */
     if (sending->rows > 0) owed_of(engine)->look_ms = 0;
     publisher_drop(engine, &sending->publication);
     sending->sent = sending->refused = sending->rows = sending->number = 0;
@@ -94,7 +99,7 @@ void owed_again(struct engine *engine) {
 
 /* --- sending one batch of a row's objects --- */
 
-/* Begins a batch: the next objects go to those of the agency's nodes that lack them. */
+/* Begins the next batch of owed objects for the current agency. The objects go to those of the agency's nodes that lack them. */
 static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct publication *publication = &sending->publication;
@@ -122,7 +127,8 @@ struct found {
 static bool row_first(void *context, const char *key, struct bytes value) {
     struct found *found = context;
     uint64_t number = strtoull(key + strlen(key) - 16, NULL, 16);
-    if (number <= found->number) return true; /* the row is done and being deleted, or it cannot be read */
+    /* skip a row of owed objects that is finished and is being deleted, or that could not be read */
+    if (number <= found->number) return true;
     if (number >= found->limit) return false;
     found->number = number;
     buf_clear(found->row);
@@ -143,7 +149,8 @@ static bool row_read(struct owed_sending *sending, struct owed_row *row) {
     return sending->runs != NULL;
 }
 
-/* Opens the agency's first row with objects still to send. False: there is none, or we can no longer encrypt for the agency. */
+/* Opens the first stored row that lists objects still owed to the current agency. False: there is no such row, or we can no longer
+   encrypt for the agency. */
 static bool row_open(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
@@ -168,7 +175,7 @@ static bool row_open(struct engine *engine) {
 
 /* --- the recipient nodes --- */
 
-/* Adds this node to the recipients, so that it can read its own blocks from its log again. */
+/* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. */
 static void self_add(struct engine *engine, struct audience *audience) {
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
@@ -183,8 +190,9 @@ static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, anew);
 }
 
-/* Selects the agency's nodes that lack the object last passed to publisher_same; usually the same nodes as before. ERR_NOT_FOUND:
-   no node lacks it. ERR_BUSY: the items for the previous readers are still being put into a block. */
+/* Selects, as the readers of the next block, those nodes of the recipient agency that lack the object about to be sent (the one
+   last passed to publisher_same). Usually they are the same nodes as for the previous object. ERR_NOT_FOUND: no node lacks the
+   object. ERR_BUSY: the items for the previous readers are still being put into a block. */
 static enum err readers_choose(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct audience chosen = {0};
@@ -229,7 +237,8 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     sending->sent += verdict.err == OK;
     if (verdict.err == OK || verdict.err == ERR_EXISTS) return OK;
     if (verdict.rule && strcmp(verdict.rule, SEALING_RULE_ML_KEM) == 0) {
-        /* The object stays owed. Those behind it may have a label that needs no ML-KEM, and must not wait. */
+        /* The object stays queued until the recipient has an ML-KEM key. Later objects in the queue may have a label that needs no
+           ML-KEM, so sending continues. */
         owed_note(&sending->publication, sending->agency_id, cursor);
         sending->held |= 1u << item.tlp;
         return buf_result(&sending->publication.owing);
@@ -238,7 +247,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     return OK;
 }
 
-/* Sends this agency's items in a store page, from the current position on. */
+/* Sends the owed objects in one store page to the current recipient agency, from the current position on. */
 static enum err page_send(struct engine *engine, const struct page *page, uint64_t until) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     uint64_t cursor = page->head.cursor;
@@ -254,8 +263,9 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
     return err;
 }
 
-/* Sends the next objects of the current row. ERR_BUSY: no block can be made now. ERR_LIMIT: the batch is full. ERR_NOT_FOUND: the
-   row is finished. */
+/* Sends an agency the next of the objects that it still lacks, from the stored list of such objects that is being worked through.
+   ERR_BUSY: no block can be made now. ERR_LIMIT: the current batch of objects is full. ERR_NOT_FOUND: the end of the list was
+   reached. */
 static enum err row_walk(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     for (size_t pages = 0; pages < PAGES_MAX && !engine->stopping; pages++) {
@@ -280,7 +290,8 @@ static enum err row_walk(struct engine *engine) {
 
 /* --- objects recalled meanwhile --- */
 
-/* A recall finds an object's copies by its id, but misses those that were not on disk yet. Recalls those copies. */
+/* Recalls the copies at these store positions whose originals were recalled while the copies were being written. The earlier recall
+   searched by id, and missed copies that were not on disk yet. */
 static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) {
     struct item item;
     struct recalls *recalls = recalls_of(engine);
@@ -315,7 +326,8 @@ static void part_check(struct engine *engine) {
 
 /* --- the work of one round of the engine's loop --- */
 
-/* Puts the part's objects that wait for an ML-KEM key into new rows, which this sending does not read. */
+/* Puts back into the recipient's queue those owed objects that cannot be sent until the recipient has an ML-KEM key. They are
+   stored as new rows of the queue, so that the current attempt to send does not read them again. */
 static void held_keep(struct engine *engine, struct store_batch *batch) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     const struct buf *notes = &sending->publication.owing;
@@ -329,12 +341,13 @@ static void held_keep(struct engine *engine, struct store_batch *batch) {
     buf_clear(&sending->publication.owing);
 }
 
-/* Called when a batch's blocks are on disk: rewrites the stored row with the objects that remain to be sent. */
+/* Called when the blocks with a batch of owed objects are on disk: rewrites the stored row that listed those objects, so that it
+   lists only the ones that remain to be sent. */
 static void part_end(struct engine *engine, bool over) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct store_batch *batch = store_batch_new(engine->store);
     struct owed_row row;
-    if (!batch) return; /* the next round tries again */
+    if (!batch) return; /* out of memory: the next round of the engine's loop tries again */
     if (!over) sending->runs[sending->run].from = sending->at;
     owed_left(engine, batch, sending->number, bytes_of_buf(&sending->row), sending->runs + sending->run,
               over ? 0 : sending->run_count - sending->run);
@@ -345,8 +358,8 @@ static void part_end(struct engine *engine, bool over) {
     if (!over && !sending->open) session_end(engine);
 }
 
-/* A block was refused, because keys got worse after the policy had allowed its objects. The row stays as it is, and other agencies
-   get their turn. */
+/* Stops sending to the current agency after a block was refused: a key that the policy requires went missing after the objects had
+   been checked. The agency's objects stay queued, and other agencies get their turn. */
 static void session_refused(struct engine *engine) {
     engine_notice(engine, "objects for %s wait, because a key that the policy file requires is missing: see `comity matter`",
                   engine_agency_name(engine, owed_of(engine)->sending.agency_id));

@@ -1,6 +1,7 @@
 /* sender: the user who publishes through a client of the control socket, and which stored objects that user may learn about. The
-   rules on other agencies' objects (origin.h) and on stricter labels (stricter.h) consider only those objects. For any other user,
-   a stored value gives the same result as an unknown value. */
+   checks against republishing another agency's object (origin.h) and against publishing a value under a weaker label (stricter.h)
+   consider only those objects. So for a user who may not see a stored value, publishing it gives the same result as publishing an
+   unknown value. */
 #ifndef NODE_SENDER_H
 #define NODE_SENDER_H
 
@@ -17,8 +18,9 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 /* Do the policy and the user's own rights allow reading this object? Loads no other page. */
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view);
 
-/* Would this item replace a stored version of this agency's object that is above the user's label or outside its groups? Never for
-   an observable whose id is made from its value: a refusal would tell whether that value is stored. Reads pages. */
+/* Would this item replace a stored version of this agency's object that the user may not see, because of its label or its group?
+   Always false for an observable whose id is derived from its value, since a refusal would reveal that the value is stored. Loads
+   other pages, which invalidates views into pages. */
 bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item);
 
 #endif

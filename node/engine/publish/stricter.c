@@ -29,12 +29,14 @@ struct strict {
     char author[TRUST_NAME_BYTES_MAX + 1];
 };
 
-/* The state of one item's check. */
+/* The state of the check whether one item reveals something that is stored under a stricter label. */
 struct look {
     struct engine *engine;
     struct publication *publication;
     const struct item *item;
-    bool listed;    /* the item was generated from a value in a list, so it has no separately labelled versions */
+    /* the item being published was generated from a value in a plain list, so its versions are not separate objects with labels of
+       their own */
+    bool listed;
     unsigned above; /* labels stricter than the item's that the user may read, as bits of enum tlp */
     char *reason;
 };
@@ -45,7 +47,8 @@ static bool held_known(const struct engine *engine) {
     return heldlabels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
 }
 
-/* The labels above the item's that occur on stored objects and that the user may read. */
+/* Returns the labels (as bits of enum tlp) that are stricter than the item's label, occur on stored objects, and may be read by the
+   publishing user. */
 static unsigned labels_above(const struct engine *engine, const struct publication *publication, const struct item *item) {
     unsigned above = publication->user.labels & ~((2u << item->tlp) - 1);
     return held_known(engine) ? above & heldlabels_of(engine)->labels : above;
@@ -62,7 +65,9 @@ static bool counts(const struct look *look, const struct object_view *view, stru
     out->tlp = view->item.tlp;
     snprintf(out->id, sizeof out->id, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
     snprintf(out->author, sizeof out->author, "%s", engine_agency_name(engine, view->author));
-    return !versions_superseded(engine, view); /* checked last, because it may evict the page that `view` points into */
+    /* an object that a later version has replaced does not count; this is checked last, because the check may evict the page that
+       `view` points into */
+    return !versions_superseded(engine, view);
 }
 
 static bool value_found(const struct look *look, struct observable value, struct strict *out) {
@@ -104,7 +109,8 @@ static const char *policy_source(const struct policy_settings *settings, struct 
     return NULL;
 }
 
-/* Was an independent source for the values stated, on the command line, or in the policy file for this token or creator? */
+/* Has someone declared that the item's values came from a source other than the stored objects with a stricter label? The
+   declaration is made on the command line or, for this token or the item's creator, in the policy file. */
 static bool source_said(const struct look *look) {
     struct sender *user = &look->publication->user;
     const struct policy_settings *settings = &look->engine->policy;
@@ -177,8 +183,9 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
     bool value = stixid_named(id) && stixid_observable(stixid_type(id));
     if (object_held(look, id, &strict)) {
         if (value) return value_refuse(look, id, &strict);
-        /* A reference to our own object is allowed if that object is in the same input, whose label then applies, or if the user
-           stated an independent source. */
+        /* The item may refer to this agency's object with a stricter label in two cases: that object is published in the same
+           input, so the label given there applies; or the user declared that the information also came from a source other than
+           that object. */
         if (strict.own && (inside || source_said(look))) return NULL;
         snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is stored here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
@@ -195,8 +202,8 @@ const char *stricter_refuses(struct engine *engine, struct publication *publicat
     look.reason = reason;
     struct pack_reader reader = pack_reader_of(references);
     const char *rule = NULL;
-    /* A user with limited read access must wait until the filter of stored labels is built. Without it, the lookup's timing would
-       reveal whether a value is stored. */
+    /* A user with limited read access must wait until the in-memory filter of stored values with their labels is built. Without the
+       filter, the lookup's timing would reveal whether a value is stored. */
     *busy = publication->user.exit != POLICY_LOCAL && !held_known(engine) && versions_busy(engine);
     if (look.above == 0 || *busy) return NULL;
     for (size_t i = 0; !rule && i < item->observable_count; i++) rule = value_judge(&look, item->observables[i]);

@@ -10,7 +10,8 @@
 
 #define STEP_SPANS  4
 #define FRAME_BYTES (128 * 1024)
-#define STALLED_MS  2000 /* a reply whose client reads nothing for so long no longer keeps the list from changing */
+/* a reply freezes the block list while sending it; the freeze ends if the client reads nothing for this long */
+#define STALLED_MS 2000
 
 void blocklist_ask_left(struct engine *engine, struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
@@ -33,7 +34,8 @@ static void out_send(struct client *client) {
     buf_clear(&reply->out);
 }
 
-/* An empty `value` is a removal. */
+/* Appends one change of the block list to the reply: a value to block or, if `value` is empty, the removal of the value with this
+   key. */
 static void change_put(struct client *client, uint64_t key, struct observable value) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
     blocklist_change_write(&reply->out, &(struct blocklist_change){key, value});
@@ -42,7 +44,8 @@ static void change_put(struct client *client, uint64_t key, struct observable va
     if (reply->out.size >= FRAME_BYTES) out_send(client);
 }
 
-/* Is this value of the indicator at `cursor` one to send? Of the indicators that have a value, the set names one. */
+/* Should the value `key` be sent to the client while the indicator at `cursor` is being read? Several indicators may contain the
+   same value; to avoid duplicates, the value is sent only for the one indicator that the block list records for it. */
 static bool wanted(const struct blocklist_reply *reply, uint64_t cursor, uint64_t key) {
     if (reply->told.reset) {
         const struct blockset_value *held = blockset_find(&reply->list->set, key);
@@ -68,7 +71,7 @@ static void claims_send(struct engine *engine, struct client *client, struct cla
     while (reply->next < reply->count && reply->changes[reply->next].cursor <= claims->last) reply->next++;
 }
 
-/* OK: all is sent. ERR_BUSY: more is left. */
+/* Sends the next block list changes to the client. OK: all were sent. ERR_BUSY: more remain, so call again. */
 static enum err values_send(struct engine *engine, struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
     struct claims *claims = &blocklists_of(engine)->claims;
@@ -103,7 +106,8 @@ static enum err sending_begin(struct engine *engine, struct blocklist_reply *rep
 
 /* --- the request --- */
 
-/* The monotonic time until which the reply waits for others that are sending the list, which must not change under them. */
+/* The monotonic time until which this reply waits before it updates the block list. Other replies are still sending that list, and
+   it must not change meanwhile. 0: no need to wait. */
 static uint64_t waits_until_ms(const struct blocklist_reply *reply) {
     return !reply->sending && reply->list->senders > 0 ? reply->list->sent_ms + STALLED_MS : 0;
 }

@@ -5,15 +5,18 @@
 #include "node/control/requests_objects.h"
 #include "node/engine/blocking/blocklists.h"
 
-/* The unfinished reply of one connection. */
+/* The state of a reply that is still sending a block list, or its changes, to one client. */
 struct blocklist_reply {
-    struct blocklist *list; /* null: there is none */
+    struct blocklist *list; /* the block list that is being sent; null: no reply is in progress */
     struct blocklist_goal goal;
     unsigned kinds;
-    bool sending;                   /* the list has reached the goal */
-    struct told_blocklist told;     /* its position follows each change that is sent */
-    uint64_t at, last;              /* the values of the claims after `at`, up to `last`, are yet to be sent */
-    struct blockset_value *changes; /* unless told.reset: what to send, from `next` on */
+    /* the block list has been updated as far as this request requires (`goal`), and is now being sent to the client */
+    bool sending;
+    /* the summary that ends the reply; its count and position are updated with each change that is sent */
+    struct told_blocklist told;
+    uint64_t at, last; /* range of cursors still to be sent: the values of the indicators after `at`, up to `last` */
+    /* the block list changes to send, from index `next` on; unused if the whole list is sent (told.reset) */
+    struct blockset_value *changes;
     size_t next, count;
     struct buf out;
 };

@@ -44,19 +44,23 @@ MODULE_STATE(consumers);
 /* Hashes the identity and the terms (labels, groups, filter) of the consumer that asks. False: the node's own user asks, who has no
    such terms. Pure. */
 bool consumer_of(struct consumer_stand *out, const struct fetch_question *question);
-/* Hashes a subscription's identity and terms. The terms' hash differs each time a subscription is made under the name. Pure. */
+/* Fills `out` with one value that identifies the subscription and one that stands for its terms (what it selects). The second value
+   changes whenever a subscription of this name is created again. Pure. */
 void consumer_of_subscription(struct consumer_stand *out, const struct subscription *subscription);
 
-enum err consumers_load(struct engine *engine) MUST_USE; /* call once the store is open, after tombstones_load */
+/* Loads the recorded labels, groups and filters of all consumers, as hashes. Call once the store is open, after tombstones_load. */
+enum err consumers_load(struct engine *engine) MUST_USE;
 void consumers_free(struct engine *engine);
 
 /* Finds the consumer's stored row. Null: no consumer ever used this name, or its row was dropped. */
 const struct consumer_row *consumers_find(const struct consumers *all, const struct consumer_stand *stand);
-/* True if the terms of all `stands` equal the recorded ones. *fence is then the newest of their reset points: a number in the
-   withdrawal list, which takes effect once the list has reached it. */
+/* True if the labels, groups and filter of every consumer in `stands` are unchanged since they were recorded. *fence is then the
+   newest fence of these consumers: the tombstone number before which a consumer's position is invalid and causes a reset. A fence
+   takes effect once the tombstones have reached its number. */
 bool consumers_agree(const struct consumers *all, const struct consumer_stand *stands, size_t count, uint64_t *fence);
-/* Records new terms for those `stands` whose terms changed, with one common reset point (a fence) in the withdrawal list. Pass the
-   batch to withdraw_commit; no other such batch may be in progress. Can return ERR_MEMORY. */
+/* For each consumer in `stands` whose labels, groups or filter have changed, records the new ones. Also adds one fence for these
+   consumers to the list of tombstones: if such a consumer asks from a position before the fence, it must fetch everything again.
+   Pass the batch to withdraw_commit; no other such batch may be in progress. Can return ERR_MEMORY. */
 enum err consumers_fence(struct engine *engine, struct store_batch *batch, const struct consumer_stand *stands,
                          size_t count) MUST_USE;
 

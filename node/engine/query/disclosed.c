@@ -1,5 +1,5 @@
-/* The objects in this agency's own blocks, and their recipients: rows of the disclosure ledger, joined with the items of these
-   blocks that are still stored. */
+/* Lists which objects this agency has disclosed, and to whom. The recipients come from the ledger's rows about this agency's
+   blocks, and the objects from those items of the blocks that are still stored. */
 #include "node/control/requests_ledger.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
@@ -9,17 +9,18 @@
 
 #include <string.h>
 
-#define TURN_ROWS  2048       /* most ledger rows that one request scans */
-#define TURN_BYTES (1u << 20) /* a request also ends when it has read this many bytes of pages */
+#define TURN_ROWS 2048 /* most ledger rows that one request scans */
+/* one request for the list of disclosed objects stops early once it has read this many bytes of stored pages */
+#define TURN_BYTES (1u << 20)
 
 struct disclosing {
     struct engine *engine;
     struct client *client;
     uint64_t tag;
     const struct ask_disclosed *ask;
-    uint64_t next;  /* the next ledger row to read */
+    uint64_t next;  /* number of the next ledger row to read for the listing of disclosed objects */
     uint64_t shown; /* number of objects sent */
-    uint64_t pages; /* bytes of pages read */
+    uint64_t pages; /* total size of the store pages read so far for this listing of disclosed objects */
 };
 
 static void item_tell(struct disclosing *disclosing, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
@@ -31,12 +32,13 @@ static void item_tell(struct disclosing *disclosing, const struct page_head *hea
     disclosing->shown++;
 }
 
-/* Sends the items of a block that are still stored; returns the number of missing items. A block that replaced another block has no
-   pages of its own, and begins with a notice, which is not an object. */
+/* Sends the client those items of a block that are still stored; returns the number of missing items. A block that republishes the
+   rest of a partly recalled block has no pages of its own, and its first item is the recall notice, which is not an object. */
 static uint64_t block_tell(struct disclosing *disclosing, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                            uint64_t count) {
     struct recall_place place;
-    /* for each item of the original block: is it still part of block `seq`, which may have replaced it? */
+    /* After some items of a block are recalled, the rest are republished in a new block. carried[i] is true if item i of the
+       original block is contained in block `seq`, which is either the original block or such a new one. */
     static bool carried[BLOCK_ITEMS_MAX];
     uint32_t held;
     struct page page;
@@ -95,7 +97,8 @@ enum err disclosed_ask(struct engine *engine, struct client *client, const struc
     uint8_t hash[HASH_BYTES];
     uint64_t last = ask->until;
     if (last == 0) {
-        store_wait(engine->store); /* read all rows committed so far; later rows are left for the next time */
+        /* wait until all committed ledger rows can be read; rows added later are not part of this listing */
+        store_wait(engine->store);
         last = store_disclosure_last(engine->store, hash);
     }
     uint64_t until = last >= disclosing.next + TURN_ROWS ? disclosing.next + TURN_ROWS - 1 : last;

@@ -17,30 +17,34 @@
 
 /* Counts of the objects that a connection fetched through a subscription since its last acknowledgement. */
 struct fetch_tally {
-    uint64_t number; /* the subscription's number; 0: none */
+    uint64_t number; /* number of the subscription through which the counted objects were fetched; 0: none */
     uint64_t looked, matched, refused;
 };
 
 /* The state of an unfinished reply to a consumer's fetch (FRAME_ASK_TAKE) or to a filter test. */
 struct fetch_state {
     bool active, test;
-    /* the consumer's terms are recorded and its start position is known; nothing is scanned before that */
+    /* the fetch has been set up: the consumer's labels, groups and filter are recorded and its start position is known; no object
+       is scanned before that */
     bool placed;
     bool stored, fresh; /* stored: begin at the subscription's stored position; fresh: the consumer has received nothing yet */
     /* hashed identity and terms (labels, groups, filter) of the consumer and of the subscription */
     struct consumer_stand stands[2];
     size_t stand_count;
-    bool holds;     /* the subscription's consumer has received objects */
-    uint64_t fence; /* a consumer whose position in the withdrawal list is before this number must start over */
+    /* the subscription's consumer has received objects before, and may still hold some that it has not acknowledged */
+    bool holds;
+    /* a tombstone number: a consumer whose position among the tombstones is before it is reset, and must fetch everything again */
+    uint64_t fence;
     char name[SUBSCRIPTION_NAME_BYTES_MAX + 1]; /* the subscription's name; "": none */
     bool as_objects;                            /* objects are sent as ANSWER_OBJECT */
-    /* the consumer keeps a copy of the objects, which must always equal the result of a fetch from the start */
+    /* the consumer keeps its own copy of the objects; that copy must always equal what a new fetch from the start would return */
     bool keeps;
-    /* if `keeps` is set: the results of fetch_terms and fetch_until, which tell when the copy is out of date (fetch_wire.h) */
+    /* only for a consumer that keeps a copy of the objects (`keeps`): a hash of the settings that select its objects (fetch_terms),
+       and the time at which the selection may change (fetch_until). Both tell when the copy is out of date (fetch_wire.h) */
     uint64_t terms, until_ms;
-    uint64_t number; /* the subscription's number; 0: none */
+    uint64_t number; /* number of the subscription that the consumer fetches from; 0: none */
     struct selection selection;
-    struct scope scope; /* the permitted groups */
+    struct scope scope; /* the groups whose objects the consumer may receive */
     enum policy_exit exit;
     char who[TOKENS_NAME_BYTES_MAX + 1]; /* the consumer's name, for the ledger */
     struct fetch_position at;
@@ -49,8 +53,10 @@ struct fetch_state {
     uint64_t tombstone_last; /* withdrawals up to this number in the withdrawal list are sent before any object */
     uint64_t limit, count, bytes;
     uint64_t looked, matched, refused;
-    uint64_t told;        /* the part of `count` that the ledger has recorded */
-    uint64_t claims_goal; /* for verdict_reader_turn */
+    uint64_t told; /* how many of the objects sent in this fetch have already been recorded in the ledger */
+    /* this reply waits until the node has read the stored indicators up to this cursor, because they may cancel other reports and
+       so change verdicts; set by verdict_reader_turn */
+    uint64_t claims_goal;
     bool more;
     enum err err;
     struct buf out, copy;
@@ -64,7 +70,8 @@ struct fetch_client {
 };
 CLIENT_STATE(fetch_client);
 
-/* ["test", ...] of FRAME_ASK_SUBSCRIPTION: sends the newest objects that the filter would match, in the format of a feed. */
+/* Answers the request "test" of FRAME_ASK_SUBSCRIPTION, which tries out a filter: sends the newest objects that the filter would
+   match, in the format of a feed. */
 enum err fetch_test(struct engine *engine, struct client *client, uint64_t tag, const struct subscription *subscription,
                     struct bytes text, uint64_t limit) MUST_USE;
 void fetch_pump(struct engine *engine, struct client *client); /* sends the next portion of the reply to a fetch */
@@ -72,22 +79,24 @@ void fetch_pump(struct engine *engine, struct client *client); /* sends the next
 void fetch_end(struct client *client);
 void fetch_left(struct engine *engine, struct client *client);
 
-/* fetch_terms.c: for a consumer that keeps the objects it receives */
+/* The following functions (fetch_terms.c) serve consumers that keep copies of the objects they receive. */
 /* A hash of all inputs, apart from the objects, that decide which objects this consumer receives and under which names: the policy
    for its exit, the markings that the policy file understands, agencies and their names, groups, the subscription. A different hash
    means a different view of the same objects. */
 uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, const struct subscription *subscription);
-/* The time from which the clock alone can change a decision, because of groups or of filters that test an age (1: at any time). 0:
-   never. */
+/* The next time at which the set of objects that a consumer receives can change merely because time passes: when one of its groups
+   starts or ends. Returns 1 (at any time) if a filter tests the age of objects, and 0 for never. */
 uint64_t fetch_until(const struct selection *selection, const struct policy_facts *facts, const struct scope *scope);
-/* Lowers *until_ms to the next time at which the object's own marks change the policy's decision, if that is earlier. */
+/* An object's IEP marking may have a start and an end time, at which the policy's decision about the object changes. Lowers
+   *until_ms to the next such time, if that time is earlier. */
 void fetch_until_object(uint64_t *until_ms, const struct item *item, uint64_t now_ms);
 
 /* --- acknowledge.c: consumers confirm what they have received --- */
-/* Moves the subscription to `to` if that is ahead of its position, or if its position is no longer valid for the pages and the
-   withdrawal list. A position of zeros moves nothing. Nothing moves between a rewind and the next fetch from there. */
+/* Advances the subscription's stored position to `to`, which its consumer acknowledged, if `to` is further ahead or the stored
+   position is no longer valid for the pages and the withdrawal list. Does nothing if `to` is all zeros, or if the subscription was
+   rewound and has not been fetched from there yet. */
 void acknowledge_move(const struct engine *engine, struct subscription *subscription, struct fetch_position to);
-/* call when a commit is on disk: answers the clients whose positions it stored */
+/* call when a commit is on disk: replies to the consumers whose acknowledged positions were saved by that commit */
 void acknowledge_stored(struct engine *engine, uint64_t ticket);
 
 #endif

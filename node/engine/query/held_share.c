@@ -1,5 +1,5 @@
-/* Decisions about quarantined objects apply to the whole agency. Each node has its own entries and numbers, so a decision is
-   identified by agency, reason and value. */
+/* Decisions about quarantined objects apply to all nodes of the agency. Each node numbers its quarantine entries differently, so a
+   shared decision names its entry by the objects' author, the reason for the quarantine, and the value. */
 #include "node/access/access_files.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
@@ -26,8 +26,8 @@ static void decided_here(struct engine *engine, const struct quarantine_entry *e
     buf_free(&key);
 }
 
-/* Finds another node's newer decision that applies to this quarantine entry. Unless the entry is about a single value, a decision
-   from before it began applies only if it was "always". */
+/* Looks for a newer decision on this quarantine entry that a sibling node has shared. A decision made before the entry existed at
+   this node applies only if it was "always release", or if the entry is about a single value. */
 static bool decided_there(const struct engine *engine, const struct quarantine_entry *entry, enum quarantine_decision *out) {
     static const enum quarantine_decision decisions[QUARANTINE_STATE_END] = {[QUARANTINE_WAITS] = QUARANTINE_UNDO,
                                                                              [QUARANTINE_REFUSED] = QUARANTINE_REFUSE,
@@ -45,7 +45,8 @@ static bool decided_there(const struct engine *engine, const struct quarantine_e
     return true;
 }
 
-/* Returns the number of the first quarantine entry about which another node decided differently; 0: there is none. */
+/* Returns the number of the first quarantine entry on which another node of this agency has made a decision that differs from this
+   node's state, and sets *decision to that decision. 0: there is no such entry. */
 static uint32_t entry_due(const struct engine *engine, enum quarantine_decision *decision) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++) {
         const struct quarantine_source *source = quarantine_of(engine)->sources[i];

@@ -1,5 +1,6 @@
-/* FRAME_ASK_MEANT: the objects that a user may mean by a value or by the beginning of an id. Only objects that `comity get` would
-   show are named. The index holds hashes of whole ids, so a beginning is looked for in the pages, in bounded steps. */
+/* Answers FRAME_ASK_MEANT: lists the objects that a user may be referring to by a value or by the first characters of an id. Only
+   objects that `comity get` would show are listed. The index holds only hashes of whole ids, so an id prefix is searched for by
+   scanning the pages, in bounded steps. */
 #include "node/control/requests_objects.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/ledger/ledger.h"
@@ -15,7 +16,7 @@
 #include <string.h>
 
 #define HITS_MAX   1024
-#define STEP_BYTES (2u << 20) /* of pages, in one step of the scan */
+#define STEP_BYTES (2u << 20) /* bytes of pages that one step of the search for an id prefix reads */
 
 struct asking {
     struct engine *engine;
@@ -31,7 +32,8 @@ static bool id_begins(const struct item *item, struct bytes beginning) {
     return begins(item->id, beginning) || begins(stixid_uuid(item->id), beginning);
 }
 
-/* Unlike a search, this takes neither a network for an address in it, nor an object for one that it refers to. */
+/* Does the item itself have the requested id or value? This is stricter than a search: a network does not match an address inside
+   it, and an object does not match the id of an object that it refers to. */
 static bool item_is(const struct item *item, struct observable asked) {
     if (asked.kind == 0) return bytes_equal(item->id, asked.value);
     for (size_t i = 0; i < item->observable_count; i++)
@@ -39,7 +41,8 @@ static bool item_is(const struct item *item, struct observable asked) {
     return false;
 }
 
-/* Names the object if it is the newest version and the client may read it. Other pages may be read meanwhile. */
+/* Sends the client the object's id, type and author, if it is the newest version and the client may read it. May load other pages,
+   which invalidates `view`. */
 static void object_name(struct asking *asking, const struct object_view *view) {
     struct engine *engine = asking->engine;
     struct policy_facts facts;
@@ -56,7 +59,8 @@ static void object_name(struct asking *asking, const struct object_view *view) {
     buf_free(&document);
 }
 
-/* ERR_TOO_BIG: the index has too many hits to tell which objects have it. */
+/* Looks up the value or id in the index, and sends the client the ids of the objects that have it. ERR_TOO_BIG: the index has too
+   many hits to check them all. */
 static enum err index_look(struct asking *asking, struct observable asked) {
     uint64_t cursors[HITS_MAX];
     struct object_view view;
@@ -73,7 +77,8 @@ static enum err index_look(struct asking *asking, struct observable asked) {
     return OK;
 }
 
-/* Moves `*cursor` on, or sets it to 0 behind the last page. */
+/* Scans a limited number of pages from *cursor on for objects whose id starts with `beginning`. Advances *cursor, or sets it to 0
+   after the last page. */
 static enum err pages_look(struct asking *asking, struct bytes beginning, uint64_t *cursor) {
     struct buf copy = {0};
     enum err err = OK;
@@ -85,7 +90,7 @@ static enum err pages_look(struct asking *asking, struct bytes beginning, uint64
         err = store_page_from(asking->engine->store, *cursor, &page);
         if (err != OK) break;
         buf_clear(&copy);
-        buf_put(&copy, page.plain); /* object_name may evict the page from the cache */
+        buf_put(&copy, page.plain); /* copy the page, because object_name loads other pages and may evict this one from the cache */
         err = buf_result(&copy);
         struct cursor walk = cursor_of(bytes_of_buf(&copy));
         for (uint64_t at = page.head.cursor; err == OK && block_frame_next(&walk, &encoded); at++)

@@ -18,9 +18,10 @@
 
 #define HITS_MAX  1024
 #define SHOWN_MAX 200
-/* items per step if the filter tests scores; fewer than LOOKED_MAX, because a score needs other objects to be read */
+/* items that one step of a scan checks if the filter tests scores; fewer than LOOKED_MAX, because computing a score reads other
+   objects */
 #define SCORED_MAX 128
-#define LOOKED_MAX 4096 /* items per step; other requests run between steps */
+#define LOOKED_MAX 4096 /* items that one step of a scan checks; other requests run between the steps */
 #define WORDS_MAX  8
 #define WORD_BYTES 128
 
@@ -94,7 +95,7 @@ static void values_look(struct looking *looking, const struct observable *values
     }
 }
 
-/* The client, and the policy facts that decide which objects it may see. */
+/* Sets up the context for answering a client's search: the client, and the policy facts that decide which objects it may see. */
 static struct looking looking_of(struct engine *engine, struct client *client, const struct frame *frame) {
     static struct policy_facts facts;
     static struct verdict_reader reader;
@@ -157,10 +158,12 @@ struct walking {
     struct looking *looking;
     const struct selection *selection;
     const struct words *words;
-    uint64_t before, after, limit, looked, most; /* most: items to scan in this step */
+    /* before, after: the scan runs backwards from the cursor `before` to the cursor `after`. limit: the most objects to send.
+       looked: items scanned so far in this step. most: the most items to scan in one step. */
+    uint64_t before, after, limit, looked, most;
 };
 
-/* Finds the last page with items before the cursor. */
+/* Finds the last page of the store that has items with a cursor below `before`. */
 static enum err page_before(struct engine *engine, uint64_t before, struct page *out) {
     enum err err = store_page_at(engine->store, before - 1, out);
     /* If pages are missing, search from further and further back for the last page before the cursor. */
@@ -185,7 +188,7 @@ static bool page_walk(struct walking *walking, const struct page *page) {
     struct bytes *items = calloc(head.item_count, sizeof *items);
     const char *why;
     uint32_t count = 0;
-    /* Looking up other versions may evict the page from the cache. */
+    /* Work on a copy of the page, because looking up other versions of an object may evict the page from the cache. */
     buf_clear(&engine->scratch_page);
     buf_put(&engine->scratch_page, page->plain);
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
@@ -197,7 +200,8 @@ static bool page_walk(struct walking *walking, const struct page *page) {
         uint64_t cursor = head.cursor + count - 1;
         if (cursor >= walking->before) continue;
         if (cursor <= walking->after) {
-            walking->before = walking->after + 1; /* the scan is complete, even if the pages behind `after` were erased */
+            /* mark the backward scan as complete, even if the pages just after the cursor `after` were erased */
+            walking->before = walking->after + 1;
             break;
         }
         walking->before = cursor;

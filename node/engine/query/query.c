@@ -23,7 +23,8 @@
 
 #define QUERY_HITS_MAX     1024
 #define FEED_BACKLOG_BYTES CLIENT_FULL_BYTES
-#define FEED_LONG_ITEMS    20000 /* a feed is long if this many items are left to read */
+/* a feed with at least this many items left to read first waits for the background scan of all ids */
+#define FEED_LONG_ITEMS 20000
 /* items scanned before the feed yields to other work; needed because withheld items never fill the output queue */
 #define FEED_TURN_ITEMS 4096
 
@@ -60,7 +61,8 @@ void query_object_counted(struct engine *engine, struct buf *body, const struct 
     body_put(engine, body, view, true, level);
 }
 
-/* Sightings are counted only in requests for single objects: a feed has millions of objects. */
+/* Sends an object to the client. `counted`: include the counts of its sightings. That is done only in requests for single objects,
+   because a feed has millions of objects. */
 static void object_send(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view, bool counted) {
     buf_clear(&engine->scratch);
     query_object_body(engine, &engine->scratch, view, counted);
@@ -71,7 +73,7 @@ void query_object_answer(struct engine *engine, struct client *client, uint64_t 
     object_send(engine, client, tag, view, false);
 }
 
-/* The policy applies to a local user of this node too. */
+/* May the object be shown to a local client? The policy restricts the users of this node too, not only other agencies. */
 static bool may_leave(struct engine *engine, const struct policy_facts *facts, const struct object_view *view) {
     const struct egress leaving = egress_of(view, NULL);
     return egress_allowed(engine, facts, &leaving);
@@ -154,7 +156,8 @@ enum err query_get(struct engine *engine, struct client *client, const struct fr
 
 /* --- feed --- */
 
-/* Writes a ledger row: "feed" or the name of the feed's kind of output, and the number of objects shown so far. */
+/* Writes a ledger row for the client's feed, with the number of objects shown so far. The row names the feed's exit, or says "feed"
+   for the command line. */
 static void feed_look(struct engine *engine, struct client *client, const char *how) {
     char command[LEDGER_COMMAND_MAX];
     const struct feed_state *feed = &query_client_of(client)->feed;
@@ -182,8 +185,9 @@ static bool is_kind_of_value(struct bytes type) {
 enum err query_feed(struct engine *engine, struct client *client, const struct frame *frame) {
     struct feed_state *feed = &query_client_of(client)->feed;
     const struct ask_feed *ask = frame->record;
-    query_feed_end(engine, client);       /* end a previous feed that the client did not read to its end */
-    if (ask->after > last_cursor(engine)) /* a position beyond the last object would make the feed skip the next ones to arrive */
+    query_feed_end(engine, client); /* end a previous feed that the client did not read to its end */
+    /* refuse a start position beyond the last stored object: the feed would skip the next objects to arrive */
+    if (ask->after > last_cursor(engine))
         return server_refuse(client, ERR_RANGE,
                              "no object here has the number %llu: it comes from another node or an earlier store. Start without "
                              "it; with --withdrawn a position identifies its node",
@@ -232,7 +236,7 @@ static bool feed_page(struct verdict_reader *reader, struct client *client, cons
     struct object_view view;
     struct feed_state *feed = &query_client_of(client)->feed;
     const char *why;
-    /* Looking up other versions may evict the page from the cache. */
+    /* Work on a copy of the page, because looking up other versions of an object may evict the page from the cache. */
     buf_clear(&engine->scratch_page);
     buf_put(&engine->scratch_page, page->plain);
     struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
@@ -251,8 +255,8 @@ static bool feed_page(struct verdict_reader *reader, struct client *client, cons
     return true;
 }
 
-/* Looking up other versions of every object in the index takes longer than reading all objects. A long feed therefore waits until
-   the node knows which ids occur only once. */
+/* Must this feed wait before it starts? Checking the index for newer versions of every object takes longer than reading all
+   objects. A long feed therefore waits for the background scan that finds out which ids occur only once. */
 static bool feed_waits(struct engine *engine, const struct feed_state *feed) {
     if (store_cursor_next(engine->store) < feed->after + FEED_LONG_ITEMS) return false;
     versions_begin(engine);
@@ -278,7 +282,7 @@ void query_feed_pump(struct engine *engine, struct client *client) {
         if (feed->going) return;
         enum err err = store_page_from(engine->store, feed->after + 1, &page);
         if (err == ERR_NOT_FOUND) {
-            if (feed->follow) return; /* a following feed continues when the next page arrives */
+            if (feed->follow) return; /* a feed that follows new objects stays open, and continues when the next page arrives */
             break;
         }
         if (err != OK) {

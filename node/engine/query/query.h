@@ -19,15 +19,17 @@ struct feed_state {
     bool active, follow;
     uint64_t tag, after, count, limit;
     enum policy_exit exit; /* the kind of output that the feed is for, which selects the policy's rules */
-    uint64_t withheld;     /* objects that the policy withheld */
-    struct stops stopped;  /* values that the never-block list stopped */
+    uint64_t withheld;     /* number of objects that were left out of this feed because the policy withholds them */
+    struct stops stopped;  /* the values that were left out of this feed because a never-block list contains them */
     enum tlp tlp_max;
     char type[ITEM_TYPE_BYTES_MAX + 1];
     bool from_set;
     uint8_t from[AGENCY_ID_BYTES];
     struct selection selection;
-    uint64_t claims_goal; /* for verdict_reader_turn */
-    bool going;           /* the feed only paused to let other work run, and can continue at once */
+    /* before this feed continues, the node must have read what the indicators up to this cursor say about their values, so that the
+       feed's verdicts are current; set by verdict_reader_turn */
+    uint64_t claims_goal;
+    bool going; /* the feed only paused to let other work run, and can continue at once */
 };
 
 /* The state of an unfinished reply to an ASK_PAGE. */
@@ -36,12 +38,13 @@ struct feed_state {
 struct page_state {
     bool active;
     uint64_t after, count, limit, looked;
-    uint64_t from; /* all items after this cursor, up to `after`, were scanned */
-    /* for TAXII: the cursor at which the reply began, and the key of the client's query (node/engine/sharing/shown.h) */
+    uint64_t from; /* this reply has scanned all objects whose cursors are greater than `from` and at most `after` */
+    /* for TAXII: the cursor at which the reply began, and a key that identifies the client and its query; both serve to record
+       which objects the client has been shown (node/engine/sharing/shown.h) */
     uint64_t began, shown_key;
     unsigned labels, versions;
     enum policy_exit exit;               /* the kind of output that the objects are for, which selects the policy's rules */
-    char who[TOKENS_NAME_BYTES_MAX + 1]; /* the token's name */
+    char who[TOKENS_NAME_BYTES_MAX + 1]; /* name of the token whose owner requests the objects */
     char types[PAGE_TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     size_t type_count;
     char ids[PAGE_IDS_MAX][ITEM_ID_BYTES_MAX + 1];
@@ -49,10 +52,12 @@ struct page_state {
     struct scope scope;
     uint64_t *hits; /* cursors of the objects with the requested `ids`, in ascending order */
     size_t hit_count;
-    struct buf out;       /* ANSWER_PAGE under construction */
-    struct buf copy;      /* copy of the page being scanned: the cache may evict the original */
-    uint64_t bytes;       /* bytes sent so far in this reply */
-    uint64_t claims_goal; /* for verdict_reader_turn */
+    struct buf out;  /* the body of the next ANSWER_PAGE frame, which carries objects to the client, while it is being built */
+    struct buf copy; /* copy of the page being scanned: the cache may evict the original */
+    uint64_t bytes;  /* bytes sent so far in this reply */
+    /* this reply waits until the node has read the stored indicators up to this cursor, because they may cancel other reports and
+       so change verdicts; set by verdict_reader_turn */
+    uint64_t claims_goal;
 };
 
 /* The unfinished replies of one connection to the control socket. */
@@ -64,10 +69,11 @@ CLIENT_STATE(query_client);
 
 /* Writes the body of FRAME_ANSWER_OBJECT. `counted`: include others' feedback on the object, which takes longer. */
 void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);
-/* Like query_object_body with feedback, for a reader who may not see everything: the author's trust is estimated only from the
-   objects up to `level` (sources_level). */
+/* Writes the body of FRAME_ANSWER_OBJECT, including other agencies' feedback on the object, for a reader who may not see all
+   labels. The author's reliability in that body is estimated only from objects whose label is at most `level` (sources_level). */
 void query_object_counted(struct engine *engine, struct buf *body, const struct object_view *view, unsigned level);
-/* Checks a hit against the item itself, because the index contains only hashes. A network also matches the addresses in it. */
+/* Does the item really contain the value that was searched for? A hit in the index needs this check, because the index contains
+   only hashes. A network also matches the addresses in it. */
 bool query_item_has(const struct item *item, struct observable asked);
 
 /* Sends ANSWER_OBJECT in the format of a feed. */
@@ -78,7 +84,8 @@ void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
 
-/* verdict_ask.c: ends a search that has found `found` objects, with the verdict on these readings of the value. */
+/* verdict_ask.c: ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
+   the possible interpretations of the text that was searched for. */
 enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
                       const struct observable *values, size_t count) MUST_USE;
 

@@ -1,5 +1,5 @@
-/* Groups as collections: for each group of which this agency is a member, the web process shows the group's objects to the tokens
-   that name the group. */
+/* Tells the web process which groups to offer as collections of objects: each group of which this agency is a member is offered to
+   the tokens that name that group. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"

@@ -47,8 +47,9 @@ static const struct group_known *group_of(const struct engine *engine, const str
     return marked ? groups_find(engine, marks.group.data) : NULL;
 }
 
-/* Applies one filter. It is given the group's name or, if that name meant another group when the filter was made, the group's
-   id. */
+/* Does the filter match the object? A filter's test of the group is compared with the name of the object's group. If that name
+   belonged to a different group when the filter was made, the test is compared with the group's id instead, so that a reused name
+   does not match. */
 static bool takes(struct engine *engine, struct filter *filter, struct filter_subject *subject, group_owner owner,
                   const struct group_known *known) {
     char digits[2 * HASH_BYTES + 1];
@@ -69,7 +70,9 @@ static unsigned on_score(void *context, struct observable value) { return value_
 
 bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
                        const struct policy_facts *facts, const struct scope *scope) {
-    static struct buf copy; /* copy of the item: its page may be evicted from the cache before the last test */
+    /* a copy of the item, because computing a score for the filter reads other pages, which may evict the item's page from the
+       cache */
+    static struct buf copy;
     struct item item;
     if (!selection->own && !selection->asked) return true;
     struct value_reader reader = {engine, facts, scope, selection->labels};
@@ -94,7 +97,7 @@ bool selection_matches(struct engine *engine, const struct selection *selection,
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms) {
     struct item item;
-    /* If the author is no longer pinned, its former name is unknown, so tests of the name cannot rule the object out. */
+    /* If the author is no longer pinned, its former name is unknown, so a filter on the author's name must be assumed to match. */
     bool stranger = !engine_agency(engine, row->author);
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .tlp = row->tlp};
     struct filter_subject subject = {.item = &item,

@@ -13,9 +13,11 @@ struct policy_facts;
 struct scope;
 
 struct selection {
-    struct filter *own, *asked;         /* the subscription's filter and the request's filter; null: matches everything */
-    unsigned labels;                    /* the permitted labels; bit n stands for enum tlp n */
-    group_owner own_names, asked_names; /* whose filter each is, which decides the group that a group name in it refers to */
+    struct filter *own, *asked; /* the subscription's filter and the request's filter; null: matches everything */
+    unsigned labels;            /* the permitted labels; bit n stands for enum tlp n */
+    /* identify who made the subscription's filter and the request's filter. This is needed because a group's name can be reused: a
+       name in a filter keeps meaning the group that it first meant for the filter's maker */
+    group_owner own_names, asked_names;
 };
 
 /* Returns the bit set of all labels up to `tlp_max`; for TLP_NONE, of all labels. */

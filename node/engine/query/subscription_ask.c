@@ -51,7 +51,8 @@ static void all_put(const struct engine *engine, struct buf *out, const struct s
 static enum err answer(const struct engine *engine, struct client *client, const struct frame *frame,
                        const struct subscription *subscription) {
     struct buf document = {0};
-    /* Only local Unix users get the counts, which include withheld objects and those that other consumers received. */
+    /* Only command-line users get a subscription's statistics, because these count objects that the policy withheld and objects
+       that other consumers received. */
     if (client->principal.role == BY_LOGIN)
         all_put(engine, &document, subscription);
     else
@@ -69,8 +70,9 @@ static void commit(struct engine *engine, struct store_batch *batch, enum err er
         engine_fail(engine, "out of memory for a subscription");
 }
 
-/* Handles an earlier subscription with the same name. Its consumers may hold objects that the new subscription does not show, and
-   have missed the withdrawals since. They are reset to the start, whatever start position the request gives for new consumers. */
+/* If an earlier subscription had the same name, prepares the new one to reset that subscription's consumers, and returns true.
+   Those consumers may hold objects that the new subscription does not show, and have missed withdrawals. They start from the
+   beginning, whatever start position the request gives for new consumers. */
 static bool former_heed(struct engine *engine, struct subscription *made) {
     struct consumer_stand stand;
     consumer_of_subscription(&stand, made);
@@ -80,9 +82,9 @@ static bool former_heed(struct engine *engine, struct subscription *made) {
     return true;
 }
 
-/* Stores a new subscription. If the name was used before, also resets its consumers by a marker in the withdrawal list, which wakes
-   those that follow the name. If another change to that list is being written, that change wakes them, and the marker is set at
-   their first request. */
+/* Stores a new subscription. If an earlier subscription had the same name (`former`), its consumers are reset by a fence among the
+   tombstones; writing the fence also wakes consumers that are waiting for new objects. If other tombstones are being written just
+   now, that write wakes the consumers instead, and the fence is set at their next request. */
 static void made_keep(struct engine *engine, struct store_batch *batch, const struct subscription *made, bool former) {
     struct consumer_stand stand;
     enum err err = subscription_put_all(batch, made);

@@ -41,7 +41,8 @@ static void place_write(struct engine *engine, const struct subscription *subscr
     if (err != OK) engine_fail(engine, "out of memory for a subscription");
 }
 
-/* Invalidates the subscription's position here, because its consumer has received objects from another node. */
+/* Invalidates the subscription's position at this node, so that its consumer must start over here. Used when the consumer has
+   received objects from a sibling node, whose positions differ. */
 static void place_void(const struct engine *engine, struct subscription *subscription) {
     subscription->at.gone = tombstones_elsewhere(tombstones_of(engine));
     subscription->told = true;
@@ -61,7 +62,8 @@ static void removed_here(struct engine *engine, struct subscription *subscriptio
     store_commit(engine->store, batch, 0);
 }
 
-/* Creates a subscription that another node made. It starts with the objects that arrived here after that time. */
+/* Creates at this node a subscription that a sibling node made. It delivers the objects that arrived here after the subscription's
+   creation time. */
 static void made_here(struct engine *engine, const struct kept_subscription *kept) {
     struct subscription *made = subscription_new(kept->name, kept->filter);
     struct access_line taker;

@@ -23,7 +23,7 @@ static bool object_answer(struct engine *engine, struct client *client, uint64_t
     policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
     const struct egress leaving = egress_of(&view, NULL);
     if (!egress_allowed(engine, &facts, &leaving) || query_newest_other(newest, engine, &view)) return false;
-    /* Looking up other versions may have evicted the page. */
+    /* Read the object again, because looking up its other versions may have evicted its page from the cache. */
     if (object_view_at(engine, &view, cursor) != OK) return false;
     buf_clear(&engine->scratch);
     query_object_body(engine, &engine->scratch, &view, true);

@@ -21,7 +21,7 @@ struct turns {
 MODULE_STATE(turns);
 
 void turns_take(struct engine *engine);
-/* Can any request continue without waiting? */
+/* Can any long-running request of a client, such as a feed, continue at once, so that the engine's loop must not sleep? */
 bool turns_busy(const struct engine *engine);
 
 #endif

@@ -8,7 +8,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/sources/sources.h"
 
-#define HITS_MAX 256 /* most objects read for one value: as many reports as a score counts */
+#define HITS_MAX 256 /* most objects read to compute one value's score; a score takes no more reports than this into account */
 
 static bool may_read(const struct value_reader *reader, const struct object_view *view) {
     const struct egress leaving = egress_of(view, reader->scope);
@@ -31,7 +31,7 @@ unsigned value_score(const struct value_reader *reader, struct observable value)
         if (object_view_at(engine, &view, cursors[i]) != OK || !query_item_has(&view.item, value) || !may_read(reader, &view))
             continue;
         if (versions_superseded(engine, &view)) continue;
-        /* Looking up other versions may have evicted the page. */
+        /* Read the object again, because looking up its other versions may have evicted its page from the cache. */
         if (object_view_at(engine, &view, cursors[i]) != OK) continue;
         buf_clear(&body);
         query_object_counted(engine, &body, &view,

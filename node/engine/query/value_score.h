@@ -9,7 +9,7 @@ struct engine;
 struct policy_facts;
 struct scope;
 
-/* The client that asks. */
+/* The client that asks for a value's score, with the rights that limit which objects count towards the score. */
 struct value_reader {
     struct engine *engine;
     const struct policy_facts *facts; /* the policy's inputs for the output through which the client reads */

@@ -8,15 +8,17 @@
 /* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
    the client asks again. The client uses `search` to get the matching objects that it may see. */
 
-#define TURN_ITEMS  4096
-#define TURN_CLAIMS 8192 /* cursors, where only indicators are wanted: their claims are quick to read */
+#define TURN_ITEMS 4096
+/* how many stored items one request for values scans if it wants only the values of indicators, which are quick to read from stored
+   summaries */
+#define TURN_CLAIMS 8192
 /* the collected values are sent once they reach this size, which is well below the size limit of a frame */
 #define FRAME_BYTES (128 * 1024)
 
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable *value = &item->observables[i];
-        /* Other text is too ambiguous to look for in logs. */
+        /* Of plain text values, list only JA3 and JA4 fingerprints; any other text is too ambiguous to look for in logs. */
         if (value->kind == OBSERVABLE_TEXT && !tlsprint_fits(TLSPRINT_JA3, *value) && !tlsprint_fits(TLSPRINT_JA4, *value))
             continue;
         buf_put_u8(out, (uint8_t)value->kind);
@@ -35,7 +37,8 @@ static void page_put(const struct page *page, uint64_t after, struct buf *out) {
     }
 }
 
-/* Appends the values of the next page, or only those of the next span's indicators, and moves *after. ERR_NOT_FOUND: the end. */
+/* Appends the next stored values after the cursor *after, and advances *after. With `all`, these are the values of one page;
+   otherwise only the values of the indicators in the next range of cursors. ERR_NOT_FOUND: no values are left. */
 static enum err next_put(struct engine *engine, bool all, uint64_t *after, struct buf *out) {
     struct page page;
     struct claims *claims = &blocklists_of(engine)->claims;
@@ -48,7 +51,8 @@ static enum err next_put(struct engine *engine, bool all, uint64_t *after, struc
     return OK;
 }
 
-/* The client joins the frames, so a value may span two. */
+/* Sends the collected values in frames of limited size. A value may be split across two frames, because the client concatenates
+   them. */
 static void values_send(struct client *client, uint64_t tag, struct buf *out) {
     for (size_t at = 0; at < out->size; at += FRAME_BYTES)
         server_answer(client, FRAME_ANSWER_VALUES, tag,

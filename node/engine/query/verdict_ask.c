@@ -55,7 +55,8 @@ static void cleared_check(struct verdict_reader *reader, struct observable value
     }
 }
 
-/* A failed look-up must not pass for "nothing is known". */
+/* Sends the verdict, or an error if the index could not be read: the client must not mistake a failed look-up for an unknown
+   value. */
 static enum err told_send(struct engine *engine, struct client *client, uint64_t tag, const struct told_verdict *told) {
     const enum err err = store_find_result(engine->store);
     if (err != OK)

@@ -17,7 +17,9 @@
 #include <stdio.h>
 
 #define ACT_BYTES_MAX 128
-#define FILES_MS      8000 /* time for the processes to confirm a changed access file; shorter than the command line's timeout */
+/* how long the web and live processes have to confirm that they received a changed file of tokens or clients; shorter than the
+   command line's timeout */
+#define FILES_MS 8000
 
 static void file_send(struct engine *engine, struct client *client, enum frame_type type,
                       void (*read)(struct engine *engine, struct buf *told)) {
@@ -35,7 +37,7 @@ static void files_send(struct engine *engine, struct client *client, unsigned fi
         file_send(engine, client, FRAME_ANSWER_CLIENTS, principals_clients);
 }
 
-/* Sends the position of the newest readable object and of the newest withdrawal. */
+/* Sends the watching process the position of the newest readable object and of the newest withdrawal. */
 static void newest_send(struct engine *engine, struct client *client) {
     struct told_newest newest = {.gone = tombstones_of(engine)->last};
     uint64_t end = store_cursor_end(engine->store);
@@ -61,7 +63,7 @@ enum err watch_begin(struct engine *engine, struct client *client, const struct 
 }
 
 static void news_tell(struct engine *engine, struct client *client) {
-    /* A slow watcher receives only the newest state. */
+    /* Send news only when the watcher has read all earlier frames, so that a slow watcher gets just the newest state. */
     bool news =
         store_cursor_end(engine->store) != watching_of(client)->end || tombstones_of(engine)->last != watching_of(client)->gone;
     if (channel_backlog(&client->channel) == 0 && news) newest_send(engine, client);
@@ -89,7 +91,8 @@ static enum err files_go_on(struct engine *engine, struct client *client) {
     return server_counts(client, client->tag, NULL, 0);
 }
 
-/* An operator who removes a client gets the reply only once the processes refuse that client. */
+/* Sends a changed file of tokens or live clients to the web or live process. The operator gets the reply only when the processes
+   have confirmed the file, so that a removed client is already being refused. */
 static enum err files_again(struct engine *engine, struct client *client, const struct frame *frame, unsigned files) {
     log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", "tokens"), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
               "user %u: tokens", (unsigned)client->uid);

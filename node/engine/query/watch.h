@@ -1,4 +1,5 @@
-/* watch: notifies the node's outer processes of new objects and withdrawals, and sends them the files that list their clients. */
+/* watch: notifies the processes that serve consumers, such as the live feed's, of new objects and withdrawals, and sends them the
+   files that list their permitted clients. */
 #ifndef NODE_WATCH_H
 #define NODE_WATCH_H
 
@@ -17,11 +18,13 @@ struct watching {
     bool on;
     unsigned files;    /* the access files that the watcher wants, as CONTROL_WATCH_* bits */
     uint64_t tag, end; /* tag of the watch request; all objects before the cursor `end` have been reported */
-    uint64_t gone;     /* all withdrawals up to this number were reported */
-    uint64_t unsaid;   /* number of access files that were sent to the process and that it has not confirmed yet */
+    uint64_t gone;     /* the watching client has been notified of all withdrawals up to the tombstone with this number */
+    /* number of access files (the lists of tokens, clients and the like) that were sent to the process on this connection and that
+       it has not confirmed yet */
+    uint64_t unsaid;
     /* for a client that changed an access file: when to stop waiting for all processes to confirm the change */
     uint64_t files_due_ms;
-    struct live_counts live; /* the counts that the live process reported */
+    struct live_counts live; /* the statistics that the live feed's process last reported on this connection */
 };
 CLIENT_STATE(watching);
 

@@ -32,7 +32,7 @@
 #define EXIT_PREFIX  "exit:"
 #define PREFIX_BYTES (sizeof EXIT_PREFIX - 1)
 
-/* The destination that the request is about. */
+/* The agency or local output for which ASK_WHY explains the policy's decision on an object. */
 struct target {
     enum policy_exit exit; /* the local output, such as TAXII; 0: the destination is the agency `agency_id` */
     uint8_t agency_id[AGENCY_ID_BYTES];
@@ -46,8 +46,8 @@ static bool target_read(const struct engine *engine, struct bytes name, struct t
     return engine_agency_of_name(engine, name, out->agency_id) || policy_exit_parse(&out->exit, name);
 }
 
-/* Inputs that are times have names that end in _ms, and values in ms since 1970. They are written as formatted times, without the
-   suffix. */
+/* Writes one input of a policy decision into the reply. An input whose name ends in _ms is a time in ms since 1970; it is written
+   as a formatted time, under its name without that suffix. */
 static void put_input(struct buf *out, const struct policy_input *input) {
     size_t name = strlen(input->name), digits = strspn(input->value, "0123456789");
     char text[MOMENT_TEXT_BYTES];
@@ -57,14 +57,15 @@ static void put_input(struct buf *out, const struct policy_input *input) {
                  KEY("value", time ? text : input->value));
 }
 
-/* What is known about the sending of an own object. */
+/* Whether one of this agency's objects was sent to a given agency, and with which kinds of keys. */
 struct sent {
     const char *state; /* was the object sent to the agency? "yes", "no", "waits", or "" if that does not apply */
     /* the kinds of keys that the object was sealed with, as text; null: report those that a new epoch would use */
     const char *sealed_with;
 };
 
-/* Writes the inputs of the policy's decision, followed by the `more_count` already encoded inputs in `more`. */
+/* Writes the facts on which the policy based its decision, as the document's array "inputs". Adds `more_count` further elements,
+   which are already encoded in `more`. */
 static void put_inputs(struct buf *out, const struct verdict *verdict, const struct policy_object *object,
                        const struct policy_facts *facts, const struct sent *sent, struct bytes more, uint32_t more_count) {
     static struct policy_input inputs[POLICY_INPUTS_MAX];
@@ -99,9 +100,9 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
         snprintf(verdict->reason, sizeof verdict->reason, "it waits: %s", why);
 }
 
-/* Has this node published this version of its own object to the agency? "yes", "no", or "waits": it will as soon as it can seal to
-   the agency (owed.h). "": another node published the object, or the target is a local output. Also reports the keys of the weakest
-   epoch that carries the object. */
+/* Tells whether this node has published this version of its own object to the agency in `target`: "yes", "no", or "waits" (it will
+   as soon as it can seal to that agency; owed.h). The answer is "" if another node published the object, or if `target` is an exit.
+   Also returns the kinds of keys that protect the weakest epoch that carries the object. */
 static struct sent sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
     struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
@@ -147,7 +148,9 @@ static enum policy_exit decide(struct engine *engine, const struct target *targe
     return exit;
 }
 
-/* The policy may allow an indicator whose value still does not block. Of several values, some may. */
+/* For `comity why`: changes the policy's "allow" into a refusal if the indicator has a single value and that value is kept from
+   being blocked, for example by a never-block list. For an indicator with several values the "allow" stays, since some of them may
+   be blocked. */
 static void verdict_put(const struct object_view *view, struct verdict *verdict) {
     const enum verdict_reason reason = view->verdict.own;
     if (!verdict->allow || view->item.observable_count != 1 || reason == VERDICT_UNREPORTED || reason == VERDICT_REPORTED) return;
@@ -218,7 +221,7 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
             continue;
         if (client->principal.role != BY_LOGIN && !people_see(engine, client, &own, &view)) continue;
         if (query_newest_other(&newest, engine, &view)) continue;
-        /* Looking up other versions may have evicted the page. */
+        /* Read the object again, because looking up its other versions may have evicted its page from the cache. */
         if (object_view_at(engine, &view, cursors[i]) != OK) continue;
         count++;
         if (!target) {

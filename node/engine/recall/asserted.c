@@ -8,8 +8,10 @@
 
 #include <string.h>
 
-#define VALUES_MAX 8  /* most values of one object that are looked up */
-#define HITS_MAX   32 /* most stored objects checked for each value */
+#define VALUES_MAX 8 /* most values of a withdrawn object that are looked up to see whether another agency still reports them */
+/* for each value of a withdrawn object: most stored objects that are checked to see whether another agency still reports the
+   value */
+#define HITS_MAX 32
 
 static bool has_value(const struct item *item, struct observable asked) {
     for (size_t i = 0; i < item->observable_count; i++)
@@ -22,8 +24,9 @@ static bool grouped(const struct item *item) {
     return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.group.size > 0);
 }
 
-/* Returns the output channels that may show the object at `cursor`, if it has another author and matches the withdrawn object
-   `gone`: by the value `asked`, or by id if that is null. */
+/* Checks whether the stored object at `cursor` has another author than the withdrawn object `gone`, and has the value `asked` (or,
+   if `asked` is null, the same id as `gone`). If so, returns the exits, as bits, that may show the stored object; otherwise returns
+   0. */
 static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct item *gone, const struct observable *asked,
                          const uint8_t *author) {
     struct object_view other;

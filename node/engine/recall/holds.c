@@ -20,7 +20,8 @@ static struct records *holds(const struct engine *engine) { return (struct recor
 
 /* --- evidence copies of objects --- */
 
-/* Fills an evidence copy from a forwarded object, whose wrapper contains the author's proof. */
+/* Fills an evidence copy from an object that another agency passed on in a share. The share contains the proof that the author
+   signed the object. */
 static enum err passed_on_copy(struct evidence_copy *copy, const struct item *item) {
     struct share_facts facts;
     struct item original;
@@ -113,7 +114,7 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
     return at != SIZE_MAX;
 }
 
-/* Returns the object's id; for a forwarded object, the id of the original inside. */
+/* Returns the item's id or, if the item is a share, the id of the object that the share passes on. */
 static struct bytes id_of(const struct item *item) {
     struct share_facts facts;
     struct item original;
@@ -147,7 +148,7 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
 
 struct leaving {
     uint64_t cursor, number;
-    uint32_t index; /* the item's index in the block that owns the pages */
+    uint32_t index; /* the item's index in the block in which it was first stored, even if a later block has republished it */
 };
 
 /* Collects those of the items selected in `marked` that are under a legal hold. */
@@ -269,7 +270,8 @@ static bool kept_drop(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* Called when no legal hold keeps items of a recalled block any more. Its author gets an "erased" receipt once they are erased. */
+/* Called when the last legal hold on a recalled block's items is lifted. Schedules the erasure of the items, after which the
+   block's author gets an "erased" receipt. */
 static void block_erase(const struct lifting *lifting, const uint8_t *node_id, uint64_t block) {
     struct recall_row row;
     if (recall_row_get(lifting->engine, node_id, block, &row) != OK) return;

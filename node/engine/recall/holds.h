@@ -27,14 +27,16 @@ struct hold {
 };
 SCHEMA_FOR(hold);
 
-/* One version of an object, with its proofs. */
+/* The copy of one version of an object that an evidence hold keeps, with the proofs that belong to it. */
 struct evidence_copy {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* id of the agency that authored the object */
-    uint8_t via[AGENCY_ID_BYTES];       /* the agency that forwarded the object; zeros: none */
+    /* the agency that passed the object on to this agency in a share; zeros: the object came directly from its author */
+    uint8_t via[AGENCY_ID_BYTES];
     uint64_t received_ms;
-    struct bytes proof;      /* proof of authorship (gossip/records/proof.h); empty: none is available */
-    struct bytes problem;    /* if `proof` is empty, the reason why */
-    struct bytes item;       /* if `proof` is empty, the encoded item */
+    struct bytes proof;   /* proof of authorship (gossip/records/proof.h); empty: none is available */
+    struct bytes problem; /* if `proof` is empty, the reason why */
+    /* the encoded item of the object kept as evidence; set only if there is no proof of authorship (`proof` is empty) */
+    struct bytes item;
     struct bytes permission; /* proof that the author permitted forwarding the object; may be empty */
 };
 SCHEMA_FOR(evidence_copy);

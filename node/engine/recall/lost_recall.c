@@ -15,7 +15,9 @@
 /* Size of one noted item: node id, block number, index in the block, hash of the object's id. */
 #define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8)
 #define BLOCK_KEY  (NODE_ID_BYTES + 8)
-#define AGAIN_MS   60000 /* retry interval: other preconditions, such as the lost node's revocation, arrive through the mesh */
+/* interval at which waiting recalls of a lost node's objects are tried again, because what they wait for, such as the lost node's
+   revocation, may have arrived from the mesh meanwhile */
+#define AGAIN_MS 60000
 
 SCHEMA(lost_recall, IS(1), FIXED(node_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
        BIN(recall, RECALL_HEAD_BYTES + 1, RECALL_BODY_BYTES_MAX));
@@ -65,7 +67,8 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
-/* Sends the recall message to all partners that support it, because the block's readers are not known here. */
+/* Sends the recall of a lost node's block to all partners that understand this message, because this node does not know who the
+   block's readers are. */
 static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text) {
     struct buf agencies = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
@@ -83,7 +86,8 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
     return err;
 }
 
-/* Stores a recall message until its block is here. Several may wait for the same block. */
+/* Stores a message that recalls items of a lost node's block, until that block has arrived here. Several messages may wait for the
+   same block. */
 static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq,
                         const struct lost_recall *lost, uint64_t block, struct bytes text) {
     struct buf value = {0};
@@ -125,7 +129,8 @@ static enum err block_make(struct engine *engine, struct store_batch *batch, con
     return err;
 }
 
-/* Records the object for `comity recall status`, as recall_make.c does for this node's blocks. */
+/* Records that an object of a lost node's block was recalled, so that `comity recall status` can find the recall by the object's
+   id. recall_make.c does the same for this node's own blocks. */
 static void object_keep(struct engine *engine, struct store_batch *batch, const uint8_t *note, uint64_t block,
                         struct bytes object) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
@@ -165,8 +170,8 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
     struct recall recall;
     struct gossip_log_view log;
     if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !text_read(&lost, &recall, seen->item->text)) return;
-    /* The sender may only name nodes of its own agency. Its authority is checked later, once everything that arrived with the
-       message is known. */
+    /* The statement recalls objects on behalf of a lost node, which must belong to the sender's own agency. Whether the sender is
+       entitled to act for that node is checked later, once all data that arrived with the statement is known. */
     if (!gossip_log_find(engine->gossip, lost.node_id, &log) || memcmp(log.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0) {
         engine->counters.blocks_bad++;
         return;
@@ -176,7 +181,9 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
 
 struct looking {
     struct engine *engine;
-    struct store_batch *batch; /* null until a stored recall was handled */
+    /* collects the store changes from carrying out recalls of a lost node's objects; null until the first such recall is carried
+       out */
+    struct store_batch *batch;
 };
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
@@ -194,7 +201,8 @@ void lost_recall_came(struct engine *engine, const struct page_head *head) {
             recalls_of(engine)->lost_due = true;
 }
 
-/* Has the block whose entry is in engine->scratch_entry (put there by recall_reads) expired? Then it has nothing left to remove. */
+/* Has the recalled block expired, so that none of its items is left to remove? The block's entry must be in engine->scratch_entry,
+   where recall_reads puts it. */
 static bool over(const struct engine *engine) {
     struct entry entry;
     struct block_body body;
@@ -230,7 +238,8 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     bool done = !withdraw_today(engine, lost.node_id, &recall) ||
                 withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
     if (!done) {
-        /* A node of the same agency may still receive the secret that opens the block (ingest/lost_epochs.h). */
+        /* Can this node read the recalled block, now or later? If the block's lost author node belongs to this agency, this node
+           may still receive the epoch's secret later (ingest/lost_epochs.h). */
         bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
                       memcmp(log.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
         done = engine->scratch_entry.size > 0 && (!sealed || over(engine));

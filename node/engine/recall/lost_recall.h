@@ -22,7 +22,9 @@
 struct lost_recall {
     uint8_t node_id[NODE_ID_BYTES]; /* the lost node, which published the block */
     enum recall_cause cause;
-    struct bytes recall; /* the block and items to recall, encoded like the body of a RECALL entry without a replacement block */
+    /* which block and which of its items to recall, encoded like the body of a RECALL entry that names no new block for the
+       remaining items */
+    struct bytes recall;
 };
 SCHEMA_FOR(lost_recall);
 
@@ -45,7 +47,7 @@ uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[sta
 
 enum err lost_recall_load(struct engine *engine) MUST_USE;
 void lost_recall_work(struct engine *engine);
-/* call when a received block is read: a recall may be waiting for it */
+/* call when a received block is read: if a recall made on behalf of a lost node waits for that block, the recall is scheduled */
 void lost_recall_came(struct engine *engine, const struct page_head *head);
 statement_handler lost_recall_take;
 

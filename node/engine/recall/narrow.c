@@ -17,7 +17,8 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t bloc
 
 /* --- finding older versions that went to more agencies --- */
 
-/* Does the publication leave out this node's agency? One that is no longer pinned, or has no node left, does not count. */
+/* Is the agency of the node `node_id` missing from the publication's recipients? False if that agency is no longer pinned, or the
+   node is revoked. */
 static bool leaves_out(const struct engine *engine, const struct publication *publication, const uint8_t *node_id) {
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
@@ -65,8 +66,8 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
                  struct buf *out) {
     struct item held;
     const uint64_t *cursors = publisher_of(engine)->hits;
-    /* An object generated from a list of values is dated when the list was read. The same list for another partner is not a newer
-       version. */
+    /* An object generated from a list of values has the time of reading the list as its date. Publishing the same list to another
+       partner therefore makes no real newer version, and must not recall the earlier one. */
     if (flags & CONTROL_ITEM_GENERATED) return;
     for (size_t i = 0; i < publisher_of(engine)->hit_count; i++) {
         struct page_head head;
@@ -82,8 +83,9 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
 
 /* --- recalling the older versions --- */
 
-/* Keeps the older version from being republished when its source file is published again. The hash of the text is cleared, because
-   a later version may send the same text to other readers. */
+/* An old version of an object is being recalled because a newer one replaced it. Notes the old version, so that publishing its
+   source file again does not bring it back. The note omits the hash of the text, so that a later version with the same text can
+   still be published to other readers. */
 static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
     struct item item;
     struct page_head head;
@@ -93,8 +95,9 @@ static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
     if (!noted->failed) put_be64(noted->data + noted->size - 8, 0);
 }
 
-/* Adds the copies of the older version that were being sent to an agency (node/engine/ownlog/owed.h) when the newer version was
-   published. Readers of the newer version keep that version. */
+/* An old version of an object is being recalled because a newer version has fewer readers. Adds to the recall task the copies of
+   the old version that were being sent to agencies that lacked it (node/engine/ownlog/owed.h) when the newer version was published.
+   Readers of the newer version keep the newer version. */
 static void copies_add(struct engine *engine, struct recall_task *task, uint64_t cursor) {
     struct item item, other;
     struct page_head head;
@@ -143,7 +146,9 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
     struct narrowing *narrowing = narrowing_of(engine);
     struct recall_task *task = &narrowing->task;
     uint64_t block = strtoull(key + sizeof META_NARROWED - 1, NULL, 16);
-    if (block <= narrowing->block) return true; /* the block is done, and its record is being deleted */
+    /* skip this block: the older object versions that it replaced are already recalled, and the stored list of them is being
+       deleted */
+    if (block <= narrowing->block) return true;
     *task = (struct recall_task){.active = true, .cause = RECALL_BY_AUTHOR};
     struct buf noted = {0};
     buf_put_text(&task->reason, REASON);
@@ -156,14 +161,14 @@ static bool task_begin(void *context, const char *key, struct bytes value) {
     }
     returning_keep(engine, &noted);
     narrowing->block = block;
-    return false; /* only one recall runs at a time */
+    return false; /* stop looking for further blocks, because only one recall runs at a time */
 }
 
 static void task_end(struct engine *engine) {
     struct narrowing *narrowing = narrowing_of(engine);
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* the next round tries again */
+    if (!batch) return; /* out of memory: the next round of the engine's loop tries again */
     name_of(name, narrowing->block);
     store_batch_meta_delete(batch, name);
     store_commit(engine->store, batch, 0);

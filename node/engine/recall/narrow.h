@@ -16,8 +16,9 @@ struct publication;
 struct narrowing {
     size_t blocks; /* number of blocks whose older object versions are still to be recalled */
     uint64_t block;
-    struct recall_task task; /* recalls the older versions of the objects in `block` */
-    /* The cached last result: did the epoch of this node's block include a reader that the publication leaves out? */
+    struct recall_task task; /* the running task that recalls the older versions of the objects published in `block` */
+    /* The block and epoch of the last check, cached with its result: did that epoch include a reader that the current publication
+       leaves out? */
     uint64_t asked_block, asked_epoch;
     uint8_t asked_audience[HASH_BYTES];
     bool left_out;
@@ -26,8 +27,9 @@ MODULE_STATE(narrowing);
 
 enum err narrow_load(struct engine *engine) MUST_USE;
 void narrow_free(struct engine *engine);
-/* Called when the item that was looked up last (publisher_find) has been added to a block of this publication. Appends the store
-   positions of its older versions that went to agencies now left out to `out`, 8 bytes each. `flags`: CONTROL_ITEM_ bits. */
+/* Finds older versions of an item that must be recalled because they went to agencies that this publication leaves out, and appends
+   their store positions to `out`, 8 bytes each. Call it after the item was looked up with publisher_find and added to a block of
+   this publication. `flags`: CONTROL_ITEM_ bits. */
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out);
 /* Saves `narrowed`, the positions of older versions to recall, in the batch that stores this node's block with the newer

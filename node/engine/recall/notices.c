@@ -7,8 +7,10 @@
 
 #include <string.h>
 
-#define KEPT_MS     (365ull * 24 * 3600 * 1000)
-#define OBJECTS_MAX 256 /* most objects in a recall that gets a notice per object; a larger recall gets none */
+#define KEPT_MS (365ull * 24 * 3600 * 1000)
+/* if a recall has at most this many objects, a notice (who recalled the object, and why) is kept for each; for a larger recall none
+   is kept */
+#define OBJECTS_MAX 256
 #define EACH_MAX    4096
 
 SCHEMA(object_notice, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
@@ -65,7 +67,8 @@ void notices_take(struct engine *engine, struct store_batch *batch, const struct
         told.id = pack_read_str(&ids);
         if (told.id.size > 0) keep(engine, batch, &told);
     }
-    /* Older versions of the object may have future-dated recalls that are still waiting. */
+    /* A recall dated in the future waits before it is carried out. Have all such recalls by this author examined again, because
+       they may concern older versions of the object that the recall notice names. */
     for (size_t i = 0; i < recalls_of(engine)->count; i++) {
         struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
         struct gossip_log_view log;

@@ -18,7 +18,8 @@ struct order {
     uint64_t modified_ms;
     enum recall_cause cause;
     uint64_t given_ms;
-    struct bytes reason, done; /* done: sorted ids of the nodes that have carried out the order */
+    /* `done`: the sorted ids of this agency's nodes that have carried out the order to recall the object */
+    struct bytes reason, done;
 };
 SCHEMA_FOR(order);
 
@@ -55,7 +56,7 @@ static bool over(const void *context, struct bytes value) {
     struct order order;
     (void)context;
     (void)value;
-    /* any order that some node has carried out may go; the oldest is dropped first */
+    /* to make room, a recall order may be dropped once some node has carried it out; the oldest is dropped first */
     return !order_read(&order, value) || order.done.size > 0;
 }
 
@@ -133,7 +134,8 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
 
 /* --- carrying out orders at this node --- */
 
-/* Adds this node's copies of the object, up to the version that the order names, to the task. */
+/* Adds to the recall task the stored versions of the object that this node published, up to the modification time that the recall
+   order names. */
 static enum err copies_add(struct engine *engine, const struct order *order, struct recall_task *task, struct buf *noted) {
     struct item item;
     uint64_t *cursors;
@@ -152,7 +154,8 @@ static enum err copies_add(struct engine *engine, const struct order *order, str
     return err;
 }
 
-/* Starts recalling this node's copies of the ordered object. True: no copy that the order covers is left. */
+/* Carries out an order to recall an object: starts recalling the versions that this node published. True: no version that the order
+   covers is left. */
 static bool carry_out(struct engine *engine, const struct order *order) {
     struct recalls *recalls = recalls_of(engine);
     struct recall_task task = {.cause = order->cause == RECALL_BY_ERASURE ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR};
@@ -161,7 +164,8 @@ static bool carry_out(struct engine *engine, const struct order *order) {
     bool none = err == OK && task.item_count == 0;
     if (err == OK && !none && recalls->left_count < RECALLS_LEFT_MAX) {
         buf_put(&task.reason, order->reason);
-        task.source = secrecy_unknown(); /* the reason may also be about objects that this node does not know */
+        /* give the recall's reason the strictest secrecy: its text may also mention objects whose labels this node does not know */
+        task.source = secrecy_unknown();
         task.active = true;
         task.objects = 1;
         returning_keep(engine, &noted);

@@ -16,8 +16,8 @@ struct secrecy recall_secrecy(struct engine *engine, uint64_t block);
    node. */
 struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
 
-/* A node got an object of the recalled block from `via`. Must its name be left out, because it may be a fellow member of a hidden
-   group? */
+/* The node `node_id` got an object of the recalled block from the agency `via`. Must the recall's status omit that node's name,
+   because its agency may be a fellow member of a hidden group? */
 bool recall_conceals(struct engine *engine, uint64_t block, const uint8_t node_id[static NODE_ID_BYTES],
                      const uint8_t via[static AGENCY_ID_BYTES]);
 

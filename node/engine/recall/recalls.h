@@ -52,12 +52,19 @@ struct recall_waiting {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t block, replacement; /* the recalled block, and the block that republishes its remaining items (0: none) */
     uint64_t ticket;             /* id of the commit that stores the RECALL entry; 0: it is stored */
-    uint64_t dated_ms;           /* the RECALL entry's date, if it was in the future; 0: the gossip core knows of the recall */
-    uint64_t look_ms, pause_ms;  /* for a future-dated recall: monotonic time of the next check, and the current interval */
-    bool traced;                 /* for a future-dated recall: the positions of the items that remain are recorded */
-    bool came;                   /* the block's items have just been stored, and may not be on disk yet */
+    /* if the RECALL entry is dated in the future, so that the recall has to wait: that date. 0: the recall does not wait, and has
+       been reported to the gossip core */
+    uint64_t dated_ms;
+    /* for a recall that waits because it is dated in the future: the monotonic time at which it is next checked whether it can be
+       carried out, and the current interval between such checks */
+    uint64_t look_ms, pause_ms;
+    /* used while a recall waits because it is dated in the future. The block's items that are not recalled get republished in a new
+       block; true: it has been recorded, for that new block, where these items are stored */
+    bool traced;
+    /* the items of the block that is being recalled have only just arrived at this node, and may not be on disk yet */
+    bool came;
     bool withdrawn;
-    bool begun; /* erasure from the store's files has begun, or nothing has to be erased */
+    bool begun; /* the erasure of the recalled items from the store's files has begun, or this recall leaves nothing to erase */
     uint64_t round;
 };
 
@@ -70,14 +77,19 @@ struct recall_task {
     bool active;
     enum recall_cause cause;
     struct buf reason;
-    struct secrecy source; /* combined access restrictions of the items, as the reason may mention any of them */
+    /* combined access restrictions of all items being recalled; they decide who may see the recall's reason, which may mention any
+       of the items */
+    struct secrecy source;
     struct recall_item *items;
     size_t item_count, item_capacity, at;
     size_t sorted; /* number of entries of `items` that are already sorted */
-    bool failed;   /* some block could not be recalled */
+    bool failed;   /* at least one block of this recall task could not be recalled */
     uint64_t objects, last_seq;
-    uint64_t other_blocks, other_versions; /* of the agency's other nodes; they are not in `items` */
-    uint64_t tag;                          /* tag of the waiting client's request */
+    /* numbers of blocks and of object versions that match the recall request but were published by this agency's other nodes; they
+       are not in `items` */
+    uint64_t other_blocks, other_versions;
+    /* tag of the client's recall request, for the reply that is sent when the recall is done */
+    uint64_t tag;
 };
 CLIENT_STATE(recall_task);
 
@@ -93,8 +105,11 @@ SCHEMA_FOR(receipt);
 struct recall_due {
     uint64_t block, noted_ms, said_ms; /* said_ms: when the recall was last reported as overdue; 0: never */
     uint32_t waiting;                  /* number of pinned, unrevoked readers not known to have erased the block */
-    uint64_t look_ms;                  /* monotonic time of the next check for receipts; 0: at the next periodic check */
-    bool before;                       /* the recall predates this start of the node, so its completion is not reported */
+    /* monotonic time at which the receipts for this recalled block are next checked; 0: at the next periodic check of all recalled
+       blocks */
+    uint64_t look_ms;
+    /* the recall was made before the node last started, so the operator gets no notice when it completes */
+    bool before;
 };
 /* most unconfirmed recalled blocks that are tracked; only `comity recall status` shows further ones */
 #define RECALL_DUE_MAX    65536
@@ -106,15 +121,21 @@ static inline bool recall_overdue(const struct recall_due *due, uint64_t now_ms)
 struct recalls {
     struct recall_due *due; /* this node's recalled blocks that still lack receipts, oldest first */
     size_t due_count, due_capacity, due_at;
-    uint64_t due_next_ms;       /* no later than the earliest look_ms in `due`; UINT64_MAX: none is set */
-    uint64_t due_look_ms;       /* monotonic time of the next periodic check of `due`, which runs even if no receipt arrives */
+    /* when to check the recalled blocks in `due` for receipts next: at or before their earliest look_ms; UINT64_MAX: no check is
+       scheduled */
+    uint64_t due_next_ms;
+    /* monotonic time of the next periodic check of the recalled blocks that still lack receipts (`due`); this check runs even if no
+       receipt arrives */
+    uint64_t due_look_ms;
     struct returning returning; /* returning.h: recalled objects that are not republished automatically */
     struct recall_waiting *waiting;
     size_t count, capacity;
-    bool writing; /* a commit is changing pages; only one runs at a time, so that no page is changed twice from the same state */
+    /* a commit that changes stored pages is in progress; only one may run at a time, or two commits could start from the same old
+       page and one would undo the other */
+    bool writing;
     uint64_t ticket, tickets;
     uint64_t round_due_ms;     /* monotonic time at which removed objects are next erased from the files; 0: nothing to erase */
-    uint64_t expired_until_ms; /* all objects that expired before this time have been checked */
+    uint64_t expired_until_ms; /* the expiry sweep has handled all objects that expired before this time */
     uint64_t sweep_due_ms;     /* time of the next expiry sweep */
     uint64_t items_expired;
     /* Number of this node's last RECALL entry. The next recall waits until it is stored, because both may change the same pages. */
@@ -122,33 +143,41 @@ struct recalls {
     struct recall_task expired;                /* the task that recalls this node's expired objects */
     struct recall_task left[RECALLS_LEFT_MAX]; /* tasks whose clients disconnected; they are still completed */
     size_t left_count;
-    struct records orders;  /* orders.h: objects that the other nodes of this agency must recall too */
-    bool orders_due;        /* some recall orders from the agency's other nodes may still be pending here */
-    bool orders_told;       /* the recall orders changed, and must be sent to the agency's other nodes */
+    struct records orders; /* orders.h: objects that the other nodes of this agency must recall too */
+    bool orders_due;       /* some recall orders from the agency's other nodes may still be pending here */
+    /* this node's recall orders (objects that the agency's other nodes must recall too) have changed, and must be sent to those
+       nodes */
+    bool orders_told;
     struct records holds;   /* holds.h: objects that a court has ordered this node to keep */
     struct records notices; /* notices.h: who recalled which object, when and why */
     struct buf keeping;     /* items under a legal hold that are being removed from the pages now */
     bool lost_due;          /* items recalled on behalf of a lost node may be waiting for removal (lost_recall.h) */
     struct buf lost_blocks; /* lost nodes' recalled blocks that have not arrived yet: node id (16 bytes), block (8) */
-    uint64_t lost_again_ms; /* when to check `lost_blocks` again even if none has arrived */
+    /* when to retry the recalls that wait for blocks of lost nodes (`lost_blocks`), even if none of these blocks has arrived */
+    uint64_t lost_again_ms;
 };
 MODULE_STATE(recalls);
 
 /* --- recall_entry.c: recording RECALL entries --- */
-enum err recalls_load(struct engine *engine) MUST_USE; /* call at startup, once the gossip core has loaded the logs */
+/* Loads the stored recalls. Call it at startup, once the gossip core has loaded the logs. */
+enum err recalls_load(struct engine *engine) MUST_USE;
 /* Reports a node's stored recalls to the gossip core again. Needed when its agency is pinned again, after the core forgot its
    log. */
 enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 void recalls_free(struct engine *engine);
-/* Tells the core that this node removed a block on its own, before the author's expiry date, and so lacks the block. Must not be
-   called from within a step of the core. */
+/* Tells the gossip core that this node removed a block by its own decision, before the expiry date that the author set, and
+   therefore lacks a block that other nodes have. Must not be called from within a step of the core. */
 void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
-/* Was this row made by a recall for a lost node (withdraw_for)? As after its author's recall, nobody lacks such a block. */
+/* Does this row record a recall that another node of the author's agency made on behalf of a lost node (withdraw_for)? All nodes
+   remove such a block, as after a recall by the author itself, so a node without the block is not regarded as lacking data. */
 bool recall_for_lost(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
-/* Records that this node lacks such a block all the same, because it has removed other items of it on its own. */
+/* Records that this node removed items of a block by its own decision, in addition to items that were recalled on behalf of the
+   block's lost author node. The recall alone removes the same items at all nodes; after this further removal, this node counts as
+   lacking data that others have. */
 void recall_ended_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                        uint64_t block);
-/* For a block whose items the current commit removes: records it as erased once the store's files have been rewritten. */
+/* Schedules a block, whose items the current commit removes, to be recorded as erased once the store's files have been
+   rewritten. */
 void recall_await_erased(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 /* Records a RECALL entry that is being stored with this batch and ticket. */
 void recall_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry, uint64_t ticket);
@@ -161,41 +190,49 @@ void recall_truncate(struct engine *engine, struct store_batch *batch, const uin
    recall that arrives together with the epoch does not wait for that. Leaves the block's entry in engine->scratch_entry. */
 enum ours recall_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 
-/* After a partial recall, the author republishes the remaining items in a new block that begins with a recall notice. If `first`,
-   the first item of the block being read, is such a notice and those items are already stored here, records an alias in the batch
-   and returns true. The block then gets no pages, and *holder is the block whose pages contain its items. */
+/* Avoids storing items twice. After a partial recall, the author republishes the block's remaining items in a new block that begins
+   with a recall notice. If `first`, the first item of the block being read, is such a notice and the remaining items are already
+   stored here, records in `batch` that the new block refers to their existing pages, and returns true. *holder is then the number
+   of the block that those pages belong to. */
 bool recall_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, struct bytes first,
                   uint64_t *holder);
-/* Called when a block's items are stored. A future-dated recall may be waiting for the block, and the block that replaces it may
-   have arrived first. */
+/* Call when a block's items have been stored. Makes any recall that waits for this block look for the items again. A recall that is
+   dated in the future can be waiting like this, and the block that republishes the items that were not recalled may even have
+   arrived first. */
 void recall_came(struct engine *engine, const struct page_head *head);
-/* Has a block that republishes the rest of a recalled block arrived too early to be read? True while recalls are in progress that
-   will record where the old block's items are. `first`: the new block's first item. */
+/* True if reading block `seq` must wait. When only some items of a block are recalled, the author republishes the rest in a new
+   block. Such a block waits while recalls are in progress that will record where the old block's items are stored. `first`: the
+   first item of block `seq`, which shows whether it is such a block. */
 bool recall_early(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct bytes first);
-/* Called while recalled items are removed from the block at `place`: records where the remaining items are, for the new block that
-   republishes them. That block may itself be recalled before its payload arrives, and then the payload never arrives. */
+/* Called while recalled items are removed from the block at `place`. The author republishes the block's other items in a new block;
+   this function records now, for that new block, where those items are stored. It cannot wait for the new block's payload, which
+   never arrives if the new block is itself recalled first. */
 void recall_alias_ahead(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                         const struct recall_place *place, const struct recall *recall);
 
 /* --- withdraw.c: removing and erasing objects --- */
-/* Removes the items selected in `marked` from the pages at `place` and from the index. Returns the number of items removed. */
+/* Removes the items selected in `marked` from the store's pages, which `place` locates, and from the index. Returns the number of
+   items removed. */
 size_t withdraw_items(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                       const struct recall *marked, enum tombstone_cause cause);
-/* Erases the encrypted payload of block `seq` and subtracts it from the counters. */
+/* Erases the encrypted payload of block `seq`, and subtracts it from the count of blocks read and from the payload bytes that its
+   author has stored here. */
 void withdraw_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-void withdraw_stored(struct engine *engine, uint64_t ticket); /* call when the commit `ticket` has completed */
-void withdraw_pump(struct engine *engine);                    /* continues all pending withdrawals and erasures */
-/* Do the pages still contain anything that this node recalled? */
+/* call when the store commit `ticket` is on disk, so that the recalls and erasures that waited for that commit can continue */
+void withdraw_stored(struct engine *engine, uint64_t ticket);
+void withdraw_pump(struct engine *engine); /* continues all pending withdrawals and erasures */
+/* True if objects that this node has recalled may still be in the store's pages. */
 bool withdraw_waits(const struct engine *engine);
-/* Erases the block's payload, from which the items selected in `marked` could be restored, and never accepts it again, as if the
-   author had recalled them. No other node is told. Also does this for later blocks that republish the block's items. */
+/* Erases a block's encrypted payload at this node, because the items selected in `marked` could be restored from it, and refuses
+   that payload from then on, as if the author had recalled the items. Does the same for later blocks that republish the block's
+   items. No other node is told. */
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *marked);
-/* Removes the items selected in `recall` at the request of another node of their author's agency (lost_recall.h), and sends
-   receipts. False: the items are not here. */
+/* Carries out a recall that an agency makes on behalf of its lost node, which published the items (lost_recall.h): removes the
+   items selected in `recall`, and sends receipts. False: the items are not stored here. */
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) MUST_USE;
-/* Builds the control message that carries a recall receipt. The caller fills in the recipients. */
+/* Builds the statement by which a reader sends a receipt for a recall. The caller fills in the recipients. */
 struct statement recall_receipt_statement(const struct recall_receipt *receipt);
 /* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
@@ -207,8 +244,8 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
 void withdraw_commit(struct engine *engine, struct store_batch *batch);
 
 /* --- relayed_receipts.c: receipts to the original authors of objects that agency `via` forwarded in a block now recalled --- */
-/* Called before the forwarded items selected in `marked` are removed from the pages at `place`. Sends their authors a "withdrawn"
-   receipt; the "erased" receipt follows later. */
+/* Call before the items selected in `marked`, which the agency `via` passed on as shares, are removed from the pages at `place`.
+   Sends their original authors a "withdrawn" receipt; the "erased" receipt follows later. */
 void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                                uint64_t block, const uint8_t via[static AGENCY_ID_BYTES], const struct recall_place *place,
                                const struct recall *marked);
@@ -219,7 +256,7 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
 /* Adds this node's item at store position `cursor` to the items that the task recalls. */
 enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE;
 void recall_task_go_on(struct engine *engine, struct recall_task *task);
-/* True once all of the task's RECALL entries are stored. */
+/* True once all RECALL entries that this recall task has to write to this node's log are stored. */
 bool recall_task_done(const struct engine *engine, const struct recall_task *task);
 void recall_task_free(struct recall_task *task);
 
@@ -235,10 +272,11 @@ void recall_receipt_take(struct engine *engine, struct store_batch *batch, const
 /* Called for each recipient node of a recalled block, except this node, with that node's receipt. */
 typedef void recall_reader(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt);
 void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
-/* Visits the nodes that reported getting an object of this block from one of its readers. Nodes that sent no receipt are unknown
-   here. */
+/* Calls `visit` for each node that got an object of this recalled block by a re-share from one of the block's readers. Such nodes
+   are known only from their receipts for the recall, so those that sent none are not visited. */
 void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
-/* Where a reader stands. One that is revoked or no longer pinned cannot answer, so a recall does not wait for it. */
+/* A reader's state in a recall, as text, and whether the recall still waits for its receipt. A recall does not wait for a reader
+   that is revoked or no longer pinned, since that reader cannot answer. */
 struct reader_state {
     const char *text;
     bool awaited;
@@ -247,7 +285,8 @@ struct reader_state recall_reader_state(const struct engine *engine, const uint8
 
 /* --- recall_due.c: this node's recalls that some reader has not answered yet --- */
 void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before);
-void recall_due_again(struct engine *engine, uint64_t block); /* call when a receipt for the block has arrived */
+/* call when a reader's receipt for the recalled block has arrived: schedules a new check of which readers have not answered yet */
+void recall_due_again(struct engine *engine, uint64_t block);
 void recall_due_pump(struct engine *engine);
 /* Counts of recalled blocks that still lack a receipt, of those overdue by a day, and of the missing receipts. */
 struct recall_dues {
@@ -259,18 +298,20 @@ struct recall_dues recall_due_count(const struct engine *engine);
 void expiry_pump(struct engine *engine);
 
 /* --- retention.c: the policy's limits on how long received objects are kept --- */
-/* For a received block whose items are stored in the pages of block `holder`: schedules its payload for erasure when the first item
-   expires. */
+/* For a received block that has no pages of its own, because its items are already stored in the pages of block `holder`: schedules
+   the received block's payload for erasure when the first of those items expires. */
 void retention_alias(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
                      const struct block *block);
-/* Erases a block's payload whose retention time is over. If this node's policy ended it before its author's expiry date, it is
-   never accepted again. */
+/* Erases a block's payload whose retention time is over. If this node's policy ended the retention before the expiry date that the
+   author set, the payload is never accepted from the mesh again. */
 void retention_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                        uint64_t now_ms);
 /* At startup: if the retention limits in the policy file changed since the last start, schedules other agencies' pages for a
    check. */
 enum err retention_load(struct engine *engine) MUST_USE;
 void expiry_anew(
-    struct engine *engine); /* call after retention_load in a running node: it may have added dates that are long past */
+    /* Makes the sweep for expired objects start over at once. Call after retention_load in a running node, so that objects whose
+       new retention dates are long past are removed too. */
+    struct engine *engine);
 
 #endif

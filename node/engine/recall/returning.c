@@ -148,8 +148,8 @@ struct looking {
     struct store_batch *batch;
 };
 
-/* Imports a recall that is older than these rows: a version modified after the recall counts as new. Objects that were recalled
-   because their group ended may be published to others. */
+/* Imports a recall from before this table of recalled objects existed, so that the object is not republished automatically unless
+   it was modified after the recall. Skips objects that were recalled because their group ended: they may be published to others. */
 static bool old_take(void *context, const char *key, struct bytes value) {
     const struct looking *looking = context;
     struct recalled_object recalled;

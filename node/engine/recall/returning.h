@@ -25,7 +25,8 @@ struct returning_row {
 };
 
 struct returning {
-    /* hash table of recalled objects, keyed by `mark`, with linear probing; the capacity is a power of two */
+    /* hash table of the objects that this agency recalled, keyed by a hash of the object's id (`mark`), with linear probing; the
+       capacity is a power of two */
     struct returning_row *rows;
     size_t count, capacity;
 };
@@ -37,8 +38,11 @@ void returning_free(struct engine *engine);
    returning_bar, which keeps them from being republished automatically. */
 void returning_note(const struct engine *engine, struct buf *items, const struct item *item);
 void returning_bar(struct engine *engine, struct store_batch *batch, const struct buf *items);
-void returning_keep(struct engine *engine, struct buf *items); /* Calls returning_bar in a commit of its own, and frees `items`. */
-/* Was this object recalled, and does this item contain nothing newer? `flags`: CONTROL_ITEM_ bits. */
+/* Keeps the recalled `items` from being republished automatically, like returning_bar but in a store commit of its own, and frees
+   `items`. */
+void returning_keep(struct engine *engine, struct buf *items);
+/* True if the item must not be published again automatically, because its object was recalled and the item says nothing newer than
+   the recalled version did. `flags`: CONTROL_ITEM_ bits. */
 bool returning_barred(const struct engine *engine, const struct item *item, unsigned flags);
 /* Allows a recalled object to be published again, because a user asked for that explicitly. */
 void returning_lift(struct engine *engine, struct bytes id);

@@ -38,25 +38,31 @@ struct permit;
 /* The reason for a withdrawal. The numbers are stored. */
 enum tombstone_cause {
     TOMBSTONE_RECALL = 1,    /* the object's author recalled it */
-    TOMBSTONE_EXPIRY = 2,    /* its valid_until or retain_until time has passed */
+    TOMBSTONE_EXPIRY = 2,    /* the object's valid_until or retain_until time has passed */
     TOMBSTONE_RETENTION = 3, /* this node's retention limit has passed */
     TOMBSTONE_ERASURE = 4,   /* erased here, as the law demands */
     TOMBSTONE_GROUP = 5,     /* the group that the object was published to has ended */
-    TOMBSTONE_NEWER = 6,     /* a newer version exists that this consumer may not have; reported, but never stored */
-    TOMBSTONE_REVOKED = 7,   /* a revoked node wrote the object after its last valid entry */
+    /* the object was replaced by a newer version that this consumer may not see; this reason is sent to consumers, but never stored
+       in a tombstone */
+    TOMBSTONE_NEWER = 6,
+    TOMBSTONE_REVOKED = 7, /* a revoked node wrote the object after its last valid entry */
     TOMBSTONE_CAUSE_END = 8
 };
-/* "recall", "expiry", "retention", "erasure", "group", "newer", "revoked"; null for an unknown number. */
+/* Returns the name of the reason why an object was withdrawn: "recall", "expiry", "retention", "erasure", "group", "newer" or
+   "revoked"; null for an unknown number. */
 const char *tombstone_cause_name(enum tombstone_cause cause);
 
-/* flag in tombstone_row.asserted: the field was computed; no enum policy_exit uses this bit */
+/* flag that is set in tombstone_row.asserted once it has been checked whether another agency still reports the withdrawn object's
+   values; the field's other bits stand for exits (enum policy_exit), and none uses this bit */
 #define TOMBSTONE_ASSERTED (1u << 15)
 struct tombstone_row {
     uint64_t number;
     uint64_t cursor; /* the item's store position: a consumer that never reached it did not see the item */
     uint64_t time_ms;
-    unsigned exits;    /* bit n: output channel n (enum policy_exit) was allowed to show the object */
-    unsigned asserted; /* bit n: output channel n may still show a matching object of another agency (asserted.h) */
+    unsigned exits; /* bit n: the exit n (enum policy_exit) was allowed to show the object */
+    /* bit n: exit n may still show another agency's object with the same id or value as the withdrawn object, so that a firewall
+       there keeps its entry (asserted.h) */
+    unsigned asserted;
     enum tombstone_cause cause;
     enum tlp tlp;
     uint8_t author[AGENCY_ID_BYTES];
@@ -72,18 +78,21 @@ struct tombstone_row {
 struct tombstone_cut {
     bool active;
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t after, until; /* withdraws the log entries after `after`, up to `until`; later ones were already reported */
-    uint64_t since_ms;     /* if not 0, only entries dated from this time on are withdrawn */
-    uint64_t cursor;       /* store position that the scan has reached */
+    /* the objects in the revoked node's log entries with numbers above `after` and up to `until` are being withdrawn; the objects
+       in later entries were already reported to consumers as withdrawn */
+    uint64_t after, until;
+    uint64_t since_ms; /* if not 0, only the revoked node's log entries dated from this time on are withdrawn */
+    uint64_t cursor;   /* store position reached by the scan for the revoked node's objects */
 };
 
 /* The engine's state of the withdrawal list, which tells consumers such as feeds and hooks which objects were removed. */
 struct tombstones {
-    uint64_t first;   /* number of the oldest row that is kept; last + 1 when none is */
-    uint64_t last;    /* number of the newest row on disk */
-    uint64_t next;    /* number of the next row to be added */
-    struct buf rows;  /* withdrawal records that are not in a store batch yet */
-    unsigned decided; /* cached policy result: bit n is set if output channel n may show an object like decision_* */
+    uint64_t first;  /* number of the oldest record that the withdrawal list still has; last + 1 if it has none */
+    uint64_t last;   /* number of the withdrawal list's newest record that is on disk */
+    uint64_t next;   /* number that the next record added to the withdrawal list will get */
+    struct buf rows; /* withdrawal records that are not in a store batch yet */
+    /* cached policy result: bit n is set if exit n may show an object with the properties in the decision_* fields */
+    unsigned decided;
     bool decision_set, decision_foreign;
     enum tlp decision_tlp;
     uint8_t decision_marks[256];
@@ -91,40 +100,50 @@ struct tombstones {
     struct tombstone_cut cut;
     /* Wall time of the next search for old withdrawal records. It runs once a day, so that files are not rewritten every minute. */
     uint64_t prune_due_ms;
-    uint64_t cuts_told, cuts_due_ms; /* checksum of the node revocations reported to consumers; when to compare it next */
-    /* For each output channel, the newest row number before which consumers must resynchronise; 0: none. It counts once it is on
-       disk. */
+    /* checksum of the node revocations already reported to consumers, and the time of the next check for new revocations */
+    uint64_t cuts_told, cuts_due_ms;
+    /* For each exit, the number of its newest fence in the list of withdrawn objects; 0: none. A consumer of that exit whose
+       position is before the fence must fetch everything again. A fence takes effect once it is on disk. */
     uint64_t fences[POLICY_EXIT_END];
-    /* the settings that decide what is shown, as of the last notice to consumers; empty: none yet */
+    /* the settings that decide which objects are shown (visibility.h), as they were when consumers were last notified of a change;
+       empty: not recorded yet */
     struct buf terms;
-    struct buf awaited; /* concatenated 32-byte ids of unpinned agencies and unknown groups whose objects wait here */
+    /* concatenated 32-byte ids of unpinned agencies and unknown groups whose objects are stored here, but stay hidden until the
+       agency is pinned or the group is known */
+    struct buf awaited;
     bool terms_read;
     uint64_t terms_due_ms;
 };
 MODULE_STATE(tombstones);
 
-enum err tombstones_load(struct engine *engine) MUST_USE; /* call once the store is open */
+/* loads the state of the list of withdrawn objects; call once the store is open */
+enum err tombstones_load(struct engine *engine) MUST_USE;
 void tombstones_free(struct engine *engine);
-/* Starts a new *life* of the store: a new range of row numbers. Needed when the store is a copy that continues on its own, or
-   belongs to an additional node, because it then assigns positions that another store assigned to other objects. Positions from
-   elsewhere are invalid, and consumers that present one are told to start over. */
+/* Makes the withdrawal list continue in a new range of row numbers (a new *life* of the store), so that consumers' positions from
+   before, or from another store, are recognised as invalid; such consumers are told to start over. Needed when the store is a copy
+   that continues on its own, or belongs to an additional node, because the same position then means different objects in the two
+   stores. */
 void tombstones_anew(struct engine *engine, struct store_batch *batch);
-/* Do the positions given to consumers identify the node that issued them? Those of an agency's first node need not. */
+/* Has this store ever moved its withdrawal list to a separate range of row numbers (tombstones_anew)? Consumers' positions contain
+   these numbers, so a separate range lets the node recognise positions that another node issued. An agency's first node need not
+   have such a range. */
 bool tombstones_marked(const struct tombstones *gone);
-/* Was the consumer's position `at` issued by this store since its last tombstones_anew, not by another node or copy? */
+/* Did this store issue the consumer's position `at`, and since it last renumbered its list of withdrawn objects (tombstones_anew)?
+   False for a position from before that, from another node, or from a copy of this store. */
 bool tombstones_same_life(const struct tombstones *gone, uint64_t at);
-/* Returns a consumer position that this store will always treat as issued elsewhere, which forces a resynchronisation. */
+/* Returns a position for a consumer that this store will always take for one issued by another node or copy, so that a consumer
+   that presents it must fetch everything again. */
 uint64_t tombstones_elsewhere(const struct tombstones *gone);
-/* Adds a withdrawal record for the item at `cursor`, which this batch removes from its page. Commit the batch with withdraw_commit.
-   Control messages get no record. For a forwarded object, the record describes the original inside the wrapper. `item` must point
-   into the caller's memory, not into a page, because the function reads other pages. */
+/* Adds a tombstone for the item at `cursor`, which this batch removes from its page. Commit the batch with withdraw_commit.
+   Statements get no tombstone, except that a share gets one that describes the shared object inside it. `item` must point into the
+   caller's memory, not into a page, because the function reads other pages. */
 void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
                      const struct item *item, enum tombstone_cause cause);
 /* Returns the output channels (bits of enum policy_exit) that may show this object, ignoring its expiry and the end of its group.
    `grant`: if the object was passed on, its author's permission to pass it on to this agency. */
 unsigned tombstones_exits(struct engine *engine, const struct page_head *head, const struct item *item, const uint8_t *author,
                           const struct permit *grant);
-/* Adds the pending withdrawal records to the finished batch. Called by withdraw_commit. */
+/* Adds the tombstones that are not yet stored to the batch, just before it is committed. Called by withdraw_commit. */
 void tombstones_seal(struct engine *engine, struct store_batch *batch);
 /* call if the batch with the new withdrawal records was not committed */
 void tombstones_dropped(struct engine *engine);
@@ -142,16 +161,16 @@ void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned
 /* Must a consumer resynchronise from scratch if it is at position `at` of the withdrawal list and got objects through `exit`? */
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at);
 
-/* revocation.c: continues to withdraw the objects that revoked nodes wrote after their last valid entry. They are no longer shown
-   to anybody. */
+/* Does the next part of withdrawing the objects that revoked nodes wrote after their last valid log entry. These objects are no
+   longer shown to anybody. Defined in revocation.c. */
 void revocation_pump(struct engine *engine);
 enum err revocation_load(struct engine *engine) MUST_USE;
 
 /* Visits the withdrawal records on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
-/* True if the withdrawn object is gone for good: no other version by its author is stored. Earlier versions outside `labels` and
-   `scope` do not count. */
+/* True if the withdrawn object is gone for good, because no other version of it by the same author is stored. Earlier versions with
+   a label outside `labels`, or in a group outside `scope`, are ignored. */
 bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope);
 
 /* Serializes a withdrawal record. No side effects; exported for tests. */

@@ -30,10 +30,13 @@ struct engine;
 #define VISIBILITY_GROUP_BYTES (HASH_BYTES + 1 + 4 + 8)
 
 struct visibility {
-    struct bytes exits;       /* VISIBILITY_EXIT_BYTES per output channel: closed, public, highest TLP label, highest PAP */
+    /* the policy's settings for each exit, VISIBILITY_EXIT_BYTES each: whether it is closed, whether it is public, its highest TLP
+       label and its highest PAP label */
+    struct bytes exits;
     uint8_t rest[HASH_BYTES]; /* hash of the policy settings that apply to all output channels */
     struct bytes agencies;    /* ids of the pinned agencies, sorted and concatenated */
-    /* VISIBILITY_GROUP_BYTES per known group: id, whether this agency is a member, number of removals, time of the last one. */
+    /* for each known group, VISIBILITY_GROUP_BYTES with: the group's id, whether this agency is a member, the number of removals
+       from the group, and the time of the last removal */
     struct bytes groups;
 };
 
@@ -42,23 +45,26 @@ enum err visibility_load(struct engine *engine) MUST_USE;
 /* Checks once a second whether the settings that decide which objects are shown have changed. */
 void visibility_pump(struct engine *engine);
 
-/* Records that a stored object is hidden until this agency is pinned or this group is known. `batch`: the one that stores the
-   object. */
+/* Records that a stored object stays hidden until the agency with this `id` is pinned, or the group with this `id` is known.
+   `batch`: the one that stores the object. */
 void visibility_await(struct engine *engine, struct store_batch *batch, const uint8_t id[static HASH_BYTES]);
-/* Called when an object with these markings is stored: it may belong to a group that is not known yet. */
+/* Called when an object with these markings is stored. If the object belongs to a group that is not known here yet, or of which
+   this agency was never a member, records that objects are waiting for that group. */
 void visibility_arrived(struct engine *engine, struct store_batch *batch, struct bytes marks);
 
 /* Hashes the policy settings that apply to all output channels: the markings that the policy understands, and this agency's
    accreditations. */
 void visibility_rest(uint8_t out[static HASH_BYTES], const struct policy_settings *policy);
 
-/* The schemas of the stored form; exported for tests. */
+/* The schemas with which the settings that decide which objects are shown (struct visibility) are saved in the store; exported for
+   tests. */
 const struct schema *visibility_schema(void), *visibility_exit_schema(void);
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]);
-/* Parses the stored form; `out` points into `value`. ERR_FORMAT: it is malformed. */
+/* Parses the saved settings that decide which objects are shown; `out` points into `value`. ERR_FORMAT: `value` is malformed. */
 enum err visibility_read(struct visibility *out, struct bytes value) MUST_USE;
-/* Bit n is set if output channel n (enum policy_exit) may have shown objects that it must now hide, or may show objects that it
-   hid. Ignores groups and waiting objects. */
+/* Compares two states of the settings that decide which objects are shown. Bit n of the result is set if exit n (enum policy_exit)
+   may have shown objects that it must now hide, or may now show objects that it hid. Ignores changes of groups, and objects that
+   were hidden until their author was pinned. */
 unsigned visibility_changed(const struct visibility *before, const struct visibility *now);
 
 #endif

@@ -76,5 +76,5 @@ void server_words(struct client *client, const char *format, ...) {
 
 void server_end(struct client *client, uint64_t tag, enum err err) {
     if (err != OK) server_error(client, tag, err, "%s", client->words[0] ? client->words : err_text(err));
-    client->words[0] = '\0'; /* also discards the message of a refusal that did not end the request */
+    client->words[0] = '\0'; /* clear the stored error message, even if it was set by a refusal that did not end the request */
 }

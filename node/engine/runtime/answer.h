@@ -27,7 +27,7 @@ void server_error(struct client *client, uint64_t tag, enum err err, const char 
    every round. With a null `go_on`, the code that obtains the result sends the reply. */
 void server_later(struct client *client, uint64_t tag, client_go_on *go_on);
 void server_answer(struct client *client, enum frame_type type, uint64_t tag, struct bytes body);
-/* Sends a record as the whole body (node/control/bodies.h). */
+/* Sends the client a frame whose whole body is `record`, encoded by `schema` (node/control/bodies.h). */
 void server_record(struct client *client, enum frame_type type, uint64_t tag, const struct schema *schema, const void *record);
 
 /* server_counts, server_bytes and server_document end a request and return OK, so that a handler can return their result. */

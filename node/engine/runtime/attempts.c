@@ -3,7 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ATTEMPTS_MAX 16384 /* limit on nodes tracked; a full table is cleared, which drops those of unpinned agencies */
+/* most nodes whose link attempts are tracked; a full table is cleared, which also gets rid of nodes of agencies that are no longer
+   pinned */
+#define ATTEMPTS_MAX 16384
 
 void attempts_free(struct attempts *attempts) {
     free(attempts->list);
@@ -16,7 +18,8 @@ const struct attempt *attempts_find(const struct attempts *attempts, const uint8
     return NULL;
 }
 
-/* Finds or adds the record for this node's key. Returns null if memory runs out; then nothing is reported about the node. */
+/* Finds or adds the record of connection attempts to the peer with this public key. Returns null if memory runs out; then no reason
+   for a missing link to that peer is reported. */
 static struct attempt *take(struct attempts *attempts, const uint8_t *curve_public) {
     for (size_t i = 0; i < attempts->count; i++)
         if (memcmp(attempts->list[i].curve_public, curve_public, CURVE_KEY_BYTES) == 0) return &attempts->list[i];
@@ -70,7 +73,8 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
             (attempt->open = 0);
         else
             (attempt->trying = 0);
-        if (attempt->open) return; /* another link to the node is still open */
+        /* another link to the node is still open, so do not record why this link or connection attempt ended */
+        if (attempt->open) return;
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;
         attempt->reach = reach;

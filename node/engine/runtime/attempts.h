@@ -5,17 +5,21 @@
 #include "crypto/agency.h"
 #include "node/net/reach.h"
 
-/* In the tag of FRAME_RESOLVE, above the link's number: the name is the proxy's, which is to reach the attempt's endpoint. */
+/* A flag in the tag of FRAME_RESOLVE, above the bits of the link's number: the name to resolve is that of the proxy through which
+   the peer is dialled. */
 #define ATTEMPT_BY_PROXY (UINT64_C(1) << 32)
 
 struct attempt {
     uint8_t curve_public[CURVE_KEY_BYTES];
     uint32_t trying, open; /* numbers of the link being set up and of the open link; 0: none */
     bool up;               /* the link being set up has completed the CURVE handshake */
-    /* `reach` and `why` tell why an open link ended, not why a connection attempt failed */
+    /* true: the members `reach` and `why` say why an open link ended; false: they say why a connection attempt failed */
     bool ended;
-    enum reach reach;                             /* outcome of the last attempt; REACH_UNKNOWN: see `why` */
-    char why[96];                                 /* the reason as text, if `reach` does not give it; "": not known yet */
+    /* how the last attempt to connect to this peer ended; if it is REACH_UNKNOWN, the member `why` has the reason as text */
+    enum reach reach;
+    /* why the last connection attempt failed or the link ended, as text, if the code in `reach` does not say it; "": not known
+       yet */
+    char why[96];
     char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* the address last dialled, as the node's certificate gives it; "": none */
     uint64_t ended_ms;                            /* monotonic time at which the last attempt or link ended; 0: none has */
 };

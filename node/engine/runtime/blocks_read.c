@@ -1,7 +1,8 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
-/* Saves the counter in the same batch as the pages, so that `comity status` never disagrees with them. */
+/* Changes the count of blocks that were read, and saves it in the same batch as those blocks' pages, so that `comity status` never
+   disagrees with the stored pages. */
 void blocks_read_change(struct engine *engine, struct store_batch *batch, int change) {
     uint8_t count[8];
     if (change > 0 || engine->counters.blocks_read > 0) engine->counters.blocks_read += (uint64_t)(int64_t)change;

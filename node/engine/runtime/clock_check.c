@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The stored clock state has 1 + 8 + 8 + 8 bytes: how the clock was last confirmed, the wall time and monotonic time of that, and
-   the time waited since. */
+/* The stored clock state has 1 + 8 + 8 + 8 bytes: how the clock was last confirmed to be right, the wall time and the monotonic
+   time of that confirmation, and how long the clock has been unconfirmed. */
 #define LOOK_MS   1000
 #define KEEP_MS   600000
 #define MINUTE_MS 60000ull
@@ -67,8 +67,9 @@ static void last_load(struct engine *engine, struct clock_check *check, struct c
 
 static void last_keep(struct engine *engine, struct clock_check *check, uint64_t wall_ms, uint64_t monotonic_ms) {
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* retried at the next check */
-    /* A temporarily wrong clock does not erase the last confirmation. */
+    if (!batch) return; /* out of memory: saving the clock's state is retried at the next check */
+    /* Save the time at which the clock was last known to be right only while it is known to be right, so that a temporarily wrong
+       clock does not overwrite that record. */
     if (check->clocks.confirmed) {
         check->kept[0] = check->clocks.by_person ? KEPT_BY_PERSON : KEPT_CONFIRMED;
         put_be64(check->kept + 1, wall_ms);
@@ -88,7 +89,8 @@ static void tell(struct engine *engine, struct clock_check *check) {
     check->told = !clocks->confirmed && (check->told || clocks->why == CLOCKS_APART);
 }
 
-/* While this node's clock is confirmed, a partner's clock that differs counts as wrong. */
+/* Notifies the operator of each partner whose clock differs from this node's, provided that this node's clock is known to be
+   right. */
 static void tell_partners(struct engine *engine, struct clock_check *check) {
     for (size_t i = 0; i < check->clocks.word_count; i++) {
         const struct clocks_report *word = &check->clocks.words[i];
@@ -148,7 +150,9 @@ uint64_t clock_erase_ms(struct engine *engine) {
 
 uint64_t clock_earliest_ms(struct engine *engine) {
     uint64_t wall_ms = engine_wall_ms(engine), monotonic_ms = engine_monotonic_ms(engine);
-    (void)clock_check(engine); /* makes sure that the core has the clock confirmation saved by the last run */
+    /* called for its side effect: it makes sure that the core knows whether the clock was confirmed to be right, as saved by the
+       node's last run */
+    (void)clock_check(engine);
     return clocks_earliest_ms(gossip_clocks(engine->gossip, wall_ms, monotonic_ms), wall_ms, monotonic_ms);
 }
 

@@ -11,9 +11,11 @@
 struct clock_check {
     struct clocks clocks;            /* copy of the gossip core's clock state at the last check */
     uint64_t looked_ms;              /* monotonic time of the last check */
-    char reason[CLOCK_REASON_BYTES]; /* human-readable reason for the result */
-    uint8_t kept[25];                /* the clock's last confirmation, encoded as it is saved in the store */
-    uint64_t kept_ms;                /* monotonic time at which `kept` was last saved */
+    char reason[CLOCK_REASON_BYTES]; /* why the clock is, or is not, known to be right, as text for the operator */
+    /* when and how the clock was last confirmed to be right, encoded as it is saved in the store */
+    uint8_t kept[25];
+    /* monotonic time at which the record of the clock's last confirmation (`kept`) was last saved to the store */
+    uint64_t kept_ms;
     bool loaded, told;
     bool wrong[CLOCKS_WORDS_MAX]; /* for each partner: its wrong clock was reported to the operator */
 };

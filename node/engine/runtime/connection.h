@@ -19,14 +19,15 @@ struct client {
     bool used;
     uint32_t uid, pid;          /* user id and process id of the process at the other end */
     enum role process;          /* role of the node process at the other end; 0: not a node process */
-    uint64_t number;            /* a serial number of the connection */
+    uint64_t number;            /* a serial number that identifies the connection */
     bool naming;                /* waiting for the parent to report the client's login user */
     struct principal principal; /* on whose behalf the client makes requests */
     bool reasoned;              /* the client has given the ledger a reason for its queries, which the policy may require */
     /* Hash of the value whose erasure this client approved under the two-person rule; other nodes may then be asked to erase it. */
     uint8_t erases[HASH_BYTES];
     struct channel channel;
-    bool later;   /* the request is answered in a later round (server_later) */
+    /* the answer to this client's current request has been deferred to a later round of the engine's loop (server_later) */
+    bool later;
     uint64_t tag; /* tag of the request whose answer was deferred */
     client_go_on *go_on;
     char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse); empty: the error's default text */

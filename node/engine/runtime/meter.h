@@ -12,12 +12,13 @@ struct meter {
     uint64_t started_ns; /* this thread's CPU time at the start of the measurement */
 };
 
-/* Starts measuring the CPU time spent on this node's data. Measurements must not nest. */
+/* Starts measuring the CPU time spent on data from the node `node_id`. Measurements must not nest. */
 struct meter meter_start(const uint8_t node_id[static NODE_ID_BYTES]);
-/* Charges the node's quota with the CPU time since meter_start, and with `row_bytes` as if they were log entries. Also calls
-   meter_stored. */
+/* Ends the measurement, and charges the CPU time since meter_start to the account of the node whose data was processed.
+   `row_bytes`, the size of data that came outside that node's log, is charged as if it were log entries. Also updates the account's
+   disk use (meter_stored). */
 void meter_stop(struct engine *engine, const struct meter *meter, uint64_t row_bytes);
-/* Tells the core how many bytes the store holds of this node's log. */
+/* Tells the gossip core how many bytes the store holds of the log of the node `node_id`. */
 void meter_stored(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
 #endif

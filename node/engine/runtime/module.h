@@ -16,7 +16,7 @@ struct recall;
 struct statement_seen;
 struct store_batch;
 
-/* An object or control message that this batch adds to the pages, whether it was published here or came from the mesh. */
+/* An object or statement that the current batch adds to the store's pages, whether it was published here or came from the mesh. */
 struct arrived {
     const struct page_head *head;
     uint64_t cursor;
@@ -33,49 +33,56 @@ struct withdrawn {
 
 /* Describes a state struct that a module declares with the macros of state.h. */
 struct module_state {
-    size_t *slot; /* receives the state's index in struct states; null: the module has no state */
+    /* points to a variable that is set to the index of this module's state in the engine's table of states (struct states); null:
+       the module has no state */
+    size_t *slot;
     size_t bytes; /* size of the state; 0: the module allocates and frees it itself */
 };
 
 struct module {
     const char *name;
-    struct module_state state;                  /* the module's state, one per engine */
-    enum err (*prepare)(struct engine *engine); /* at start-up: work that the sandbox would not allow */
-    enum err (*load)(struct engine *engine);    /* called at start-up, once the store is open and the core knows its logs */
-    void (*free)(struct engine *engine);        /* called at shutdown, even if `load` was not called */
-    void (*work)(struct engine *engine);        /* once a round of the loop: a bounded piece of work, if there is any */
+    struct module_state state; /* the module's state, one per engine */
+    /* called at start-up, before the engine enters its sandbox, for work that the sandbox would not allow */
+    enum err (*prepare)(struct engine *engine);
+    /* loads the module's state; called at start-up, once the store is open and the gossip core knows the stored logs */
+    enum err (*load)(struct engine *engine);
+    void (*free)(struct engine *engine); /* called at shutdown, even if `load` was not called */
+    void (*work)(struct engine *engine); /* once a round of the loop: a bounded piece of work, if there is any */
     /* The monotonic time at which the loop has to run a round at the latest; UINT64_MAX: any time. Asked before each wait.
        `work` may call engine_wake_at instead. */
     uint64_t (*due_ms)(const struct engine *engine);
-    bool (*busy)(const struct engine *engine);              /* true: work remains, so the loop does not wait at all */
+    /* returns true if the module has work left, so that the engine's loop starts its next round without waiting */
+    bool (*busy)(const struct engine *engine);
     void (*stored)(struct engine *engine, uint64_t ticket); /* called when the commit `ticket` is durable */
-    /* Called for each item of a new page, then `page_arrived` once. Both may write to `batch`, but must not commit it or wait for
-       the store (see statement_handler). */
+    /* Called for each item of a page that is being added to the store; after the page's last item, the module's function
+       `page_arrived` is called once. Both functions may write to `batch`, but must not commit it or wait for the store (see
+       statement_handler). */
     void (*arrived)(struct engine *engine, struct store_batch *batch, const struct arrived *object);
     void (*page_arrived)(struct engine *engine, struct store_batch *batch);
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-    /* A recall of objects in a block of node `node_id` was carried out. */
+    /* Called after a recall of objects in a block of node `node_id` was carried out. */
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
     /* Called once it is known whether this node can decrypt the epoch. */
     void (*epoch_known)(struct engine *engine, const struct epoch *epoch);
-    /* the module's state, one per connection to the control socket */
+    /* describes the state that the module keeps for each connection to the control socket */
     struct module_state client;
     void (*left)(struct engine *engine, struct client *client); /* called when a control socket connection has closed */
     /* Reports all open matters from the module's own state (matter.h). Called often: it must read only memory, not the disk. */
     void (*matters)(struct engine *engine, const struct matter_visitor *visitor);
 };
 
-/* Called once for each received control message (statement), on the engine's thread, while the batch that stores the statement's
-   page is built. The handler's writes to `batch` become durable with the page, or not at all. The handler must not commit the batch
-   or wait for the store. Its writes cannot be read back until the commit has completed. It may call statement_publish with this
-   batch. */
+/* Called once for each received statement, on the engine's thread, while the batch that stores the statement's page is built. The
+   handler's writes to `batch` become durable with the page, or not at all. The handler must not commit the batch or wait for the
+   store. Its writes cannot be read back until the commit has completed. It may call statement_publish with this batch. */
 typedef void statement_handler(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
 /* A type of signed message between nodes (ownlog/statement.h), and its handler. */
 struct message_type {
     const char *type;
     statement_handler *take;
-    bool over_link; /* may arrive over a link, without its own signature (ownlog/say.h) */
+    /* a message of this type may also arrive directly from a peer over their link, instead of in a signed log entry; it then has no
+       signature of its own (ownlog/say.h) */
+    bool over_link;
 };
 
 /* The tables of modules and of message types. Each ends with a row whose name or type is null. */
@@ -86,7 +93,8 @@ struct modules {
 
 /* Assigns each module's state its index in struct states, and allocates the state, zeroed. */
 enum err modules_new(struct engine *engine, const struct modules *modules) MUST_USE;
-/* modules_prepare and modules_load call that callback of each module, and stop at the first that fails. */
+/* modules_prepare calls each module's `prepare` callback, and modules_load each module's `load` callback. Both stop at the first
+   callback that fails. */
 enum err modules_prepare(struct engine *engine) MUST_USE;
 enum err modules_load(struct engine *engine) MUST_USE;
 void modules_free(struct engine *engine);                               /* frees the modules' resources */
@@ -95,8 +103,9 @@ void modules_end(struct engine *engine, const struct modules *modules); /* frees
 enum err modules_client_new(const struct modules *modules, struct client *client) MUST_USE;
 void modules_client_end(const struct modules *modules, struct client *client);
 void modules_client_left(struct engine *engine, struct client *client);
-void modules_work(struct engine *engine);             /* calls each module's `work`; stops early if the engine is stopping */
-uint64_t modules_due_ms(const struct engine *engine); /* the earliest due time; 0 if a module is busy */
+void modules_work(struct engine *engine); /* calls each module's `work`; stops early if the engine is stopping */
+/* the earliest monotonic time at which a module has work due; 0 if a module is busy */
+uint64_t modules_due_ms(const struct engine *engine);
 void modules_stored(struct engine *engine, uint64_t ticket);
 void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void modules_page_arrived(struct engine *engine, struct store_batch *batch);

@@ -15,7 +15,7 @@ enum principal_role {
     BY_TOKEN = 4,   /* the web process, acting for the owner of a token */
     BY_LIVE = 8,    /* the live feed's process, acting for itself */
     BY_CLIENT = 16, /* the live feed's process, acting for one of its clients */
-    BY_HOOKS = 32,  /* the hook process, acting for itself */
+    BY_HOOKS = 32,  /* the hook process, making a request for itself rather than on behalf of one of its hooks */
     BY_HOOK = 64,   /* the hook process, acting for one hook */
     /* Console users, for whom the web process makes requests, by role (enum user_role, node/access/users.h). */
     BY_READER = 128,
@@ -38,10 +38,13 @@ struct principal {
     unsigned group_labels;                /* TLP labels that the principal may see when it requests only group objects */
     unsigned exits;                       /* output channels that the principal may use, as bits of enum policy_exit */
     struct scope scope;                   /* groups whose objects the principal may see */
-    uint64_t group_names; /* for BY_TOKEN: the key under which the token's group names are bound to groups (policy/group_names.h) */
-    uint64_t session;     /* a console user's session number (node/engine/policy/accounts.h) */
-    bool writes;          /* the principal may publish and recall */
-    enum tlp write_max;   /* if `writes` is set: the strictest label of objects that it may replace, even without read access */
+    /* for BY_TOKEN: key for looking up which group each of the token's group names means (policy/group_names.h) */
+    uint64_t group_names;
+    uint64_t session; /* a console user's session number (node/engine/policy/accounts.h) */
+    bool writes;      /* the principal may publish and recall */
+    /* if `writes` is set: the principal may replace stored objects up to this label with new versions, even objects that it may not
+       read */
+    enum tlp write_max;
 };
 
 /* Sets `out` to the principal of a local command-line user, who has all rights. */

@@ -13,8 +13,9 @@
 
 struct records_row {
     uint64_t number;
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency that caused the row */
-    uint64_t mark;                      /* optional tag that lets the table's user skip rows without decoding them; 0: none */
+    /* the agency whose message or action created this row; the row counts against that agency's limit of rows */
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint64_t mark; /* optional tag that lets the table's user skip rows without decoding them; 0: none */
     struct buf value;
 };
 
@@ -46,13 +47,15 @@ bool records_make_room(struct records *records, struct store_batch *batch, const
 enum err records_change(struct records *records, struct store_batch *batch, size_t index, struct bytes value) MUST_USE;
 void records_drop(struct records *records, struct store_batch *batch, size_t index);
 
-/* The agency that caused a row, and a test for which of its rows may be dropped to make room (null: none). */
+/* The agency whose row limit a new row counts against, and a callback that tells which of that agency's rows may be dropped to make
+   room (null: none may). */
 struct records_cause {
     const uint8_t *agency_id;
     records_may_go *may_go;
     const void *context;
 };
-/* Replaces the row at `index` with a record (schema.h). With SIZE_MAX, appends a new row. */
+/* Encodes `record` with `schema` (schema.h), and stores it as the table's row at `index`. If `index` is SIZE_MAX, appends a new
+   row. */
 enum err records_keep(struct records *records, struct store_batch *batch, size_t index, const struct schema *schema,
                       const void *record, const struct records_cause *cause) MUST_USE;
 
@@ -61,8 +64,8 @@ static inline struct bytes records_at(const struct records *records, size_t inde
     return bytes_of_buf(&records->rows[index].value);
 }
 
-/* For data stored under its own id: meta_name_of builds the meta key, and meta_id_begins checks whether the id begins with these
-   digits (8 or more). */
+/* meta_name_of builds a key for the store's metadata from a prefix and an id. meta_id_begins checks whether the id begins with the
+   given hexadecimal digits (8 or more). */
 void meta_name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *prefix, const uint8_t id[static HASH_BYTES]);
 bool meta_id_begins(const uint8_t id[static HASH_BYTES], struct bytes digits);
 
@@ -76,7 +79,7 @@ enum err meta_numbers(struct store *store, const char *key, uint64_t *out, size_
 void meta_numbers_put(struct store_batch *batch, const char *key, const uint64_t *numbers, size_t count);
 
 #define STATEMENT_PREFIX "comity-"
-/* Is this an internal item of the mesh, which no search, feed or export shows? */
+/* Is an item of this type a statement, that is, a message between nodes, which no search, feed or export shows? */
 bool statement_is(struct bytes type);
 
 #endif

@@ -13,16 +13,24 @@ struct client;
 struct frame;
 
 enum request_flags {
-    REQUEST_SHOWS = 1,   /* shows objects: refused until a restored node has received the recalls since its backup */
+    /* the request shows objects, so a node that was restored from a backup refuses it until the node has received the recalls made
+       since that backup */
+    REQUEST_SHOWS = 1,
     REQUEST_CHANGES = 2, /* changes a setting of the node: the ledger records the requester, even if the request is then refused */
-    REQUEST_NAME = 4,    /* the ledger also records the name that follows the request's verb, or that starts its body */
-    REQUEST_NAMES = 8,   /* the ledger also records all strings that follow the request's verb, or that start its body */
+    /* the ledger also records the name that the request is about: the first field of its body, or the field after its verb, such as
+       "add" */
+    REQUEST_NAME = 4,
+    /* the ledger also records the names that the request is about: all strings at the start of its body, or after its verb, such as
+       "add" */
+    REQUEST_NAMES = 8,
 };
 
 struct request {
     enum frame_type type; /* the request's frame type; 0 ends a table */
-    const char *verb;     /* first field of the body ("add", or a number: "2") if one type has several requests; null: any */
-    const char *name;     /* the request's name in the log and the ledger, such as "group add" */
+    /* if several requests share a frame type: the first field of the body that selects this request, such as "add" or, for a
+       number, "2"; null: any first field matches */
+    const char *verb;
+    const char *name;                    /* the request's name in the log and the ledger, such as "group add" */
     const struct schema *(*table)(void); /* the body's schema; null: not a record, so the handler checks the body */
     unsigned roles;                      /* the permitted roles, as bits of enum principal_role */
     unsigned flags;                      /* bits of enum request_flags */
@@ -31,8 +39,8 @@ struct request {
 
 /* Returns the entry of `table` that describes the request in this frame, or null. */
 const struct request *request_find(const struct request *table, const struct frame *frame);
-/* Checks the body against the row's schema. For a TABLE body, frame->record then points to the decoded record until the next
-   request, so the handler need not parse the body. */
+/* Checks the frame's body against the schema of this kind of request. If the request has a schema (TABLE in requests.h),
+   frame->record then points to the decoded body until the next request, so the handler need not parse the body. */
 bool request_record(const struct request *request, struct frame *frame) MUST_USE;
 /* Size of the text in which request_about names a request's subject for the ledger: names separated by spaces. */
 #define REQUEST_ABOUT_BYTES 160

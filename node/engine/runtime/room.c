@@ -5,7 +5,7 @@
 #define LOW_BYTES      (512ull << 20)
 #define LOW_DISK_BYTES (10ull << 30) /* more free space than this is never low, however large the disk */
 #define LOW_PART       20
-#define TOLD_MS        3600000 /* the warning repeats once an hour */
+#define TOLD_MS        3600000 /* interval at which the warning of low disk space is repeated: one hour */
 
 uint64_t room_needed(uint64_t size_bytes, bool full) {
     uint64_t needed = size_bytes / ROOM_PART < ROOM_BYTES ? size_bytes / ROOM_PART : ROOM_BYTES;

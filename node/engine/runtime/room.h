@@ -7,8 +7,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define ROOM_BYTES   (192ull << 20) /* disk space reserved for the store's log and buffers, and one rewrite of files */
-#define ROOM_PART    8              /* on a small disk, reserve at most 1/ROOM_PART of it */
+/* free disk space that is reserved for the database's write-ahead log and buffers, and for rewriting its files once */
+#define ROOM_BYTES   (192ull << 20)
+#define ROOM_PART    8 /* on a small disk, reserve at most 1/ROOM_PART of it */
 #define ROOM_LOOK_MS 200
 
 struct engine;

@@ -26,7 +26,8 @@
 #include "node/store/labelmap.h"
 #include "node/store/store.h"
 
-#define CHAIN_NAME_BYTES 24 /* bytes of the agency id that follow "chain/" in a store key, in hex; the whole id does not fit */
+/* how many bytes of an agency's id are written, in hex, after "chain/" in a store key; the whole id does not fit */
+#define CHAIN_NAME_BYTES 24
 
 /* The purpose of a frame to the key process, in the highest byte of its tag. The other bytes identify the request. */
 enum key_tag {
@@ -39,7 +40,8 @@ enum key_tag {
     KEY_TAG_KEM = 7,
     KEY_TAG_PAIR = 8,
     KEY_TAG_SAY = 9,
-    /* Not a reply: the PKCS#11 token with the signing key was removed (sent as a refusal), or is back: node/process/tokend.h */
+    /* The tag of a frame that the key process sends unasked, to say that the PKCS#11 token with the signing key was removed (the
+       frame is then a refusal) or is back. See node/process/tokend.h. */
     KEY_TAG_TOKEN = 10
 };
 static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (uint64_t)purpose << 56 | which; }
@@ -47,8 +49,11 @@ static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (u
 struct name_of_agency {
     uint8_t agency_id[AGENCY_ID_BYTES];
     char name[TRUST_NAME_BYTES_MAX + 1];
-    unsigned address_kinds; /* kinds of addresses in the agency's pinned card (node/net/address_kind.h) */
-    bool by_policy;         /* a partner introduced the agency and the policy accepted it, but no person has yet */
+    /* the kinds of network addresses, such as loopback or private, that occur in the agency's pinned card
+       (node/net/address_kind.h) */
+    unsigned address_kinds;
+    /* a partner introduced the agency, and the policy pinned it automatically; no person has approved it yet */
+    bool by_policy;
 };
 
 struct link_address {
@@ -61,7 +66,8 @@ struct follow_up {
     enum action_kind kind;
     uint64_t ticket;
     uint8_t node_id[NODE_ID_BYTES];
-    uint8_t agency_id[AGENCY_ID_BYTES]; /* the agency whose chain of key and certificate records grew */
+    /* for an action that extends an agency's chain of key and certificate records: that agency's id */
+    uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t seq;
     size_t size_max;
 };
@@ -69,10 +75,12 @@ struct follow_up {
 struct engine {
     struct states states; /* each module's state; must be the first member (state.h) */
     struct proc_child child;
-    const struct clock *clock;                /* null: the system clock; read it through engine_wall_ms and related functions */
-    const struct modules *modules;            /* the tables of modules and message types, from modules.c */
-    void (*act)(struct engine *engine);       /* engine_act.c: carries out the core's actions */
-    void (*completed)(struct engine *engine); /* engine.c: handles completed commits */
+    /* the source of time; null: the system clock is used. Read the time through engine_wall_ms and related functions */
+    const struct clock *clock;
+    const struct modules *modules;      /* the tables of modules and message types, from modules.c */
+    void (*act)(struct engine *engine); /* engine_act.c: carries out the core's actions */
+    /* callback, defined in engine.c, that handles the store commits that have completed */
+    void (*completed)(struct engine *engine);
     struct engine_settings settings;
     struct store *store;
     struct gossip *gossip;
@@ -87,7 +95,7 @@ struct engine {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     char own_name[AGENCY_NAME_BYTES_MAX + 1];
-    struct buf own_prekeys; /* the log entries with this agency's nodes' short-lived public keys, as in its card */
+    struct buf own_prekeys; /* the PREKEY log entries of this agency's nodes, as its card contains them */
     uint32_t own_records;   /* number of key and certificate records in this agency's card */
     struct buf renew_draft; /* the certificate that the key process is asked to sign */
     bool renew_asked;
@@ -96,13 +104,19 @@ struct engine {
     size_t name_count;
 
     struct labelmap labels;
-    struct idset ids;         /* set of all stored items' ids; complete once ids_at has reached ids_end */
-    uint64_t ids_at, ids_end; /* current and final position of the scan that fills `ids` with older items */
-    uint64_t labels_from;     /* every item from this store position on is recorded in `labels` */
-    uint64_t added_next_us;   /* lowest "added" timestamp for the next stored item, so that these times are unique */
-    uint64_t facts_changes;   /* counts changes to the policy's facts: a decision is valid only while this count is unchanged */
-    /* Counts changes to the data that recipients are resolved from: a change ends open publications, with the reason in
-       `recipients_changed`. */
+    /* set of the ids of all stored items; it is complete once the background scan that fills it has ended (ids_at has reached
+       ids_end) */
+    struct idset ids;
+    /* current and final cursor of the background scan that adds the ids of previously stored items to the set `ids` */
+    uint64_t ids_at, ids_end;
+    /* the map `labels`, which tells where each label occurs in the store, covers every item from this store position on */
+    uint64_t labels_from;
+    /* the lowest timestamp of arrival ("added", in microseconds) that the next stored item may get, so that no two items have the
+       same one */
+    uint64_t added_next_us;
+    uint64_t facts_changes; /* counts changes to the policy's facts: a decision is valid only while this count is unchanged */
+    /* Counts changes to the data from which a publication's recipients are determined. Each change ends the publications in
+       progress, with the reason given in `recipients_changed`. */
     uint64_t recipients_changes;
     const char *recipients_changed;
     struct room room;
@@ -117,20 +131,27 @@ struct engine {
     struct counters counters;
     struct attempts attempts;
     struct log_limit log_limit;
-    struct bytes heard; /* the partner's message that the core is processing: for notices about it */
+    /* the partner's message that the gossip core is processing now, kept so that notices to the operator can describe it */
+    struct bytes heard;
     struct net_counts net_counts;
     uint64_t started_ms, started_monotonic_ms;
     uint64_t wake_ms; /* the earliest time given to engine_wake_at in this round */
     uint64_t upkeep_due_ms, upkeep_minute_ms;
     bool prekey_asked;
-    bool signing_away;          /* the PKCS#11 token with this node's signing key was removed */
-    bool replaying;             /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
-    uint64_t replay_payloads;   /* while catching up after a restore: number of payloads still requested */
-    uint64_t replay_moved_ms;   /* monotonic time at which replay_payloads last changed */
-    uint64_t replay_settled_ms; /* monotonic time since which we hold all data that partners reported; 0: some is missing */
-    uint64_t verify_numbers;    /* counter that numbers the consistency checks with partners */
+    bool signing_away;        /* the PKCS#11 token with this node's signing key was removed */
+    bool replaying;           /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
+    uint64_t replay_payloads; /* while catching up after a restore: number of payloads still requested */
+    /* while the node catches up after a restore: monotonic time at which the number of payloads still requested (replay_payloads)
+       last changed */
+    uint64_t replay_moved_ms;
+    /* while catching up after a restore: monotonic time since which this node has all data that partners reported; 0: some is
+       missing */
+    uint64_t replay_settled_ms;
+    uint64_t verify_numbers; /* counter that numbers the consistency checks with partners */
     bool stopping;
-    bool emptied;     /* a client read its whole backlog, so the loop must not sleep before the next round */
+    /* a client's full queue of replies was sent in one go; its request's handler may have paused because of that queue, so the
+       engine's loop must start the next round without sleeping */
+    bool emptied;
     int landlock_abi; /* the kernel's Landlock version, queried before entering the sandbox */
     int exit_code;
 };
@@ -172,9 +193,9 @@ struct document_key agency_key(const struct engine *engine, const char *key, con
 /* Sends an event through the core and carries out the resulting actions. Not reentrant: follow-ups are queued. */
 enum err engine_step(struct engine *engine, struct event *event);
 void engine_must_step(struct engine *engine, struct event *event); /* like engine_step, but stops the node if memory runs out */
-/* Waits until all pending writes are on disk and searchable, then handles their completion. Rows (records.h) reflect new data at
-   once, but pages and the index only once it is stored. This function is for rare requests that need both. Do not call it within a
-   step or while a batch is being filled. */
+/* Waits until all pending writes are on disk and searchable, then handles their completion. The tables of rows in memory
+   (records.h) show new data at once, but pages and the index show it only once it is on disk; this function is for the rare
+   requests that need the two to agree. Do not call it within a step of the gossip core, or while a batch is being filled. */
 void engine_settle(struct engine *engine);
 void engine_to_key(struct engine *engine, enum frame_type type, uint64_t tag, struct bytes body);
 /* Asks the key process to sign `subject` for this node's agency. */
@@ -184,7 +205,8 @@ void engine_follow_up(struct engine *engine, const struct follow_up *follow_up);
 
 /* names.c: agencies by id and by the name under which they are pinned */
 const char *engine_agency_name(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Returns a pinned agency or this node's own, else null. Borrowed until the next step. */
+/* Returns the agency with this id if it is pinned or is this node's own; otherwise null. The pointer is valid only until the gossip
+   core handles its next event. */
 const struct agency *engine_agency(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Was the agency introduced by a partner and accepted by the policy file alone, without a person's approval? */
 bool engine_agency_by_policy(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

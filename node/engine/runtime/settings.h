@@ -16,7 +16,7 @@ struct engine_settings {
     /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
     char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];
     char proxy[CONFIG_TEXT_MAX + 8];     /* "tcp://HOST:PORT" of the SOCKS5 proxy; empty: links are direct */
-    char proxy_except[CONFIG_TEXT_MAX];  /* as in struct config */
+    char proxy_except[CONFIG_TEXT_MAX];  /* hosts that are dialled without the proxy, as in struct config */
     uint64_t web_begins_ms, web_ends_ms; /* when the web process's TLS certificate is valid; 0: it has none */
     enum tlp live_pub_max;               /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
 };

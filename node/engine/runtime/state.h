@@ -27,8 +27,8 @@ struct states {
 #define CLIENT_STATE(T) STATE_ACCESSOR(client, T, T)
 /* For a struct that several modules use: MODULE_STATE_AS(share_rows, records) declares struct records *share_rows_of(engine). */
 #define MODULE_STATE_AS(name, T) STATE_ACCESSOR(engine, name, T)
-/* For a struct that the module allocates and frees itself, with T_set(engine, state); null until then. Its row says
-   LATE_STATE(T). */
+/* Declares a module state of type struct T that the module allocates and frees itself. The module registers it with T_set(engine,
+   state); until then T_of(engine) returns null. The module's row in the table of modules must say LATE_STATE(T). */
 #define MODULE_LATE_STATE(T)                                                                                                       \
     MODULE_STATE(T);                                                                                                               \
     static inline struct T *T##_set(struct engine *engine, struct T *state) {                                                      \
@@ -37,7 +37,8 @@ struct states {
     }                                                                                                                              \
     struct T
 
-/* Defines the accessor name_of(). The variable name_slot is a weak symbol, so that a header can define it. */
+/* Defines the function name_of(), which returns a module's state. The variable name_slot, the index of that state, is a weak
+   symbol, so that a header can define it. */
 #define STATE_ACCESSOR(owner, name, T)                                                                                             \
     __attribute__((weak)) size_t name##_slot;                                                                                      \
     static inline struct T *name##_of(const struct owner *holder) {                                                                \

@@ -6,10 +6,12 @@
 #include <stdint.h>
 
 enum ticket_owner {
-    TICKET_CORE, /* the gossip core counts its own tickets, and never reaches the highest byte */
+    /* owner of the commits that the gossip core asks for. The value is 0 because the core numbers its tickets itself, and those
+       numbers leave the highest byte, which names the owner, at 0 */
+    TICKET_CORE,
     TICKET_OUTBOX,
     TICKET_RECALL,
-    TICKET_LEDGER, /* also used for the commits that store the status of a TAXII POST */
+    TICKET_LEDGER, /* marks the tickets of commits that write ledger rows, and of commits that store the status of a TAXII POST */
     TICKET_FETCH,
     TICKET_SAY
 };

@@ -88,7 +88,7 @@ enum err agreement_ask_list(struct engine *engine, struct client *client, const 
     return OK;
 }
 
-/* The agreement that the client names by the first digits of its id. */
+/* Finds the agreement that the client names by the first digits of its id. */
 static enum err named(struct engine *engine, struct client *client, struct bytes digits, struct agreement_known **out) {
     enum err err = agreements_named(engine, digits, out);
     if (err == OK) return OK;
@@ -111,7 +111,8 @@ static enum err say(struct engine *engine, struct client *client, const struct f
                     struct bytes text) {
     const struct agreement_said said = {.word = word, .text = text, .time_ms = engine_wall_ms(engine)};
     struct agreement_known *known = NULL;
-    /* A new node whose agency lost its other nodes may sign again the agreements that its partners send it. */
+    /* A new node normally may not publish until it has received the records that its agency's nodes share. It may sign agreements
+       all the same: if the agency has lost its other nodes, the new node has to sign again the agreements that partners send it. */
     const char *why = agreements_of(engine)->awaited ? NULL : publisher_barred(engine);
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was changed", why);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -154,7 +155,8 @@ static void record_answer(void *context, unsigned kind, struct bytes value, stru
     buf_free(&record);
 }
 
-/* For `comity node add`: the new node starts with all common records that this node has. */
+/* Handles a request of `comity node add`: sends the client all records that this agency's nodes share, such as agreements and
+   groups, so that the new node starts with them. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
     struct copying copying = {client, frame->tag, OK};
@@ -164,7 +166,7 @@ enum err agreement_ask_copy(struct engine *engine, struct client *client, const 
     return copying.err == OK ? server_counts(client, frame->tag, NULL, 0) : copying.err;
 }
 
-/* Messages between the parties of an agreement. */
+/* This section sends and handles the statements that the parties of an agreement exchange, such as their signatures. */
 
 enum err agreements_say(struct engine *engine, struct store_batch *batch, const struct agreement_known *known,
                         enum agreement_word word, uint64_t time_ms, const uint8_t *only) {

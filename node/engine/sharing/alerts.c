@@ -120,8 +120,8 @@ enum err alert_seen(struct engine *engine, struct client *client, const struct f
 
 /* --- an index of the objects that are alerts, so that no search is needed --- */
 
-#define ALERT_EACH_MAX 16 /* alerts recorded per agency; the newest are kept */
-#define ALERT_READ_MAX 64 /* alerts read when the matters are listed */
+#define ALERT_EACH_MAX 16 /* most alerts that are recorded per agency; the newest are kept */
+#define ALERT_READ_MAX 64 /* most alerts that are read from the store when the open matters are listed */
 
 struct alert_noted {
     uint64_t cursor;
@@ -169,7 +169,8 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
 
 /* --- alerts as open matters --- */
 
-/* The matter omits the alert's text: `comity get` reads it, with a policy check. */
+/* Reports an open matter for an alert. The matter omits the alert's text, which the user reads with `comity get`, where the policy
+   is checked. */
 static void alert_tell(struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view, bool presses) {
     struct matter matter = {
         .source = object_secrecy(engine, view), .urgent = presses, .once = true, .since_ms = view->head.arrived_ms};

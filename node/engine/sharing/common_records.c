@@ -17,22 +17,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The protocol between the nodes of an agency. A request carries checksums over 128 buckets of records, so that the answer contains
-   the missing records and little else. */
+/* The protocol by which the nodes of an agency exchange their common records. The records are divided into 128 buckets. A request
+   carries a checksum of each bucket, so that the answer contains the missing records and little else. */
 
-#define SUMS        128
-#define SUMS_BYTES  (SUMS * 8)
-#define PAGE_BYTES  (48 * 1024)
-#define PAGES_MAX   2048
-#define FILE_MAX    (64u << 20)
-#define ASK_WAIT_MS 60000 /* wait after startup for nodes whose prekeys are not known yet */
+#define SUMS       128
+#define SUMS_BYTES (SUMS * 8)
+#define PAGE_BYTES (48 * 1024)
+#define PAGES_MAX  2048
+#define FILE_MAX   (64u << 20)
+/* longest wait after startup for the sibling nodes' prekeys, before this node asks those nodes for the agency's common records */
+#define ASK_WAIT_MS 60000
 /* interval at which a new node asks again for the agency's records: the other nodes may be offline for long */
 #define ASK_NEW_MS   (3600ull * 1000)
 #define ASK_EVERY_MS (24 * 3600ull * 1000)
 #define ASK_BACK_MS  (3600ull * 1000)
-/* minimum time between answers to partners' new nodes that ask for this agency's signatures of agreements */
+/* A partner's new node may ask this agency to send its signatures of agreements again. This is the minimum time between two answers
+   to such requests. */
 #define ANSWER_MS 60000
-#define LOOK_MS   1000 /* minimum time between checks for changed records that publications trigger */
+#define LOOK_MS   1000 /* publications trigger a check for changed common records at most once in this time */
 #define ANSWERS   4    /* maximum number of multi-page answers from other nodes that are tracked at once */
 
 /* One message with shared records for this agency's other nodes. `answer` identifies the reply that it is part of; 0: sent
@@ -45,13 +47,13 @@ SCHEMA_FOR(common_page);
 SCHEMA(common_page, IS(2), UINT(answer), UINT(page), UINT(pages), BINS(records));
 
 struct common_ask {
-    bool fresh; /* the sender is a new node that still waits for the agency's records */
+    bool fresh; /* the asking node is a new node of this agency, and still waits for the records that the agency's nodes share */
     uint8_t sums[SUMS_BYTES];
 };
 SCHEMA_FOR(common_ask);
 SCHEMA(common_ask, IS(2), BOOL(fresh), FIXED(sums));
 
-/* The file DIR/joined. */
+/* The contents of DIR/joined, the file in which `comity node add` gives a new node the agency's common records. */
 struct joined {
     bool complete;
     struct schema_list records;
@@ -74,26 +76,32 @@ enum kind {
 };
 
 struct answer {
-    uint64_t number; /* id of the answer that is being received; 0: this slot is free */
+    /* id of an answer, sent in several parts, in which a sibling node is sending the agency's shared records; 0: this slot is
+       free */
+    uint64_t number;
     uint32_t pages, here;
     uint8_t page_here[PAGES_MAX / 8];
 };
 struct common_records {
     struct shown *shown;
-    uint64_t *known; /* sorted hashes of the records that the other nodes know */
+    uint64_t *known; /* sorted hashes of the common records that this agency's other nodes already have */
     size_t known_count;
     bool begun;
-    uint64_t facts_seen; /* engine->facts_changes at the last check */
+    uint64_t facts_seen; /* value of engine->facts_changes at the last check for changed common records */
     bool again;
-    /* monotonic times: next and last request for records, and last answer to a partner */
+    /* Monotonic times: when this node next asks its siblings for the records that all nodes of the agency share, when it last
+       asked, and when it last answered a partner's request. */
     uint64_t ask_due_ms, asked_ms, partner_answered_ms;
-    uint64_t pause_ms; /* time between requests while another node's records differ */
+    /* how long to wait before asking the sibling nodes again for the agency's shared records, while their records differ from this
+       node's */
+    uint64_t pause_ms;
     struct answer answers[ANSWERS];
-    bool complete; /* another node has sent all records */
+    bool complete; /* a sibling node has sent this node all of the agency's common records */
     bool alone;    /* this agency has no other node */
-    /* monotonic time of the last check for changes; newest own block whose readers were sent to the other nodes */
+    /* looked_ms: monotonic time of the last check for changed common records. direct_seen: the sibling nodes have been told the
+       readers of all direct blocks in this node's log up to this entry number. */
     uint64_t looked_ms, direct_seen;
-    bool joined; /* DIR/joined exists and has not been read yet */
+    bool joined; /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
 };
 
 struct each {
@@ -106,13 +114,15 @@ static void each_visit(void *context, struct bytes value, struct bytes essence) 
     each->visit(each->context, each->kind, value, essence);
 }
 
-/* Visits all shared records. With `news`, omits sightings, which the other nodes receive directly. */
+/* Visits all records that this agency's nodes share. With `news`, which selects what is sent to the sibling nodes unasked, omits
+   sightings, because those nodes receive sightings directly. */
 static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
     struct each each = {visit, context, KIND_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
     struct buf value = {0};
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
-        /* shallow copy, to overwrite the introducer, which differs between nodes */
+        /* The agreement's field `introducer` differs between this agency's nodes, but their shared record must be identical. So
+           overwrite that field in a shallow copy. */
         struct agreement_known agreement = *agreements_of(engine)->list[i];
         memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
         buf_clear(&value);
@@ -186,13 +196,17 @@ static void sum_visit(void *context, unsigned kind, struct bytes value, struct b
 
 /* --- sending --- */
 
-/* Outgoing records, in pages of one message each. */
+/* The state of sending common records to sibling nodes. The records are split into pages, and each page is one message. */
 struct telling {
     const struct engine *engine;
-    const uint64_t *sums; /* the asking node's checksums: only buckets where they differ from `ours` are sent; null: all buckets */
+    /* the asking node's checksum for each bucket of records; only buckets whose checksum differs from `ours` are sent; null: all
+       are sent */
+    const uint64_t *sums;
     uint64_t ours[SUMS];
-    bool unheard;         /* send only records that the other nodes do not know yet */
-    const uint8_t *asker; /* id of the node that asked for the records; null: they are sent unasked */
+    bool unheard; /* send only those shared records that the sibling nodes do not have yet */
+    /* id of the sibling node that asked for the records that this agency's nodes share; null: the records are sent without a
+       request */
+    const uint8_t *asker;
     struct buf *pages;
     uint32_t *counts;
     uint32_t page_count;
@@ -253,14 +267,15 @@ static void telling_end(struct telling *telling) {
     free(telling->hashes);
 }
 
-/* Sends to this agency's nodes only. */
+/* Publishes a statement with this type and text that only this agency's own nodes can read. */
 static enum err say(struct engine *engine, struct store_batch *batch, const char *type, const struct buf *text) {
     const struct statement statement = {
         .type = type, .text = bytes_of_buf(text), .tlp = TLP_AMBER_STRICT, .carriage = CARRIAGE_RELAY};
     return text->failed ? ERR_MEMORY : statement_publish(engine, batch, &statement);
 }
 
-/* The lower half of an answer's number identifies the asker, because different nodes lack different records. */
+/* Returns a hash of the id of the sibling node that asks for common records. The hash forms the lower half of the answer's id, so
+   that a node can tell answers to its own request from answers to other nodes, which lack different records. */
 static uint32_t asker_mark(const uint8_t *node_id) {
     uint8_t out[HASH_BYTES];
     hash_of(out, "comity-common-answer", bytes_of(node_id, NODE_ID_BYTES), bytes_of(NULL, 0));
@@ -269,7 +284,8 @@ static uint32_t asker_mark(const uint8_t *node_id) {
 
 static enum err pages_say(struct engine *engine, struct store_batch *batch, struct telling *telling) {
     uint64_t answer = telling->asker ? random_u64(&engine->random) << 32 | asker_mark(telling->asker) : 0;
-    if (telling->page_count == 0) telling->page_count = 1; /* an empty answer says that nothing is missing */
+    /* send one empty message even if there are no records to send: it tells the asking node that it lacks none */
+    if (telling->page_count == 0) telling->page_count = 1;
     struct common_page page = {.answer = answer, .pages = telling->page_count};
     enum err err = OK;
     for (; err == OK && page.page < page.pages; page.page++) {
@@ -282,7 +298,8 @@ static enum err pages_say(struct engine *engine, struct store_batch *batch, stru
     return err;
 }
 
-/* Sends the other nodes the records that are new since the last check. The first check only notes the existing records. */
+/* Sends the sibling nodes the common records that are new since the last check. The first check sends nothing, and only notes which
+   records exist. */
 static void news_tell(struct engine *engine, bool alone) {
     struct common_records *records = agreements_of(engine)->records;
     struct telling telling = {.unheard = records->begun};
@@ -300,7 +317,8 @@ static void news_tell(struct engine *engine, bool alone) {
 
 /* --- receiving --- */
 
-/* A partner has a new node: sends this agency's statements about agreements with that partner again. */
+/* Called when a partner has a new node. Sends that partner again the statements by which this agency signed or ended the agreements
+   between the two. */
 static enum err repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct agreements *agreements = agreements_of(engine);
     enum err err = OK;
@@ -316,8 +334,9 @@ static enum err repeat(struct engine *engine, struct store_batch *batch, const u
     return err;
 }
 
-/* Schedules a request for records to this agency's other nodes, because one may have records that are missing here. Nodes of
-   different versions may never accept some records and so stay different; the interval therefore grows each time. */
+/* Schedules the next request to the sibling nodes for the records that the agency's nodes share, because a sibling may have some
+   that are missing here. The interval doubles each time, up to a limit, because nodes of different releases may never accept some
+   of each other's records. */
 static void ask_back(struct common_records *records, uint64_t now_ms) {
     uint64_t back_ms = records->asked_ms + records->pause_ms;
     if (back_ms < now_ms) back_ms = now_ms;
@@ -409,7 +428,8 @@ static void joined_forget(struct engine *engine) {
     agreements_of(engine)->awaited = false;
 }
 
-/* Merges the records of DIR/joined. True: they are all of the agency's records. A malformed file counts as incomplete. */
+/* Merges the records in DIR/joined, the file from which a new node gets the records that the agency's nodes share. Returns true if
+   the file holds all such records; a malformed file counts as incomplete. */
 static bool joined_take(struct engine *engine, struct bytes file) {
     struct joined joined;
     if (!joined_read(&joined, file) || joined.records.count > COMMON_RECORDS_MAX) return false;
@@ -466,7 +486,8 @@ void common_records_free(struct engine *engine) {
 /* --- periodic work --- */
 
 static void ask(struct engine *engine) {
-    static const uint8_t partners_text[] = {0x91, 1}; /* MessagePack for [1] */
+    /* text of the request that asks partners to send their statements about agreements again: MessagePack for [1] */
+    static const uint8_t partners_text[] = {0x91, 1};
     static uint8_t partners[STATEMENT_AGENCIES_MAX][AGENCY_ID_BYTES];
     struct statement statement = {.type = COMMON_ASK_TYPE,
                                   .text = bytes_of(partners_text, sizeof partners_text),
@@ -504,7 +525,8 @@ void common_records_again(struct engine *engine) {
     if (agreements_of(engine)->records) agreements_of(engine)->records->again = true;
 }
 
-/* Has this node published a `direct` block since the last check that the other nodes must serve? */
+/* Has this node published a direct block since the last check? Its sibling nodes must then be told, so that they can deliver the
+   block too. */
 static bool direct_news(const struct engine *engine) {
     const struct common_records *records = agreements_of(engine)->records;
     struct gossip_direct_view newest;

@@ -12,8 +12,8 @@
 #include <stdbool.h>
 
 #define COMMON_RECORDS_MAX 100000
-/* A larger rise of a record's generation is refused. Otherwise a stolen node could use up all generations, and no later change
-   would win. */
+/* Largest accepted increase of a record's generation, the counter that decides which change wins. Without a limit, a stolen node
+   could set the highest possible generation, and no later change would win. */
 #define COMMON_GENERATION_STEP_MAX UINT32_MAX
 
 struct engine;
@@ -23,20 +23,24 @@ struct store_batch;
 /* Kind numbers of the shared records that other files use; common_records.c lists all kinds. */
 #define COMMON_PIN    5
 #define COMMON_ACCESS 8
-#define COMMON_ORIGIN 32 /* record of who made a change; accepted only from DIR/joined, never from a message of another node */
+/* kind number of a record that says who changed a grant; such a record is accepted only from DIR/joined, the file with a new node's
+   first records, and never from another node's message */
+#define COMMON_ORIGIN 32
 
 /* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context);
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
-/* Merges a record from another node of this agency into the local records. ERR_VERSION: its kind is from a later version.
-   `origin` (origins.h) names the signer of the entry that brought it; null: the record is from DIR/joined. */
+/* Merges a shared record that came from a sibling node into this node's records. ERR_VERSION: the kind of record is known only to a
+   later release. `origin` (origins.h) names the node that signed the log entry that carried the record; null: the record comes from
+   DIR/joined, the file with a new node's first records. */
 enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record,
                             const struct origin *origin) MUST_USE;
 
 #define COMMON_ASK_TYPE     "comity-common-ask"
 #define COMMON_RECORDS_TYPE "comity-common-records"
-enum err common_records_load(struct engine *engine) MUST_USE; /* call once the store is open */
+/* Loads the state of the exchange of common records. Call once the store is open. */
+enum err common_records_load(struct engine *engine) MUST_USE;
 statement_handler common_hear_ask, common_hear_records;
 /* Encodes DIR/joined, the file in which `comity node add` gives a new node the agency's records. `records` contains `count`
    MessagePack bin values; `complete`: the agency has no other records. */

@@ -14,7 +14,8 @@
 #include <string.h>
 
 enum err exchange_load(struct engine *engine) {
-    /* assume pending recalls and sightings until the rows are checked */
+    /* at startup, assume that shares wait to be recalled and sightings wait to be forwarded, until the stored rows have been
+       checked */
     exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true;
     exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
     enum err err = records_load(share_rows_of(engine), engine->store, META_SHARE, engine->agency_id);

@@ -23,16 +23,20 @@ struct withdrawn;
 statement_handler topic_hear;
 
 struct exchanges {
-    struct recall_task words;     /* recalls this agency's messages about withdrawn requests for information and sightings */
+    /* when this agency's request for information or sighting is withdrawn, this task recalls the agency's other statements about
+       it */
+    struct recall_task words;
     struct buf words_of;          /* ids of the withdrawn requests and sightings whose messages still have to be recalled */
     struct recall_task withdrawn; /* recalls this node's re-shares of objects that their authors recalled */
-    struct buf withdrawn_rows;    /* record numbers of the re-shares that are being recalled, 8 bytes each */
-    bool withdrawing;             /* at least one re-share may still have to be recalled */
-    bool telling;                 /* a sighting of one of this agency's objects may have to be forwarded to the object's readers */
-    uint64_t tell_due_ms;         /* earliest time at which sightings are forwarded again (monotonic) */
-    /* Flags of shared_access.c. access_changed: an access file must be read again. access_waits: a received entry that has no file
-       must be applied. access_begun: the entries that waited at startup were applied. access_noted: this agency's other nodes must
-       be notified of a change. */
+    /* numbers of the stored rows for this node's shares that are being recalled because the author recalled the object, 8 bytes
+       each */
+    struct buf withdrawn_rows;
+    bool withdrawing;     /* at least one re-share may still have to be recalled */
+    bool telling;         /* a sighting of one of this agency's objects may have to be forwarded to the object's readers */
+    uint64_t tell_due_ms; /* earliest time at which sightings are forwarded again (monotonic) */
+    /* Flags of shared_access.c. access_changed: a file of tokens, clients or users must be read again. access_waits: a sibling
+       node's setting that is kept in no file must be applied. access_begun: the settings that were pending at startup have been
+       applied. access_noted: the sibling nodes must be notified of a change. */
     bool access_changed, access_waits, access_begun, access_noted;
     uint64_t full; /* statements that were skipped because their author has used up its quota of rows */
 };
@@ -41,10 +45,11 @@ MODULE_STATE(exchanges);
 enum err exchange_load(struct engine *engine) MUST_USE; /* call once the store is open */
 void exchange_free(struct engine *engine);
 
-/* Handles the result of a change to records: a full table is counted and logged; lack of memory stops the engine. */
+/* Handles the result `err` of storing a row on behalf of the agency `agency_id`: if the table of rows was full, that is counted and
+   logged; lack of memory stops the engine. */
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err);
 
-/* permission.c, permission_ask.c */
+/* The following functions, about an author's permission to pass an object on, are in permission.c and permission_ask.c. */
 /* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
    given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
@@ -52,32 +57,36 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
 
 /* reshare.c: handles a statement that passes on another agency's object. */
 statement_handler reshare_take;
-/* Is the object marked for a hidden group that lets `via` pass it on to this node? */
+/* Is the object marked for a hidden group in which the agency `via` is allowed to forward objects to this agency? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
-/* An author recalled items of a block. This node recalls its shares of those items too, and records the new position of the
-   remaining items. */
+/* Called when an author has recalled some items of a block. This node recalls the shares by which it passed those items on. For its
+   shares of the block's other items, it records their new position in the block that republishes them. */
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall);
 void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
-/* Did the author recall item `index` of block `seq`, or of a block that replaced it? Uses only RECALL entries. */
+/* Did the author recall item `index` of its block `seq`, either in that block or in a later block that republished the item? The
+   answer rests only on the RECALL entries in the author's log. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
-/* The proof of a visible object, built from its block or received with the object, and the object's index in that block. */
+/* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the
+   object. *index receives the object's position in that block. */
 enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
                               uint32_t *index) MUST_USE;
 
-/* sightings.c, sighting_tell.c */
-/* The id shared by all of a node's sightings of this kind about the object, so that they can be recalled. */
+/* The following functions handle sightings; they are defined in sightings.c and sighting_tell.c. */
+/* Computes the UUID that all of one node's sighting messages of this kind about one object carry, so that they can be found and
+   recalled together. */
 void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
                    const uint8_t node_id[static NODE_ID_BYTES]);
 void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Sums up the sightings of an object. `by` holds the rows of out->by. */
+/* Sums up the sightings of an object in `out`. The buffer `by` receives the totals per agency, and out->by points into it. */
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view);
 void sightings_pump(struct engine *engine); /* forwards sightings of this agency's objects to the objects' other readers */
 
 /* --- inquiries.c: requests for information --- */
 /* Deletes the row of a request for information or a sighting whose item was recalled or erased, or has expired. */
 void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* A request or a sighting was withdrawn: recalls this agency's messages about it too. */
+/* Call when the request for information or the sighting with this id was withdrawn: recalls this agency's follow-up messages about
+   it too. */
 void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]);
 void inquiry_words_pump(struct engine *engine);
 
@@ -90,13 +99,14 @@ bool exchange_is_reader(const struct agency *agency, struct bytes nodes);
 bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const uint8_t *agency_id); /* is the agency in the list? */
 
 /* Helpers that resolve the agencies and objects that a client names. An error sets a message for the client (server_refuse). */
-/* Resolves a pinned agency's name, or any agency's id in hexadecimal. Returns `unknown` if `name` is neither. */
+/* Converts `name`, which is a pinned agency's name or any agency's id in hexadecimal, to an agency id in `out`. If `name` is
+   neither, returns the error code that the caller passes as `unknown`. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
 /* The newest version of an object, as object_view_newest, by the named author (empty: any author). */
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                          struct object_view *out) MUST_USE;
-/* Adds the ids of the agencies in a client's list, without duplicates, up to `max`. */
+/* Converts a client's list of agency names to agency ids, and adds the ids to `out`, without duplicates, up to a total of `max`. */
 enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
                            uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) MUST_USE;
 

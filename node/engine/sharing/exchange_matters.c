@@ -29,7 +29,8 @@ static void permission_tell(struct engine *engine, const struct matter_visitor *
 
 /* --- requests --- */
 
-/* A matter to answer another agency's request, or to remind an agency whose answer is late. */
+/* Reports an open matter for a request for information: either this agency has yet to answer another agency's request, or it should
+   remind an agency whose answer is late. */
 static void request_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                          const struct inquiry_row *row) {
     const struct inquiry *inquiry = &row->inquiry;

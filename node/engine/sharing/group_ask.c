@@ -50,7 +50,8 @@ static struct document_key agreement_key(const struct group_known *known) {
                                                               : KEY_HEX("agreement", known->agreement_id, HASH_BYTES);
 }
 
-/* Returns the most signatures that any pending version of the group's roster has; *needed receives the number required. */
+/* Returns the most admins' signatures that any proposed version of the group's member list has so far; *needed receives the number
+   that a version needs to come into force. */
 static size_t waiting(const struct group *group, size_t *needed) {
     size_t most = 0;
     for (size_t i = 0; i < group->version_count; i++) {
@@ -144,7 +145,7 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
     if (err != OK) return err;
     err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
     if (err != OK) return err;
-    /* The roster has room for all admins. */
+    /* Adding the admins as members cannot fail: the member list has room for all of them. */
     for (size_t i = 0; i < roster.admin_count; i++) (void)!roster_add(&roster, roster.admins[i]);
     memcpy(roster.name, ask->name.data, ask->name.size);
     if (ask->purpose.size > 0) memcpy(roster.purpose, ask->purpose.data, ask->purpose.size);
@@ -188,8 +189,8 @@ static enum err change_refused(const struct engine *engine, struct client *clien
     return server_refuse(client, err, "group %s cannot be changed: %s", name, err_text(err));
 }
 
-/* Does the change add an agency that one of two conflicting roster versions removed? Its removal must then be signed first, because
-   one version cannot both remove and add it. */
+/* Does the change add an agency that is still in the group's current member list, but that a conflicting version of that list has
+   removed? The admins must then first sign that removal, because one version of the list cannot both remove and add an agency. */
 static bool removal_stands(const struct group *group, const struct group_change *change) {
     bool stands = false;
     for (size_t i = 0; i < change->count && change->kind == GROUP_ADD; i++)
@@ -200,7 +201,8 @@ static bool removal_stands(const struct group *group, const struct group_change 
 
 static enum err change_make(struct engine *engine, struct client *client, const struct frame *frame, struct group_known *known,
                             const struct group_change *change) {
-    /* an empty change: its version only confirms the disputed removals */
+    /* An empty change of the group. Signing it makes a new version of the member list that only confirms the removals of members on
+       which conflicting versions of the list disagreed. */
     static const struct group_change removals = {.kind = GROUP_SAME};
     struct store_batch *batch = store_batch_new(engine->store);
     const uint64_t now_ms = engine_wall_ms(engine);

@@ -14,7 +14,8 @@ enum err group_change_apply(const struct group *group, struct roster *next, cons
     if (change->kind == GROUP_CLOSE) next->closed = true;
     for (*at = 0; *at < change->count; ++*at) {
         const uint8_t *id = change->ids[*at];
-        /* If a conflicting roster version removed this member, `next` has it removed already, so removing it again is no error. */
+        /* If another admin's concurrent change to the group has removed this member, the new member list `next` already shows the
+           removal, so removing the member again is no error. */
         bool removed = roster_place(&group->roster, id) == ROSTER_MEMBER && group_place(group, id) == ROSTER_REMOVED;
         if (change->kind == GROUP_ADD) err = roster_add(next, id);
         if (change->kind == GROUP_REMOVE) err = roster_remove(next, id);
@@ -33,7 +34,8 @@ void group_change_read(struct group_change *out, const struct group *group, cons
         if (!group->roster.closed) out->kind = GROUP_CLOSE;
         return;
     }
-    /* Look for added members first: they describe the change better than removals that the same version merely confirms. */
+    /* To describe what the proposed version of the group's member list changes, look for added members first, and for removed
+       members only if none were added: a version that adds members may also repeat earlier removals. */
     for (int removes = 0; removes < 2 && out->count == 0; removes++)
         for (size_t i = 0; i < next.member_count; i++) {
             const uint8_t *id = next.members[i].agency_id;
@@ -59,7 +61,8 @@ void group_change_words(const struct engine *engine, const struct group *group, 
     }
     buf_put_format(&said, " %s%s", change->kind == GROUP_ADD ? "to " : change->kind == GROUP_REMOVE ? "from " : "", name);
     snprintf(words, MATTER_CAUSE_BYTES, "%.*s", (int)said.size, said.data ? (const char *)said.data : "");
-    /* A truncated command would make a different change. */
+    /* If the command is too long, suggest `comity group show` instead: a truncated command would make a different change to the
+       group. */
     if (typed.size >= MATTER_COMMAND_BYTES) {
         buf_clear(&typed);
         buf_put_format(&typed, "comity group show %s", name);
@@ -96,7 +99,8 @@ struct document_rows group_changes(const struct engine *engine, const struct gro
     return changes;
 }
 
-/* An admin signs a change of a group by publishing the version that makes the change. PROTOCOL.md 5.7 */
+/* An admin signs a change of a group by publishing a new version of the group's member list that contains the change. PROTOCOL.md
+   5.7 */
 
 /* Finds another admin's proposal of the same change, so that both sign one version. Appends its bytes; false: there is none. */
 static bool proposed(const struct group *group, const struct group_change *change, struct buf *out) {

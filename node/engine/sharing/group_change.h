@@ -1,5 +1,5 @@
-/* group_change: the change that a version of a group's roster makes, as text and as the command that makes the same change. An
-   admin signs another admin's change by making the same change. */
+/* group_change: works out which change, such as adding a member, a new version of a group's member list makes, and describes it as
+   text and as a `comity group` command. An admin co-signs another admin's change by running that command. */
 #ifndef NODE_GROUP_CHANGE_H
 #define NODE_GROUP_CHANGE_H
 
@@ -22,20 +22,22 @@ struct group_change {
     size_t count;
 };
 
-/* Applies the change to `next`. On an error (as roster_add and roster_remove), `ids[*at]` is the agency that cannot be added or
-   removed. */
+/* Applies the change to `next`, the group's new roster. Errors are those of roster_add and roster_remove; change->ids[*at] is then
+   the agency that cannot be added or removed. */
 enum err group_change_apply(const struct group *group, struct roster *next, const struct group_change *change, size_t *at) MUST_USE;
 
-/* Signs the change, dated `now_ms`, and notifies the agencies concerned. *in_force: no further signature is needed. Errors as
-   group_change_apply; ERR_EXISTS with *at == change->count: this agency has already signed the change. */
+/* Signs a change of the group, dated `now_ms`, and notifies the agencies concerned. Sets *in_force if the change needs no further
+   admin's signature. Returns the errors of group_change_apply, or ERR_EXISTS with *at == change->count if this agency has already
+   signed the change. */
 enum err group_change_sign(struct engine *engine, struct store_batch *batch, struct group_known *known,
                            const struct group_change *change, uint64_t now_ms, size_t *at, bool *in_force) MUST_USE;
 
-/* group_tell.c: adds a new group to the list. `first` is its first version, or empty if `version` is the first. */
+/* Adds a new group to the groups that this node knows. `version` is the received version of the group's member list. `first` is the
+   list's first version, or empty if `version` is itself the first. Defined in group_tell.c. */
 enum err group_begin(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen, struct bytes first,
                      struct bytes version, struct group_known **out) MUST_USE;
 
-/* The members of the group have changed: invalidates the decisions about its objects. */
+/* Call when the group's members have changed: invalidates the policy's earlier decisions about the group's objects. */
 void group_again(struct engine *engine, struct group_known *known);
 
 /* The set of agencies to notify of a change, without this agency. */
@@ -63,23 +65,26 @@ void group_link_matter(const struct engine *engine, const struct matter_visitor 
 
 /* group_ask.c: finds the named group for a change that a client requests. An error sets a message for the client. */
 enum err group_to_change(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
-/* Stores the group, commits the batch, and answers the client with the group's document. If `err` is set, does none of this. */
+/* Finishes a client's change of a group: stores the group, commits the batch, and answers with a document that describes the group.
+   If `err` is an error, frees the batch and refuses the request instead. */
 enum err group_commit(struct engine *engine, struct client *client, const struct frame *frame, struct store_batch *batch,
                       struct group_known *known, enum err err) MUST_USE;
 
-/* The change that the version would make to the current roster; GROUP_SAME: none. */
+/* Sets `out` to the change, such as adding a member, that this version of a group's roster would make to the current roster;
+   GROUP_SAME: none. */
 void group_change_read(struct group_change *out, const struct group *group, const struct group_version *version);
 /* Describes the change in `words` ("add b.example to nightfall") and as the `command` that makes it ("comity group add nightfall
    b.example"). */
 void group_change_words(const struct engine *engine, const struct group *group, const struct group_change *change,
                         char words[static MATTER_CAUSE_BYTES], char command[static MATTER_COMMAND_BYTES]);
 
-/* Did the given agency sign the version? */
+/* Did the given agency sign this version of a group's roster? */
 bool group_version_signed(const struct group_version *version, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-/* Does the version need the signatures of more admins? */
+/* Does this version of the group's roster need the signatures of more admins before it takes effect? */
 bool group_version_waits(const struct group *group, const struct group_version *version);
 
-/* All pending changes, each with its first signer, the numbers of signatures given and needed, and the command that signs it. */
+/* Lists the changes to the group that still wait for admins' signatures, each with its first signer, the numbers of signatures
+   given and needed, and the command that signs it. */
 struct document_rows group_changes(const struct engine *engine, const struct group *group);
 
 #endif

@@ -8,8 +8,9 @@
 
 struct group_errands {
     struct group_known *purging; /* the group whose objects are being recalled; null: none */
-    uint64_t purge_until;        /* the store's next cursor when the search for the group's objects began */
-    struct recall_task purge;    /* recalls this node's objects in the group `purging` */
+    /* store position at which the search for the group's objects to recall ends: the store's next cursor when the search began */
+    uint64_t purge_until;
+    struct recall_task purge;    /* the running task that recalls the objects that this node published in the group `purging` */
     struct group_known *serving; /* the group whose newcomers are receiving its history; null: none */
     struct publication history;  /* sends the earlier objects of the group `serving` to its new members */
 };

@@ -15,7 +15,8 @@
    nodes sign the removal automatically, with the time from the member's statement, so that all sign the same version. PROTOCOL.md
    5.7 */
 
-#define AHEAD_MS (10ull * 60 * 1000) /* a member's clock may be this far ahead of an admin's */
+/* when a group's member states the time at which it joins or leaves, that time may be this far ahead of the admin's clock */
+#define AHEAD_MS (10ull * 60 * 1000)
 
 static void agreed_drop(struct group_known *known, const uint8_t *agency_id) {
     const size_t each = AGENCY_ID_BYTES + 8;
@@ -34,7 +35,7 @@ static void agreed_set(struct group_known *known, const uint8_t *agency_id, uint
 
 /* --- this agency's replies --- */
 
-/* Sends the reply to all members; in a hidden group, to the admins only. */
+/* Sends this agency's statement that it joins or leaves the group to all members; in a hidden group, to the admins only. */
 static enum err say(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                     const struct group_reply *reply) {
     struct group_listeners listeners = {0};
@@ -114,7 +115,7 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
     enum err err = OK;
     if (place != ROSTER_MEMBER || (own && reply.at_ms <= known->left_ms)) return;
     if (own && leaves)
-        left(engine, known, reply.at_ms); /* another node of this agency left the group */
+        left(engine, known, reply.at_ms); /* this agency has left the group by a command at a sibling node */
     else if (leaves)
         err = leave_take(engine, batch, known, seen->agency_id, reply.at_ms);
     else

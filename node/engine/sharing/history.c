@@ -1,11 +1,12 @@
-/* Objects from before a node existed. Objects published before a node's keys were known are sealed only to the agency's older
-   nodes. So each node announces since when it has objects, and a new node knows which period it lacks. A node restored from a
-   backup has these objects. */
+/* This file tells a new node which of its agency's earlier objects it lacks. Objects that were published before a node's keys were
+   known are sealed only to the agency's older nodes. So each node tells its siblings when it stored its first object, and a new
+   node learns which period it lacks. A node restored from a backup has the earlier objects. */
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 
-/* a node whose first object came at most this much later than another node's is taken to lack nothing */
+/* if this node stored its first object at most this much later than a sibling node did, it is assumed to lack none of the agency's
+   earlier objects */
 #define TOGETHER_MS (10ull * 60 * 1000)
 
 void history_tell(struct engine *engine) {

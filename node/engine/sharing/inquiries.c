@@ -42,7 +42,8 @@ static bool news_take(struct topic_heard *heard, void *out) {
     row->head.at_ms = news->at_ms;
     if (news->state != INQUIRY_CANCELLED) row->reason = news->reason;
     if (news->state <= INQUIRY_REFUSED) row->objects = news->objects;
-    /* Store the time of receipt only if the deadline depends on it, so that other rows keep the first release's format. */
+    /* If a request's deadline follows from its urgency, the deadline runs from the time at which the request was received. Store
+       that time only in this case, so that the rows of other requests keep the first release's format. */
     bool runs = inquiry_due_ms(&row->inquiry, 1) != row->inquiry.deadline_ms;
     if (runs && news->state == INQUIRY_ACKNOWLEDGED) row->received_ms = news->at_ms;
     return true;
@@ -79,7 +80,8 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
                   cancelled ? "has cancelled a request" : "asks for information");
 }
 
-/* The request reached the other side after its cancellation, which therefore had no effect: sends the cancellation again. */
+/* Sends a request's cancellation again if the asked agency acknowledges the request afterwards: the cancellation then arrived
+   before the request, and had no effect. */
 static void late(struct engine *engine, struct store_batch *batch, size_t index, unsigned state) {
     struct inquiry_row row;
     if (state != INQUIRY_ACKNOWLEDGED || !topic_at(engine, &topic_inquiries, index, &row) || row.head.state != INQUIRY_CANCEL_SENT)
@@ -93,8 +95,8 @@ static const struct topic_key keys[] = {TOPIC_KEY(inquiry_row, inquiry.id), {0}}
 
 static uint64_t deadline_ms(const void *row) { return inquiry_row_due_ms(row); }
 
-/* The set of all states before `state` in enum inquiry_state, which is the order in which they follow. An answer or refusal is
-   final, even if it crosses with the asker's cancellation. */
+/* The bit set of all states that come before `state` in enum inquiry_state, which lists them in the order in which a request passes
+   through them. An answer or a refusal is final, even if the asker sent a cancellation at the same time. */
 #define BEFORE(state) (TOPIC_AFTER(state) - 1)
 #define ENDS          (BEFORE(INQUIRY_ANSWERED) | TOPIC_AFTER(INQUIRY_CANCEL_SENT))
 static const struct topic_state states[INQUIRY_STATES + 1] = {
@@ -168,7 +170,8 @@ enum err inquiry_answer(const struct engine *engine, struct client *client, cons
                  KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES), KEY("state", states[row.head.state].name));
 }
 
-/* The only request whose id begins with these digits, as lists show them. */
+/* Finds the request for information whose id begins with the typed digits, as lists print them. Returns its index; SIZE_MAX if no
+   request or several match. */
 static size_t begun_find(const struct engine *engine, struct id_choice *choice, struct inquiry_row *row) {
     size_t found = SIZE_MAX;
     for (size_t at = 0; (at = topic_next(engine, &topic_inquiries, at, NULL, 0, row)) != SIZE_MAX; at++)

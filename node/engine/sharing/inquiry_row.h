@@ -19,7 +19,7 @@ struct inquiry_row {
     uint64_t received_ms, seen_ms;
     /* When the asked agency announced a delay, and the new deadline; 0: no delay was announced. */
     uint64_t term_ms, until_ms;
-    struct bytes delay; /* reason for the delay */
+    struct bytes delay; /* the asked agency's reason for delaying its answer to the request */
 };
 SCHEMA_FOR(inquiry_row);
 
@@ -31,16 +31,20 @@ enum tlp inquiry_row_tlp(const struct inquiry_row *row);
 /* The label to store in a request's row. The default, TLP:AMBER, becomes TLP_NONE, so that a request without newer fields is stored
    as in the first release. */
 static inline enum tlp inquiry_tlp_kept(enum tlp tlp) { return tlp == TLP_AMBER ? TLP_NONE : tlp; }
-/* Finds the row and index of the request whose id a client gives. An error sets a message for the client. */
+/* Finds the request for information with the id that a client gave, and returns its stored row and that row's index. After an
+   error, the error message for the client is set. */
 enum err inquiry_named(const struct engine *engine, struct client *client, struct bytes id, size_t *at,
                        struct inquiry_row *row) MUST_USE;
 
-/* inquiry_say.c: follow-up messages about a request. */
-/* Sends an update of this type about the request at `index` to the other side now. Its reason is free text, so the policy checks it
-   under the request's marks. ERR_DENIED: the policy refuses. */
+/* The following functions (inquiry_say.c) send the messages that follow a request for information, such as a change of its state or
+   its cancellation. */
+/* Sends the other agency a follow-up message of this type about the stored request for information at `index`, at once. The
+   message's reason is free text, so the policy checks the message as if it had the request's marks. ERR_DENIED: the policy
+   refuses. */
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type,
                      struct inquiry_news *news) MUST_USE;
-/* Sends an update about the request at `index` with inquiry_say, and answers the client with the request's id and state. */
+/* Sends the other agency a follow-up message about the stored request for information at `index` (see inquiry_say). Then answers
+   the local client with that request's id and state. */
 enum err inquiry_say_for(struct engine *engine, struct client *client, const struct frame *frame, size_t index, const char *type,
                          struct inquiry_news *news) MUST_USE;
 

@@ -59,7 +59,8 @@ static bool reads_kind(struct engine *engine, const struct inquiry *inquiry) {
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
     struct marks marks;
     const struct inquiry *inquiry = &row->inquiry;
-    /* After `kept_until_ms` nobody waits for an answer, and the request is no longer needed. */
+    /* Build the message that carries the request for information. Its default retention limit, `kept_until_ms`, is the time after
+       which nobody waits for an answer any more, so that the request is no longer needed. */
     struct topic_said said = {.type = INQUIRY_TYPE,
                               .message = inquiry,
                               .to = inquiry->asked,
@@ -106,7 +107,8 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
 
 /* --- withdrawal of the item that carries a request --- */
 
-/* The row of the request that this item carries; SIZE_MAX: there is none, or it is another agency's. */
+/* Finds the stored request for information that this item carries, reads it into `row`, and returns its index. SIZE_MAX: the item
+   carries no stored request, or that request was made by an agency other than `author`. */
 static size_t row_of(const struct engine *engine, const struct item *item, const uint8_t *author, struct inquiry_row *row) {
     struct inquiry_row wanted = {0};
     if (!bytes_equal_text(item->type, INQUIRY_TYPE) || !inquiry_read(&wanted.inquiry, item->text)) return SIZE_MAX;
@@ -115,7 +117,8 @@ static size_t row_of(const struct engine *engine, const struct item *item, const
     return asker && memcmp(asker, author, AGENCY_ID_BYTES) == 0 ? at : SIZE_MAX;
 }
 
-/* If the withdrawn item gave the reason that is stored in a request's row, erases that reason. The row's state stays. */
+/* Called for a withdrawn item. If the item is the update or cancellation of a request for information, and its free-text reason is
+   stored with that request, erases the stored reason. The request's state does not change. */
 static void reason_forget(struct engine *engine, struct store_batch *batch, const struct item *item) {
     struct inquiry_row wanted = {0}, row;
     struct inquiry_news news;
@@ -140,8 +143,9 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
     records_drop(inquiry_rows_of(engine), batch, at);
 }
 
-/* Follow-up messages about a request: states, reasons, that a person has seen it, and delays. The policy checks free text under the
-   request's marks, and the text is recalled with the request. A message without free text reveals nothing new to the other side. */
+/* Sends a follow-up message about a request for information: a new state, a reason, a delay, or that a person has seen the request.
+   The policy checks any free text under the request's marks, and that text is recalled with the request. A message without free
+   text needs no check, because it reveals nothing new to the other agency. */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
     struct marks marks;
@@ -209,7 +213,8 @@ void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY
     buf_put_raw(&exchanges_of(engine)->words_of, id, INQUIRY_ID_BYTES);
 }
 
-/* Adds to the recall task all messages about the request or sighting `id`. Their item ids have the form TYPE--id. */
+/* Finds all statements about the request for information or the sighting with this `id`, and adds them to the task that recalls
+   them. The item id of such a statement has the form TYPE--id. */
 static void words_find(struct engine *engine, const uint8_t *id) {
     static const char *const types[] = {INQUIRY_STATE_TYPE, INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE, SIGHTING_TYPE,
                                         SIGHTING_TOLD_TYPE};

@@ -18,7 +18,8 @@ SCHEMA(grant_change, UINT(kind, 1, 255), BIN(key), UINT(generation), BIN(before)
 SCHEMA(origin, FIXED(node_id), LINE_CHARS(by), BOOL(maker));
 SCHEMA(origin_row, IS(1), RECORD(change, grant_change), RECORD(origin, origin), UINT(at_ms), BOOL(reviewed));
 
-/* The body of a statement of type ORIGIN_TYPE: a changed record, and who changed it. */
+/* The body of a statement of type ORIGIN_TYPE: a changed record that this agency's nodes share, such as a token's line, and the
+   principal who changed it. */
 struct change_said {
     char by[PRINCIPAL_TEXT_BYTES];
     struct bytes record;
@@ -132,7 +133,8 @@ static bool widens(const struct grant_change *change) {
 void origins_asked(struct engine *engine, uint64_t kind, const char *by) {
     char *known = origins_of(engine)->asked_by[kind];
     const size_t size = strlen(known);
-    /* Two principals' changes in one round of the loop, or while the node was stopped, cannot be told apart. */
+    /* If several principals make changes in one round of the loop, or while the node is stopped, it is unknown who made which, so
+       record all their names: "A or B". */
     if (strcmp(known, by) != 0) snprintf(known + size, PRINCIPAL_TEXT_BYTES - size, "%s%s", size > 0 ? " or " : "", by);
 }
 
@@ -165,7 +167,9 @@ static void ledger_write(struct engine *engine, struct store_batch *batch, const
 
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) {
-    /* An empty state means "removed", except for the policy (the defaults apply) and a label limit (the partner gains rights). */
+    /* An empty new state normally means that the grant was removed. There are two exceptions: an empty policy means that the
+       defaults apply, and an empty limit on a partner's labels means that the limit was lifted, which widens the partner's
+       rights. */
     const bool removable = change->kind != ACCESS_POLICY && change->kind != ACCESS_LIMIT;
     const bool removed = removable && change->after.size == 0;
     const bool begins_anew = removable ? removed || change->before.size == 0 : change->kind == ACCESS_LIMIT;

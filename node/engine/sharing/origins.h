@@ -18,10 +18,11 @@
 
 /* One change of an access grant. The byte fields point to memory that the struct does not own. */
 struct grant_change {
-    uint64_t kind;    /* the kind of grant: enum access_file */
+    uint64_t kind;    /* the kind of access that was granted, such as a token or a console user: an enum access_file */
     struct bytes key; /* identifies the grant: the key of its line in an access file, or a partner's agency id */
     uint64_t generation;
-    /* the grant's old and new state: its line, pin_state() or the policy file; empty: it does not exist */
+    /* the grant's old and new state: its line in an access file, whether the partner is pinned (pin_state), or the policy file;
+       empty: the grant does not exist */
     struct bytes before, after;
 };
 SCHEMA_FOR(grant_change);
@@ -29,7 +30,9 @@ SCHEMA_FOR(grant_change);
 struct origin {
     uint8_t node_id[NODE_ID_BYTES];
     char by[PRINCIPAL_TEXT_BYTES]; /* the user or token that made the change, as named by the node `node_id`; empty: unknown */
-    bool maker;                    /* the node `node_id` stated that it made the change; false: it may only have forwarded it */
+    /* true: the node `node_id` stated that it made this change of access itself; false: it may only have passed on another node's
+       change */
+    bool maker;
 };
 SCHEMA_FOR(origin);
 
@@ -45,7 +48,7 @@ struct origins {
     struct records rows;
     /* for each kind of grant: who made the local changes that are not recorded yet */
     char asked_by[ACCESS_PLAIN_END][PRINCIPAL_TEXT_BYTES];
-    /* the rows have changed, so suspensions.c must check them again for grants by stolen nodes */
+    /* the recorded origins have changed, so suspensions.c must check them again for grants by stolen nodes */
     bool changed;
 };
 MODULE_STATE(origins);
@@ -53,7 +56,8 @@ MODULE_STATE(origins);
 enum err origins_load(struct engine *engine) MUST_USE;
 void origins_free(struct engine *engine);
 bool origin_at(const struct engine *engine, size_t index, struct origin_row *out);
-/* The next row of this grant from `at` on; SIZE_MAX: there is none. */
+/* Finds the next recorded change of the grant with this kind and key, from index `at` on. Returns its index; SIZE_MAX: there is
+   none. */
 size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct bytes key, struct origin_row *out);
 
 /* Does the node record who changes grants of this kind (enum access_file)? */
@@ -64,7 +68,8 @@ void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *
 /* Reverts a change: appends to `out` the grant's current state, `now`, without the rights that `change` added. */
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
 
-/* Names the principal of the changes of this kind that this node records next; origins_asked_end forgets it again. */
+/* Notes that `by` asked for the next changes to grants of this kind, so that they are recorded under that name. origins_asked_end
+   clears the name. */
 void origins_asked(struct engine *engine, uint64_t kind, const char *by);
 void origins_asked_by(struct engine *engine, uint64_t kind, const struct client *client);
 void origins_asked_end(struct engine *engine, uint64_t kind);
@@ -74,16 +79,19 @@ struct origin origin_here(const struct engine *engine, uint64_t kind);
    ERR_MEMORY. */
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) MUST_USE;
-/* Corrects the origin of a change that another node had passed on. `change->before` is ignored. */
+/* Corrects the recorded origin of a change to a grant that was first attributed to a node that had only passed it on.
+   `change->before` is ignored. */
 enum err origin_correct(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                         const struct origin *origin) MUST_USE;
-/* Sends the other nodes a common record (common_records.h) that this node changed, with the principal. */
+/* Sends the sibling nodes a common record (common_records.h) that this node changed, with the name of the principal who changed
+   it. */
 enum err origin_say(struct engine *engine, struct store_batch *batch, unsigned kind, const struct schema *schema, const void *row,
                     const char *by) MUST_USE;
 statement_handler origin_hear;
-/* For a new node of this agency: repeats the statements about this node's changes that are still in force. */
+/* Tells a new node of this agency which changes to grants this node made: sends again the statements about those changes that are
+   still in force. */
 enum err origins_repeat(struct engine *engine, struct store_batch *batch) MUST_USE;
-/* Adds a row that `comity node add` copied from another node's store. */
+/* Adds a record of who widened a grant, which `comity node add` copied from another node's store. */
 enum err origin_copy(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
 
 #endif

@@ -9,8 +9,8 @@
 
 #include <string.h>
 
-/* Permissions to pass an object on: an agency asks the author, who grants or denies them. Both sides store a row for each requested
-   reader; the statements are authoritative. */
+/* This file handles permissions to pass an object on: an agency asks the object's author, who grants or denies them. Both agencies
+   store a row for each reader that was asked for, but the signed statements, not the rows, decide what is permitted. */
 
 static bool ask_take(struct topic_heard *heard, void *row) {
     static struct gossip_log_view log;
@@ -23,7 +23,8 @@ static const struct permit *before(const struct topic_heard *heard) {
     return &((const struct permission_row *)heard->before)->permit;
 }
 
-/* Stores the grant's id. Rejects a grant that the row already has, so that a replay cannot undo its withdrawal. */
+/* Handles a message that grants a permission: stores the message's id in the row. Rejects the message if the row already has that
+   id, so that a replay cannot restore a withdrawn permission. */
 static bool grant_take(struct topic_heard *heard, void *row) {
     ((struct permission_row *)row)->permit.grant_id = heard->item->id;
     return !bytes_equal(before(heard)->grant_id, heard->item->id);
@@ -37,11 +38,12 @@ static bool withdrawal_take(struct topic_heard *heard, void *out) {
         row->permit.reason = before(heard)->reason;
         heard->to = NULL;
     }
-    /* The withdrawal does not apply to a newer grant. */
+    /* Accept the author's withdrawal of a permission only if it has the id of the stored permission, so that it does not cancel a
+       permission that was granted later. */
     return before(heard)->grant_id.size == 0 || bytes_equal(before(heard)->grant_id, withdrawal->grant_id);
 }
 
-/* Acknowledges a withdrawal automatically. */
+/* When the author withdraws a permission, sends the acknowledgement automatically. */
 static void kept(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
     struct permission_row row;
     (void)heard;
@@ -88,7 +90,8 @@ static const struct topic_state states[] = {
 static const struct topic_message messages[] = {
     {PERMIT_ASK_TYPE, permit_ask_schema, PERMISSION_ASKED, INTO, .take = ask_take},
     {PERMIT_GRANT_TYPE, permit_grant_schema, PERMISSION_GRANTED, INTO, GRANTEE, .take = grant_take},
-    /* A denial does not name the agency that asked; when this agency denies, its row already holds that agency. */
+    /* The message that denies a permission has no field for its recipient, the agency that asked, so this row names no such field.
+       The denying agency takes the recipient from its stored record of the request. */
     {PERMIT_DENY_TYPE, permit_denial_schema, PERMISSION_DENIED, INTO},
     {PERMIT_WITHDRAW_TYPE, permit_withdrawal_schema, PERMISSION_WITHDRAWAL_SENT, INTO, GRANTEE, .take = withdrawal_take},
     {0},

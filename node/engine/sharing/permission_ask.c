@@ -19,12 +19,14 @@ struct asking {
     struct client *client;
     const struct frame *frame;
     const struct ask_permission *ask;
-    /* the agencies that the object would be passed on to: those that the client names, or all that were asked for */
+    /* the agencies that the object would be passed on to: those that the client names, or else all that the request for permission
+       listed */
     uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
     size_t reader_count;
-    uint8_t other[AGENCY_ID_BYTES]; /* the object's author, or the agency that gets the answer */
+    /* the agency to send to: the object's author when asking for a permission, or the agency that asked when answering */
+    uint8_t other[AGENCY_ID_BYTES];
     struct store_batch *batch;
-    struct document_rows rows; /* the rows of the reply to the client */
+    struct document_rows rows; /* the rows of the reply to the client's request about permissions */
 };
 
 static enum err begin(struct asking *asking, struct engine *engine, struct client *client, const struct frame *frame) {
@@ -33,8 +35,8 @@ static enum err begin(struct asking *asking, struct engine *engine, struct clien
                              &asking->reader_count);
 }
 
-/* Sends the message that moves the permission's row at `index` to `state` at both agencies. With SIZE_MAX, the row is created
-   later, when the message is read back from the log. */
+/* Sends the message that changes a permission's state to `state` at both agencies. `index` is the permission's row; with SIZE_MAX,
+   the row is created later, when the message is read back from the log. */
 static enum err say(struct asking *asking, size_t index, enum permission_state state, const struct permit *permit, enum tlp tlp) {
     const struct topic_message *message = topic_permissions.messages;
     while (message->state != state) message++;
@@ -46,7 +48,8 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
                              : topic_answer(asking->engine, asking->batch, &topic_permissions, index, &said);
 }
 
-/* Commits and answers. On an error nothing is sent, and the client gets `why`, or (null) the error's text. */
+/* Commits the batch and answers the client. On an error no message goes to the other agency, and the client gets the text `why` or,
+   if that is null, the error's default text. */
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = topic_commit(asking->engine, asking->batch, err);
     if (err == OK) reply(asking->client, asking->frame, KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
@@ -84,7 +87,8 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
 
 /* --- the author's side --- */
 
-/* The next row from *at on in which `grantee` (null: any agency) asked this agency about the object. */
+/* Finds the next row, from index *at on, in which `grantee` (null: any agency) asked this agency for permission to pass the object
+   on. */
 static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t *at, struct permission_row *row) {
     for (; (*at = topic_next(asking->engine, &topic_permissions, *at, NULL, 0, row)) != SIZE_MAX; ++*at)
         if (row->head.of_us && bytes_equal(row->permit.object_id, asking->ask->object) &&
@@ -93,8 +97,9 @@ static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t
     return false;
 }
 
-/* Finds the agency to answer: the named one, or the only one that asked about this object. Also finds the readers: the named ones,
-   or all that the agency asked for whose rows are in state `from`. */
+/* Finds the agency whose request for a permission is to be answered: the one that the client names, or else the only one that asked
+   about this object. Also finds the readers that the answer covers: those that the client names, or else all that the agency asked
+   for and whose permission is in the state `from`. */
 static enum err grantee_find(struct asking *asking, enum permission_state from) {
     const struct bytes name = asking->ask->other;
     bool found = name.size > 0, all = asking->reader_count == 0;
@@ -116,8 +121,8 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
                          "nobody asked for that; for an unrequested permission, name its holder: --for NAME --to NAME");
 }
 
-/* Selects the grantee's version of the object: the version that it asked about for this reader, or else the newest that it
-   received. */
+/* Selects the version of the object that a permission will cover: the version that the grantee asked to pass on to this reader, or
+   else the newest version that the grantee received. */
 static enum err version_find(const struct asking *asking, struct permit *grant, enum tlp *tlp) {
     struct item item;
     struct engine *engine = asking->engine;
@@ -139,7 +144,8 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, grant->object_id) ||
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
-        /* A block's list of readers exists only at the node that wrote the block. */
+        /* Check whether the agency that is to get the permission has received this version of the object. That is possible only for
+           blocks that this node wrote, because no other node has a block's list of readers. */
         buf_clear(&nodes);
         bool here = !asked && grantee && memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         if (here && recall_block_readers(engine, head.seq, &nodes) != OK) here = false;

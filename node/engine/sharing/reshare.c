@@ -26,7 +26,7 @@
 /* An object that this node passed on. */
 struct share_row {
     uint8_t leaf[HASH_BYTES], author[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES], reader[AGENCY_ID_BYTES];
-    uint64_t seq; /* the author's block that currently contains the object */
+    uint64_t seq; /* entry number, in the author's log, of the block that currently contains the object that was passed on */
     uint32_t index;
     struct bytes object_id, share_id; /* ids of the object, and of the item in which this node passed it on */
     bool gone;                        /* the author recalled the object, and this node must still recall the share */
@@ -35,7 +35,8 @@ SCHEMA_FOR(share_row);
 SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(index), FIXED(reader), STR(object_id), STR(share_id),
        BOOL(gone));
 
-/* Was this version already passed on to the reader? It is identified by its leaf or, if it was sealed again, by its position. */
+/* Was this version of the object already passed on to the reader? A version is recognised by its hash in the proof (the leaf) or,
+   if the author sealed it again, by its block and index. */
 static bool passed(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
     const struct records *records = share_rows_of(engine);
     struct share_row row;
@@ -67,11 +68,13 @@ static void own_take(struct engine *engine, struct store_batch *batch, const str
     row.index = facts.item_index;
     row.object_id = original.id;
     row.share_id = seen->item->id;
-    /* Without a permission (TLP:CLEAR) the share names no reader, so the object may be passed on again. */
+    /* Take the agency that received the share from the author's permission, which names it. A share of a TLP:CLEAR object has no
+       permission, so no recipient is recorded, and the object may be shared again. */
     if (share.permission.size > 0 && proof_decode(&proof, share.permission) == OK && proof_read(&permission, &proof) == OK &&
         item_decode(&grant_item, proof.item) == OK && permit_grant_read(&grant, grant_item.text))
         memcpy(row.reader, grant.reader, AGENCY_ID_BYTES);
-    /* The object may have been recalled while the share was queued; that recall will not be repeated. */
+    /* The author may have recalled the object while this node's share of it was waiting to be sent. Check that now, because the
+       recall will not be processed a second time. */
     row.gone = reshare_was_recalled(engine, row.node_id, row.seq, row.index);
     if (row.gone) exchanges_of(engine)->withdrawing = true;
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
@@ -125,7 +128,8 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
     }
 }
 
-/* Adds this node's share item to the task. The index lists a share under the id of the object inside it. */
+/* Adds to the recall task the item in which this node passed an object on. The index lists that item under the id of the object
+   inside it. */
 static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
     struct item item;
     uint64_t *cursors;
@@ -143,12 +147,14 @@ static enum err carrier_add(struct engine *engine, struct recall_task *task, con
     return err;
 }
 
-/* Deletes the rows of the shares that have been recalled. */
+/* Deletes this node's records of the shares (objects that it passed on) that it has now recalled. */
 static void tombstone_forget(struct engine *engine) {
     struct records *records = share_rows_of(engine);
     struct buf *numbers = &exchanges_of(engine)->withdrawn_rows;
     struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* harmless: the rows stay, so the recall is repeated later and finds nothing to do */
+    /* out of memory, which is harmless: the records of the recalled shares stay, so their recall is repeated later and finds
+       nothing to do */
+    if (!batch) return;
     for (size_t at = 0; at < numbers->size; at += 8)
         for (size_t i = 0; i < records->count; i++)
             if (records->rows[i].number == get_be64(numbers->data + at)) {
@@ -159,7 +165,8 @@ static void tombstone_forget(struct engine *engine) {
     buf_clear(numbers);
 }
 
-/* Collects all shares that must be recalled now into one task. False: there are none. */
+/* Starts one task that recalls all of this node's re-shares of objects that their authors have recalled. False: there are no such
+   re-shares. */
 static bool tombstone_begin(struct engine *engine) {
     const struct records *records = share_rows_of(engine);
     struct exchanges *exchanges = exchanges_of(engine);
@@ -222,8 +229,8 @@ enum err sharing_begin(struct sharing *sharing, const struct object_view *view) 
     if (err == OK && !policy_object_of(&sharing->policy, &sharing->marks, &sharing->item)) err = ERR_FORMAT;
     sharing->policy.foreign = true;
     if (err == OK) ledger_basis_add(&sharing->cause, &sharing->item, NULL);
-    /* The item that carries the object has no marks of its own, so it expires when the object's retention or validity ends,
-       whichever is first. */
+    /* The statement that wraps the re-shared object has no marks of its own, so give it an expiry: the end of the object's
+       retention or of its validity, whichever comes first. */
     uint64_t retain_ms = sharing->marks.retain_until_ms, valid_ms = sharing->item.valid_until_ms;
     sharing->until_ms = valid_ms == 0 || (retain_ms != 0 && retain_ms < valid_ms) ? retain_ms : valid_ms;
     return err;
@@ -242,7 +249,7 @@ bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8
     facts.context.permissions = permission;
     facts.context.permission_count = permission != NULL;
     policy_decide(&sharing->verdict, &sharing->policy, &facts.reader, &facts.context);
-    facts.context.permissions = NULL; /* the caller owns the permission */
+    facts.context.permissions = NULL; /* do not keep the pointer: the permission belongs to the caller */
     if (!sharing->verdict.allow) return false;
     ledger_basis_add(&sharing->cause, NULL, sharing->verdict.rule);
     ledger_clause_add(sharing->cause.clauses, &sharing->verdict);
@@ -285,7 +292,8 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
         buf_clear(&proof);
         err = OK;
     }
-    /* Only permissions for this version count: another author's object may have the same id. */
+    /* Look for a permission to re-share exactly this version of the object, by its hash: the id is not enough, because another
+       author's object may have the same id. */
     const bool permitted = permission_facts(engine, &permission, 1, facts->leaf, author, reader) > 0;
     if (err == OK && !sharing_allowed(sharing, engine, reader, permitted ? &permission : NULL)) err = ERR_DENIED;
     if (err == OK) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);

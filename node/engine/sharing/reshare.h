@@ -12,7 +12,7 @@ struct sharing {
     struct buf encoded; /* a copy of the object, because building its proof may invalidate pointers into the store's pages */
     struct item item;
     struct marks marks;
-    struct policy_object policy; /* input for the policy */
+    struct policy_object policy; /* the object's label and marks, in the form in which the policy checks them */
     uint8_t author[AGENCY_ID_BYTES];
     struct buf proof;
     uint64_t until_ms;         /* when the re-shared copy expires; 0: never */

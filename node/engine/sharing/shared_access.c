@@ -13,9 +13,10 @@
 
 #include <string.h>
 
-#define ROWS_MAX   131072 /* more than all subscriptions, tokens and clients, including removed ones */
+/* most shared access settings: more than all subscriptions, tokens and clients together, including removed ones */
+#define ROWS_MAX   131072
 #define KEY_BYTES  512
-#define LINE_BYTES (40 * 1024) /* longest shared line; it must fit into one message */
+#define LINE_BYTES (40 * 1024) /* longest line of an access file that is shared with sibling nodes; it must fit into one message */
 
 SCHEMA(access_line, IS(1), UINT(file, 1, 255), UINT(generation), UINT(changed_ms), BIN(key, 0, KEY_BYTES), BIN(text, 0, LINE_BYTES),
        BOOL(due));
@@ -26,14 +27,16 @@ static size_t row_find(const struct engine *engine, uint64_t file, struct bytes 
     return topic_find(engine, &topic_access, &(struct access_line){.file = file, .key = key}, out);
 }
 
-/* The next row of this file from *at on; with `due`, only a row that has not been applied here yet. */
+/* Finds the next shared line of this access file, from index *at on. With `due`, finds only lines from sibling nodes that have not
+   been applied here yet. */
 static bool row_next(const struct engine *engine, uint64_t file, bool due, size_t *at, struct access_line *out) {
     while ((*at = topic_next(engine, &topic_access, *at, NULL, 0, out)) != SIZE_MAX && (out->file != file || (due && !out->due)))
         ++*at;
     return *at != SIZE_MAX;
 }
 
-/* Replaces the row at `index`, or (SIZE_MAX) adds a row. */
+/* Stores a shared access setting in the row at `index`, or (SIZE_MAX) in a new row, and notes that the sibling nodes must be
+   told. */
 static enum err row_put(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
     exchanges_of(engine)->access_noted = true;
     return topic_keep(engine, batch, &topic_access, index, engine->agency_id, line);
@@ -53,7 +56,7 @@ static struct grant_change change_of(const struct access_line *line, struct byte
     return (struct grant_change){line->file, line->key, line->generation, before, access_state(line)};
 }
 
-/* Records that a row changed from the state `before` to `line`. */
+/* Records who changed a shared access setting from the state `before` to `line`. */
 static enum err change_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
                             const struct origin *origin) {
     const struct grant_change change = change_of(line, before);
@@ -64,7 +67,8 @@ static enum err change_note(struct engine *engine, struct store_batch *batch, st
     return origin_note(engine, batch, &change, origin);
 }
 
-/* As row_put, for a change that this node makes. */
+/* Stores a shared access setting that this node changed, as row_put does. For a grant, also records who changed it and tells the
+   sibling nodes. */
 static enum err row_change(struct engine *engine, struct store_batch *batch, size_t index, const struct access_line *line) {
     const struct origin origin = origin_here(engine, line->file);
     const bool grant = origin_kind_recorded(line->file) || line->file == ACCESS_SUSPENDED;
@@ -92,7 +96,8 @@ static struct bytes second_field(struct bytes text) {
     return fields_split(&text, '\t');
 }
 
-/* Resolves a conflict, such as two nodes admitting the same client under different names: the later line wins at all nodes. */
+/* Resolves a conflict between the access line `said` and a stored line, such as when two nodes admitted the same client under
+   different names. At all nodes the later line wins, and the other one is removed. */
 static enum err rivals_settle(struct engine *engine, struct store_batch *batch, struct access_line *said) {
     struct access_line other;
     enum err err = OK;
@@ -109,8 +114,8 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
     return err;
 }
 
-/* Checks a line from another node. A text with a newline or a different key would be read back from the file as a new line, and be
-   mistaken for a change made at this node. */
+/* Checks a line of an access file that a sibling node sent. If its text contained a newline or did not match its key, it would
+   later be read back from the file as a new line, and be mistaken for a change made at this node. */
 static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
     if (line->file == ACCESS_LIMIT) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
@@ -123,10 +128,12 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     const struct access_kind *kind = access_kind(said->file);
     bool plain = said->file >= ACCESS_SUBSCRIPTION && said->file < ACCESS_PLAIN_END;
     const uint64_t generation = held ? ((const struct access_line *)held)->generation : 0;
-    /* a local marker without a key, or a kind of entry from a later release */
+    /* reject a row without a key, which is no setting but the sending node's private marker; also reject a kind of setting that
+       only a later release knows */
     if (said->key.size == 0 || (!kind && !plain)) return false;
     if (!well_formed(said, kind) || said->generation - generation > COMMON_GENERATION_STEP_MAX) return false;
-    /* Before lines were shared, each node managed its own access. An upgrade must not give anyone access. */
+    /* A line of generation 0 dates from when each node managed its own tokens and clients. Only a new node accepts such a line, so
+       that an upgrade gives nobody access to more nodes. */
     if (said->generation == 0 && said->text.size > 0 && !agreements_of(engine)->awaited) return false;
     said->due = true;
     exchanges_of(engine)->access_changed |= !plain;
@@ -135,7 +142,8 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     return !kind || !kind->second_once || rivals_settle(engine, batch, said) == OK;
 }
 
-/* Prepares a row for the other nodes. Rows without a key are local markers and are not sent. */
+/* Prepares a row with an access setting (such as a token's line) for sending to the sibling nodes, by clearing its node-local flag.
+   Returns false for a row that must not be sent: one without a key, which only marks that this node has read an access file. */
 static bool plain(void *row) {
     struct access_line *line = row;
     line->due = false;
@@ -177,7 +185,8 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     }
     /* Refuse a grant whose origin cannot be recorded: it could not be reverted if its node were stolen. */
     if (recorded && said.text.size > 0 && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
-    /* This node may have a policy file of its own. If that is unreadable, the change is compared with the defaults. */
+    /* To record what a sibling's policy file changes here, compare it with this node's own policy file, which may differ from the
+       one that the nodes last exchanged. If the own file is unreadable, compare with the default policy. */
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
     if (said.file != ACCESS_POLICY && known) buf_put(&before, held.text);
     enum err err = before.failed ? ERR_MEMORY : topic_copy_take(engine, batch, &topic_access, value);
@@ -245,11 +254,12 @@ struct looking {
     struct engine *engine;
     struct store_batch *batch;
     uint64_t file, now_ms;
-    bool first; /* the file is read for the first time */
+    bool first; /* this access file has never been read before, so its lines predate the sharing between nodes */
     enum err err;
 };
 
-/* Records a line of the file. A change from another node that has not been applied yet takes precedence. */
+/* Records a line of a local access file as this node's change, if the line is new or edited. A sibling node's change to the line
+   that has not been applied yet takes precedence. */
 static void line_note(struct looking *looking, struct bytes key, struct bytes text) {
     struct access_line held;
     size_t at = row_find(looking->engine, looking->file, key, &held);
@@ -276,7 +286,8 @@ static void removals_note(struct looking *looking, struct bytes file, unsigned k
     }
 }
 
-/* Writes the file without the lines that other nodes changed, followed by their new lines. False: there are no changes. */
+/* Builds the new text of an access file in `out`: the old text without the lines that sibling nodes changed or removed, followed by
+   the new versions of those lines. False: there are no such changes. */
 static bool others_put(struct looking *looking, struct buf *out, struct bytes file, unsigned key_fields) {
     struct access_line line;
     struct buf rest = {0};
@@ -355,7 +366,7 @@ unsigned access_look(struct engine *engine) {
     int held;
     unsigned written = 0;
     if (!exchanges->access_changed || access_hold(&held, engine->settings.dir, false) != OK)
-        return 0; /* a command is changing a file: retry soon */
+        return 0; /* nothing has changed, or a command holds the lock on the access files; in that case a later call tries again */
     struct looking looking = {.engine = engine, .batch = store_batch_new(engine->store), .now_ms = engine_wall_ms(engine)};
     exchanges->access_changed = exchanges->access_noted = false;
     for (looking.file = 1; looking.batch && looking.file < ACCESS_FILE_END; looking.file++)

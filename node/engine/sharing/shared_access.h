@@ -12,34 +12,42 @@
 struct access_line {
     uint64_t file; /* the file or kind of entry that the line belongs to: enum access_file */
     uint64_t generation, changed_ms;
-    struct bytes key;  /* identifies the line (see access_key); empty: this row only records that the file has been read before */
-    struct bytes text; /* the line without its line ending; empty: the line was removed */
-    bool due;          /* the line has yet to be written to this node's file */
+    /* identifies the line in its access file (see access_key); empty: this is no line, but a marker that the file has been read
+       before */
+    struct bytes key;
+    /* a line of an access file, such as a token's, without its line ending; empty: the line was removed from the file */
+    struct bytes text;
+    /* this line came from the settings that the agency's nodes share, and has yet to be written to this node's own access file */
+    bool due;
 };
 SCHEMA_FOR(access_line);
 
-/* Sets an entry that this agency's nodes share but keep in no file; an empty text removes it. `first`: the entry existed before
-   such entries were shared. */
+/* Sets a setting that this agency's nodes share but keep in no file, such as a subscription; an empty text removes it. `first`: the
+   setting existed before nodes began to share such settings. */
 void access_say(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool first);
-/* Looks up the shared entry with this key; `out` is valid until the next change. False: it was never set. */
+/* Looks up the shared setting of the kind `file` with this key; `out` is valid until the next change. False: it was never set. */
 bool access_said(const struct engine *engine, uint64_t file, struct bytes key, struct access_line *out);
-/* Finds the next shared line or entry of the kind `file` from index *at on, including removed ones. False: no more. */
+/* Finds the next setting of the kind `file` that the agency's nodes share, such as a line of the tokens file, from index *at on.
+   Removed settings are included. False: there are no more. */
 bool access_each(const struct engine *engine, uint64_t file, size_t *at, struct access_line *out);
 /* The rights that a line grants: its text or, for the policy's entry, the policy file inside the text. */
 struct bytes access_state(const struct access_line *line);
-/* Changes a line or entry as if another node had done so: it is also applied here, by access_look or access_do. `narrows`: the
-   change only takes rights from the stored version, so it gives way to a removal or a later version that has not arrived yet. */
+/* Changes a shared access setting as if a sibling node had done so, so that access_look or access_do applies it here too.
+   `narrows`: the change only removes rights from the stored version; if a removal or a later version of the setting arrives from a
+   sibling node afterwards, that one replaces the change. */
 enum err access_impose(struct engine *engine, uint64_t file, struct bytes key, struct bytes text, bool narrows) MUST_USE;
-/* Merges another node's line, and records its origin (origins.h; null: none). */
+/* Merges an access setting from a sibling node into the local ones, and records who made the change (origins.h; `origin` may be
+   null). */
 enum err access_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
-/* Calls `act` for each entry of this kind from other nodes that has not been applied here yet. */
+/* Calls `act` for each shared setting of this kind that came from a sibling node and has not been applied here yet. */
 typedef void access_act(struct engine *engine, const struct access_line *line);
 void access_do(struct engine *engine, uint64_t file, access_act *act);
-/* call after access_do has run for all kinds; true: this is the first call since startup */
+/* Call after access_do has applied every kind of access setting that came from sibling nodes. Returns true only at the first call
+   since startup. */
 bool access_done(struct engine *engine);
 
-/* shared_policy.c: at a start or reload, sends policy.yaml if it was changed here. Another node's file replaces it for the next
-   one. */
+/* shared_policy.c: at a start or reload, sends policy.yaml to the agency's other nodes if it was changed here. A file received from
+   another node replaces the local file, and takes effect at the next start or reload. */
 void policy_tell(struct engine *engine);
 void policy_hear(struct engine *engine);
 /* appends this node's policy file to `out`; nothing if there is none */
@@ -48,10 +56,11 @@ enum err policy_here(struct buf *out, const struct engine *engine) MUST_USE;
 enum err policy_impose(struct engine *engine, struct bytes file) MUST_USE;
 struct bytes policy_entry_file(struct bytes text);
 
-/* history.c: tells this agency's other nodes when this node stored its first object, once it has one. */
+/* history.c: once this node has stored its first object, tells the agency's other nodes the time at which it did, so that a newer
+   node can tell which period it lacks. */
 void history_tell(struct engine *engine);
-/* The time before which this node lacks objects that another node of the agency (*holder) has. UINT64_MAX: this node has no objects
-   yet; 0: it lacks none. */
+/* Returns the time before which this node lacks the agency's objects; *holder is set to a sibling node that has those older
+   objects. UINT64_MAX: this node has no objects yet; 0: it lacks none. */
 uint64_t history_lacks(const struct engine *engine, const uint8_t **holder);
 
 /* Notes that a file of tokens, clients or users may have changed, so that the next access_look reads it. */

@@ -35,7 +35,9 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     (void)batch;
     if (said->generation - (held ? ((const struct pin *)held)->generation : 0) > COMMON_GENERATION_STEP_MAX) return false;
     said->due = true;
-    /* Before pins were shared, operators removed them at each node separately. An upgrade must not restore a removed pin. */
+    /* A pin of generation 0 dates from a release in which the agency's nodes did not share their pins, so that operators unpinned a
+       partner at each node separately. Accept such a pin from a sibling node only if this node is new, or already has a shared
+       record of that partner's pin. Otherwise an upgrade could bring back a partner that was unpinned here. */
     if (held || said->generation > 0 || agreements_of(engine)->awaited) return true;
     if (said->pinned && !engine_agency(engine, said->agency_id))
         engine_notice(engine,
@@ -76,8 +78,8 @@ static struct grant_change change_of(const struct pin *pin, bool was_pinned) {
                                  pin_state(pin->pinned)};
 }
 
-/* Does this change of a pin alter the partner's rights? A newer card alone does so only with the policy's `confirm_nodes`, where it
-   admits the partner's new nodes. */
+/* Does this change of a pin alter the partner's rights? Replacing the pinned card with a newer one does so only if the policy sets
+   `confirm_nodes`, because the newer card then approves the partner's new nodes. */
 static bool changes_rights(const struct engine *engine, const struct pin *pin, bool was_pinned) {
     if (pin->pinned && was_pinned) return engine->policy.confirm_nodes;
     return was_pinned || (pin->pinned && pin->generation > 0);

@@ -7,7 +7,8 @@
 #include "node/engine/sharing/topic.h"
 #include "node/identity/trust_files.h"
 
-/* a longer card does not fit into one message, so only the removal of its pin is sent to the other nodes */
+/* size limit of a pinned agency's card that is sent to sibling nodes. A longer card does not fit into one message, so the siblings
+   are told only when that pin is removed */
 #define PIN_CARD_BYTES (48 * 1024)
 
 /* Whether an agency is pinned, as shared between this agency's nodes. `name` and `card` point into the stored row. */
@@ -17,25 +18,27 @@ struct pin {
     bool pinned;
     struct bytes name, card;
     uint32_t records; /* number of records in the card's chain */
-    bool due;         /* came from another node and is not yet applied to DIR/trust */
+    bool due;         /* this change of the pin came from a sibling node, and is not yet applied to DIR/trust */
 };
 SCHEMA_FOR(pin);
 
 struct origin;
 
-/* The row of this agency; SIZE_MAX: it was never pinned. */
+/* Finds the shared pin of the agency `agency_id` and returns its index; SIZE_MAX: that agency was never pinned. */
 size_t pin_find(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct pin *out);
 /* Encodes whether an agency is pinned as the `before` or `after` of a struct grant_change (origins.h). */
 struct bytes pin_state(bool pinned);
-/* Stores a change that this node made to the row at `index` (SIZE_MAX: a new row), and records its origin. */
+/* Stores a pin that this node changed in the row at `index` (SIZE_MAX: a new row), and records who made the change. */
 enum err pin_change(struct engine *engine, struct store_batch *batch, size_t index, const struct pin *pin) MUST_USE;
-/* Merges another node's row, and records its origin (null: none). */
+/* Merges a pin from a sibling node into the local ones, and records who made the change (`origin` may be null). */
 enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes value, const struct origin *origin) MUST_USE;
 
 /* --- node/engine/trust/trust_pins.c --- */
-/* Records operators' changes to DIR/trust, and applies other nodes' changes to it. */
+/* Keeps the pinned agencies the same at all nodes of this agency: records the changes that operators made to the cards in
+   DIR/trust, and applies to that folder the changes that came from sibling nodes. */
 void pins_look(struct engine *engine);
-/* DIR/trust was read again, for this name or (null) completely: resolves again everything that depends on it. */
+/* Call after DIR/trust was read again, for the agency with this name or (null) for all agencies. Updates everything that depends on
+   the pins: loads the logs of pinned agencies, retries waiting messages and objects, and makes open publications start again. */
 void trust_changed(struct engine *engine, const char *name);
 
 #endif

@@ -19,8 +19,8 @@
 
 #define FILE_BYTES (36 * 1024) /* a longer policy file is not sent to the agency's other nodes */
 #define BEFORE_MAX 16
-/* Flag in the byte that counts a shared policy's earlier hashes, set if the file has a setting that earlier releases refuse. They
-   read it as too high a count and ignore the entry. */
+/* A shared policy file is sent with a byte that counts the hashes of its earlier versions. This flag is set in that byte if the
+   file has a setting that earlier releases refuse. Those releases then see too high a count, and ignore the file. */
 #define NEW_SETTINGS 0x80
 
 struct told_policy {
@@ -93,7 +93,8 @@ static void heard(struct engine *engine, const struct access_line *line) {
     file_hash(there, told.file);
     bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
     buf_free(&file);
-    /* An unreadable file must not pass for an absent one, which the other node's file may replace. */
+    /* Do not treat an unreadable local policy file as missing, because a missing file may be replaced by the sibling node's
+       file. */
     if (err != OK && err != ERR_NOT_FOUND) {
         engine_notice(engine,
                       DIR_POLICY " was changed at another node of this agency, and the file here cannot be read for comparison "
@@ -152,7 +153,9 @@ static void tell(struct engine *engine, struct bytes file) {
 void policy_tell(struct engine *engine) {
     struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
-    /* Do not send a file that drops an act from `two_persons` without confirmation: a node of an earlier release would apply it. */
+    /* The policy's `two_persons` lists the acts that need a second person's approval. Do not send the policy file to the sibling
+       nodes if it removes an act from that list and two persons have not yet confirmed the removal: a node of an earlier release
+       would apply the file at once. */
     if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) tell(engine, bytes_of_buf(&file));
     buf_free(&file);
 }

@@ -7,7 +7,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define KEEP_MS  5000 /* time between writes of one row; an older cursor is safe and only repeats more objects */
+/* minimum time between saves of a TAXII client's cursor; an outdated saved cursor is safe, and only makes the client get some
+   objects again */
+#define KEEP_MS  5000
 #define KEY_SIZE (sizeof META_SHOWN + 16)
 
 struct shown_row {
@@ -53,7 +55,7 @@ uint64_t shown_from(const struct engine *engine, uint64_t key, uint64_t cursor) 
     return shown_matters(engine) && shown < cursor ? shown : cursor;
 }
 
-/* A free row, or that of the least recently seen client. */
+/* Returns a row for a new TAXII client: a free row or, if the table is full, the row of the least recently seen client. */
 static struct shown_row *row_new(struct shown *shown, struct store_batch *batch, uint64_t key) {
     struct shown_row *row = &shown->rows[0];
     char name[KEY_SIZE];
@@ -75,8 +77,9 @@ void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t unt
     uint64_t now_ms = engine_wall_ms(engine);
     char name[KEY_SIZE];
     if (row) row->used_ms = now_ms;
-    /* Do not advance the cursor over objects that this node has not shown, unless it is the agency's only node: the client must
-       then have got them here. */
+    /* The node records up to which cursor it has shown a TAXII client every object. If this reply began after that cursor, leave
+       the cursor as it is, since the client may have missed the objects in between. The exception is an agency with only this node:
+       the client can only have got those objects here. */
     if (from > (row ? row->cursor : 0) && shown_matters(engine)) return;
     if (until <= (row ? row->cursor : 0)) return;
     if (row && now_ms >= row->kept_ms && now_ms - row->kept_ms < KEEP_MS) {

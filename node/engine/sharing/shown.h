@@ -10,7 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Beyond this limit, the least recently seen client is forgotten; it gets everything when it next sends a timestamp. */
+/* The most TAXII clients for which the node remembers which objects it has shown them. Beyond that, the least recently seen client
+   is forgotten, and gets all objects again the next time that it asks for those added after a timestamp. */
 #define SHOWN_MAX 4096
 
 struct engine;
@@ -24,7 +25,7 @@ bool shown_matters(const struct engine *engine);
 /* Returns the cursor at which to resume for a TAXII client that asks for objects after `cursor`: that one, or an earlier one if
    this node has not shown it everything up to there. `key` identifies the client and its query. */
 uint64_t shown_from(const struct engine *engine, uint64_t key, uint64_t cursor);
-/* Records that the client was shown all objects between `from` and `until`. */
+/* Records that the TAXII client identified by `key` was shown all objects between the cursors `from` and `until`. */
 void shown_note(struct engine *engine, uint64_t key, uint64_t from, uint64_t until);
 
 #endif

@@ -45,7 +45,8 @@ static bool may_have(struct engine *engine, const struct item *item, const struc
     return verdict.allow;
 }
 
-/* Finds the own object with this id, if this node forwards its sightings to the audience. */
+/* Finds the newest version of the object with this id. Succeeds only if this node published it, and its marks say that sightings of
+   it are to be forwarded to all its readers. */
 static bool object_find(struct engine *engine, struct bytes id, struct object_view *view, struct marks *marks) {
     return object_view_newest(engine, view, id, engine->agency_id) == OK && !view->via &&
            memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) == 0 && marks_decode(marks, view->item.marks) == OK &&
@@ -55,7 +56,8 @@ static bool object_find(struct engine *engine, struct bytes id, struct object_vi
 static void pseudonym(const struct engine *engine, uint8_t *id, size_t size, struct bytes object_id) {
     uint8_t hash[HASH_BYTES], mark[8];
     hash_of(hash, "comity-sighting-nameless", bytes_of(id, size), object_id);
-    put_be64(mark, store_id_mark(engine->store, bytes_of(hash, sizeof hash))); /* keyed with the store's secret */
+    /* hash with the store's secret key, so that only this node can compute the pseudonym */
+    put_be64(mark, store_id_mark(engine->store, bytes_of(hash, sizeof hash)));
     hash_of(hash, "comity-sighting-nameless", bytes_of(mark, sizeof mark), object_id);
     memcpy(id, hash, size);
 }
@@ -88,10 +90,11 @@ static enum err readers_tell(struct engine *engine, struct store_batch *batch, c
 static enum err row_tell(struct engine *engine, struct store_batch *batch, const struct sighting_told *row) {
     struct object_view view;
     struct marks marks;
-    /* `members`: non-admins of a hidden group, who must not learn who reported */
+    /* `members` collects the recipients that are non-admins of a hidden group, who must not learn which agency reported the
+       sighting */
     struct buf nodes = {0}, readers = {0}, members = {0};
     const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    bool reads = own; /* is the reporting agency a reader? */
+    bool reads = own; /* is the agency that reported the sighting one of the object's readers? */
     nodes_find(engine, row->sighting.object_id, &nodes);
     bool found = object_find(engine, row->sighting.object_id, &view, &marks);
     const struct group_known *group = found && marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
@@ -114,7 +117,7 @@ static enum err row_tell(struct engine *engine, struct store_batch *batch, const
     return err;
 }
 
-/* Forwards the pending rows. True: all were forwarded. */
+/* Forwards the pending sightings of this agency's objects to the objects' other readers. True: all were forwarded. */
 static bool rows_tell(struct engine *engine, struct store_batch *batch) {
     size_t told = 0;
     for (size_t i = 0; i < sighting_rows_of(engine)->count; i++) {
@@ -122,7 +125,7 @@ static bool rows_tell(struct engine *engine, struct store_batch *batch) {
         if (!topic_at(engine, &topic_sightings, i, &row) || !row.tell) continue;
         if (told++ == TELL_MAX) return false;
         enum err err = row_tell(engine, batch, &row);
-        if (err == ERR_FULL) return false; /* retry when there is room for statements */
+        if (err == ERR_FULL) return false; /* too many statements are waiting to be sent: retry later */
         row.tell = false;
         if (err == OK) err = topic_keep(engine, batch, &topic_sightings, i, row.agency_id, &row);
         if (err != OK) {

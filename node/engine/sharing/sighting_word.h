@@ -5,8 +5,9 @@
 #include "node/engine/objects/object.h"
 #include "gossip/statements/sighting.h"
 
-/* Adds `count` sightings, or sets an opinion, and sends the result (*total) to the author. Afterwards the view may refer to another
-   page. ERR_DENIED: the policy does not allow sending it to the author. */
+/* Adds `count` to this node's sightings of the object, or sets this node's opinion of it, and sends the result (*total) to the
+   object's author. May load other pages, so pointers taken from `view` before the call become invalid. ERR_DENIED: the policy does
+   not allow sending the result to the author. */
 enum err sighting_count(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
                         uint64_t *total) MUST_USE;
 /* Is this agency's latest opinion that it agrees with the object (`comity sighting ID --opinion agree`)? */

@@ -24,13 +24,16 @@
 
 #define AT(member) TOPIC_KEY(sighting_told, member)
 static const struct topic_key keys[] = {AT(sighting.object_id), AT(sighting.author), AT(sighting.kind), AT(node_id), {0}};
-#define KEYS_OBJECT 2 /* number of leading keys (object id, author) that identify the object of a sighting */
+/* a stored sighting has a key of several fields; this many leading fields (object id, author) identify the object that was
+   sighted */
+#define KEYS_OBJECT 2
 
 static bool newer(const void *held, const void *row) {
     return sighting_follows(&((const struct sighting_told *)held)->sighting, &((const struct sighting_told *)row)->sighting);
 }
 
-/* A sighting from another agency about this agency's object, or from this agency's nodes about any object. */
+/* Handles a sighting that its reporter sent itself: another agency reporting on this agency's object, or one of this agency's nodes
+   reporting on any object. */
 static bool said_take(struct topic_heard *heard, void *out) {
     struct sighting_told *row = out;
     memcpy(row->node_id, heard->node_id, NODE_ID_BYTES);
@@ -40,7 +43,8 @@ static bool said_take(struct topic_heard *heard, void *out) {
     return true;
 }
 
-/* A forwarded sighting counts only if it comes from the object's author and is not this agency's, which its nodes already know. */
+/* Handles a sighting that another agency has forwarded to this one. Accepts it only if the forwarder is the author of the sighted
+   object, and the sighting is not this agency's own, which this agency's nodes already know. */
 static bool told_take(struct topic_heard *heard, void *out) {
     const struct sighting_told *told = heard->message;
     struct sighting_told *row = out;
@@ -49,7 +53,8 @@ static bool told_take(struct topic_heard *heard, void *out) {
            memcmp(told->agency_id, heard->engine->agency_id, AGENCY_ID_BYTES) != 0;
 }
 
-/* Clears `tell` in copies for this agency's other nodes: the node that published the object forwards the sighting itself. */
+/* Prepares a sighting's row for sending to this agency's other nodes. Clears `tell`, the flag that the sighting must be forwarded
+   to the object's readers, because only the node that published the object forwards it. */
 static bool plain(void *row) {
     ((struct sighting_told *)row)->tell = false;
     return true;
@@ -67,7 +72,8 @@ static const struct topic_message messages[] = {{SIGHTING_TYPE, sighting_schema,
                                                 {SIGHTING_TOLD_TYPE, sighting_told_schema, .take = told_take},
                                                 {0}};
 
-/* The limits are high because readers that block the values they receive report many sightings. */
+/* Defines how sightings are stored and exchanged between agencies. The limits on stored rows are high, because readers that block
+   the values they receive report many sightings. */
 const struct topic topic_sightings = {
     .prefix = META_SIGHTING,
     .records = sighting_rows_of,
@@ -83,7 +89,7 @@ const struct topic topic_sightings = {
 
 /* --- reading --- */
 
-/* The next row from *at on about this object. */
+/* Finds the next stored sighting of this object, from index *at on. */
 static bool row_next(const struct engine *engine, const struct object_view *view, size_t *at, struct sighting_told *row) {
     struct sighting_told like = {.sighting = {.object_id = view->item.id}};
     memcpy(like.sighting.author, view->author, AGENCY_ID_BYTES);
@@ -109,7 +115,7 @@ struct sighters {
     struct sightings_told told;
 };
 
-/* Adds the row to the totals of its agency, across all of that agency's nodes. */
+/* Adds one node's stored sightings of an object to the totals of that node's agency. */
 static void sighters_add(struct sighters *sighters, const struct sighting_told *row) {
     const struct sighting *sighting = &row->sighting;
     size_t at = 0;
@@ -199,12 +205,14 @@ void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *
     out[8] = (uint8_t)(0x80 | (out[8] & 0x3f)); /* RFC 9562: version 8 */
 }
 
-/* Stores the new total or opinion and sends it to the author, in one batch. */
+/* Records this agency's sighting of an object, or its opinion of it. Stores the new total of sightings, or the opinion, and sends
+   it to the object's author, both in one batch. */
 enum err sighting_count(struct engine *engine, const struct object_view *view, enum sighting_kind kind, uint64_t count,
                         uint64_t *total) {
     struct marks marks;
     struct buf id = {0};
-    buf_put(&id, view->item.id); /* a copy, because the view's item is read again meanwhile */
+    /* copy the id, because the view's item is loaded again below, which invalidates pointers into it */
+    buf_put(&id, view->item.id);
     struct sighting_told row = {.sighting = {.object_id = bytes_of_buf(&id), .kind = kind}}, held;
     struct sighting *sighting = &row.sighting;
     uint8_t uuid[INQUIRY_ID_BYTES];
@@ -226,7 +234,8 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
     sighting->version = counted ? 1 : 2;
     sighting->total = *total = count + (first || !counted ? 0 : held.sighting.total);
     sighting->first_ms = first ? now_ms : held.sighting.first_ms;
-    /* The later of two opinions wins, even within one millisecond or after the clock was set back. */
+    /* Give a new opinion a later time than the stored one, so that it wins even within the same millisecond or after the clock was
+       set back. */
     sighting->last_ms = first || now_ms > held.sighting.last_ms ? now_ms : held.sighting.last_ms + !counted;
     sighting_uuid(uuid, sighting, engine->node_id);
     struct store_batch *batch = store_batch_new(engine->store);

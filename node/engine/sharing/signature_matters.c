@@ -74,7 +74,8 @@ static void version_tell(const struct engine *engine, const struct matter_visito
     visitor->visit(visitor->context, &matter);
 }
 
-/* Changes that wait for this agency's signature, and its own changes that can no longer take effect. */
+/* Reports open matters for groups: changes that wait for this agency's signature, and changes that this agency signed but that can
+   no longer take effect. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor) {
     struct group_change *change = malloc(sizeof *change);
     for (size_t i = 0; change && i < groups_of(engine)->count; i++) {

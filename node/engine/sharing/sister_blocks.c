@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* how long another node's undelivered block is remembered: as long as payloads are kept */
+/* how long this node remembers a direct block that a sibling node has not delivered yet: as long as payloads are kept */
 #define KEPT_MS (75ull * 24 * 3600 * 1000)
 
 struct waiting_block {

@@ -1,5 +1,6 @@
-/* An honest node's policy may have pinned a partner on the word of an introducer, or by a rule, that a thief planted. After the
-   thief's own grants are suspended, each such partner is judged again. gossip/AGENCY.md 4 */
+/* A thief who controls a node of this agency can add an introducer or a policy rule, because of which the agency's honest nodes
+   then pin a partner automatically. So after the thief's own grants are suspended, this file checks again whether each such partner
+   would still be pinned. gossip/AGENCY.md 4 */
 #include "node/base/fields.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
@@ -8,8 +9,9 @@
 
 #include <string.h>
 
-/* Did the node that pinned this partner do so after its review? Both the time in the shared entry and the time of arrival must say
-   so, because the thief can choose the first, and the second may be much later than the pin. */
+/* Was this partner pinned only after the node that pinned it had reviewed what a stolen sibling node granted? The review must
+   precede both the time that the pin states and the time at which the pin arrived here: the thief can choose the stated time, and
+   the pin may arrive long after it was made. */
 static bool pinned_after_review(const struct engine *engine, const uint8_t *stolen_id, struct bytes key) {
     struct origin_row row;
     struct access_line limit;
@@ -18,7 +20,8 @@ static bool pinned_after_review(const struct engine *engine, const uint8_t *stol
     return row.at_ms > reviewed_ms && limit.changed_ms > reviewed_ms;
 }
 
-/* Was an origin recorded for the existing pin? That happens when a person confirms it, or when it is attributed to a thief. */
+/* For a partner that the policy pinned automatically: has a person since confirmed the pin, or has the pin been attributed to a
+   stolen node? Both are recorded as a change to a pin that already existed, so this looks for such a record. */
 static bool judged(const struct engine *engine, struct bytes key) {
     struct origin_row row;
     for (size_t i = 0; (i = origin_next(engine, i, ACCESS_PIN, key, &row)) != SIZE_MAX; i++)
@@ -32,8 +35,9 @@ bool introduced_unchecked(const struct engine *engine, const uint8_t *stolen_id,
            !pinned_after_review(engine, stolen_id, key);
 }
 
-/* Has the pin lost its basis? Nodes may run different policies, so a rule that is not met counts only at the node that made the
-   pin, or if an introducer is suspended or removed. */
+/* Would the current policy refuse to pin this partner, which was pinned automatically on an introduction? Nodes may run different
+   policies. So if the partner has too few introducers that this node's policy accepts, the result is true only if this node made
+   the pin, or if an introducer was suspended or removed. */
 static bool unfounded(const struct engine *engine, struct bytes key) {
     const struct policy_introductions *rule = &engine->policy.introductions;
     struct access_line limit;

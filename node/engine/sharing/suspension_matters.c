@@ -9,8 +9,8 @@
 
 struct theft {
     const uint8_t *stolen_id;
-    /* The first digits of the ids of the stolen node and of this node. Each node replaces its own secrets, so the ids of these
-       matters contain both. */
+    /* The first digits of the ids of the stolen node and of this node. Both go into the ids of matters about secrets that the thief
+       knows, because each node has to replace its own secrets. */
     char stolen[9], here[9];
 };
 
@@ -86,7 +86,8 @@ static void unreviewed_tell(const struct matter_visitor *visitor, const struct t
     visitor->visit(visitor->context, &matter);
 }
 
-/* Names each partner that the policy pinned and that is not suspended. The thief may have planted its introducer or the rule
+/* After a node of this agency was stolen, reports an open matter for each partner that the policy pinned automatically on an
+   introduction and that is not suspended. The thief may have added the introducer, or the policy rule that accepted the partner,
    through a node of an earlier release. */
 static void introduced_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
     for (size_t i = 0; i < engine->name_count; i++) {
@@ -108,8 +109,9 @@ static void introduced_tell(const struct engine *engine, const struct matter_vis
     }
 }
 
-/* Reports the grants that this node knows only from `node`, which has not said that it made them. The id has the time of the
-   latest, so that an acknowledgement does not cover later ones. */
+/* Reports an open matter for the grants that arrived from `node` without a statement that it made them, so that it may have passed
+   them on from the thief. The matter's id contains the latest grant's time, so that acknowledging the matter does not cover later
+   grants. */
 static void passed_on_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft,
                            const struct agency_node *node) {
     struct matter matter = urgent_matter(true);

@@ -13,7 +13,8 @@
 #include <sys/stat.h>
 
 #define WAKE_MS 20
-/* The texts of an entry ACCESS_STOLEN: a node was told of the theft; it has reviewed the grants. */
+/* The two values of a shared setting of kind ACCESS_STOLEN, in which a node reports on a theft. TOLD: the node was told of the
+   theft. REVIEWED: it has reviewed the stolen node's grants. */
 #define TOLD     "0"
 #define REVIEWED "1"
 
@@ -84,8 +85,9 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     struct origin_row row;
     struct pin pin;
     origins_of(engine)->changed = true;
-    /* A person ended the suspension, so forget the changes behind it. This counts only if the deciding node says so itself and the
-       changes came from another, revoked node, so that no node can clear its own record. */
+    /* When a person ends a grant's suspension, delete the records of the stolen node's changes that caused the suspension. Do so
+       only if the ending is reported by the node at which the person decided, and the changes came from a different, revoked node.
+       Thus no node can delete the records of its own changes. */
     for (size_t i = origins_of(engine)->rows.count; ends && origin && origin->maker && i-- > 0;)
         if (origin_at(engine, i, &row) && has_key(&row, line->key) && is_revoked(engine, row.origin.node_id) &&
             memcmp(row.origin.node_id, origin->node_id, NODE_ID_BYTES) != 0)
@@ -96,7 +98,8 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     snprintf(about, sizeof about, "%s %s, from stolen node %s", origin_kind_name(suspension.kind), name, node);
     ledger_act(engine, batch, NULL, ends ? "suspension ended" : "grant suspended", about);
     if (!ends || suspension.kind != ACCESS_PIN || pin_find(engine, suspension.key.data, &pin) == SIZE_MAX || !pin.pinned) return OK;
-    /* Ending a partner's suspension does not change its pin, so record the node that ended it as the one that granted the pin. */
+    /* A suspended partner stays pinned, so ending the suspension does not change the pin. Record explicitly that the node that
+       ended the suspension is now the origin of the pin. */
     const struct grant_change change = {ACCESS_PIN, suspension.key, pin.generation, pin_state(true), pin_state(true)};
     return origin_note(engine, batch, &change, origin);
 }
@@ -137,7 +140,8 @@ static enum err running_policy_narrow(struct engine *engine, const struct grant_
     return err;
 }
 
-/* Reverts, in the grant's `state`, all of the stolen node's changes that belong to the suspension with this key. */
+/* Undoes, in `state` (the current state of a grant), each change that a stolen node made to the grant and that the suspension with
+   this key covers. */
 static enum err changes_take_back(struct engine *engine, const struct suspension *suspension, struct bytes key, struct buf *state) {
     struct origin_row row;
     enum err err = buf_result(state);
@@ -153,8 +157,8 @@ static enum err changes_take_back(struct engine *engine, const struct suspension
     return err;
 }
 
-/* Marks the changes that a suspension reverted as reviewed, so that the same right can be granted again. Call this last, so that a
-   crash makes the review run again. */
+/* Marks the stolen node's changes that a suspension reverted as reviewed, so that they are not reverted again if somebody grants
+   the same right later. Call this last, so that after a crash the review runs again. */
 static enum err changes_mark(struct engine *engine, const struct suspension *suspension, struct bytes key) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct origin_row row;
@@ -258,7 +262,8 @@ static bool file_exists(const struct engine *engine, const char *name) {
     return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
 }
 
-/* Suspends the grants that are attributed to this node. *found is set if there was one. False: one of them failed. */
+/* Suspends the grants that were made by the stolen node `node_id`. *found is set if there was one. False: a grant could not be
+   suspended. */
 static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *found) {
     const struct records *rows = &origins_of(engine)->rows;
     struct origin_row row;
@@ -276,7 +281,8 @@ static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *f
     return complete;
 }
 
-/* The thief may have acknowledged any matter for all nodes. Each node keeps the acknowledgements that were made there. */
+/* After the theft of a node, removes all acknowledgements of matters from the settings that this agency's nodes share, because the
+   thief may have made any of them. Each node keeps the acknowledgements that were made locally. */
 static void acknowledgements_void(struct engine *engine) {
     struct access_line line;
     struct buf key = {0};
@@ -291,7 +297,7 @@ static void acknowledgements_void(struct engine *engine) {
 static void node_review(struct engine *engine, const uint8_t *node_id) {
     const bool first = !suspensions_reviewed_at(engine, node_id, engine->node_id);
     bool news = first, complete = grants_review(engine, node_id, &news);
-    /* A partner that is suspended in one round may have introduced another. */
+    /* Repeat until nothing changes: a partner that has just been suspended may have introduced further partners. */
     for (partners_list(engine); news && introduced_attribute(engine, node_id); partners_list(engine))
         complete &= grants_review(engine, node_id, &news);
     if (first) acknowledgements_void(engine);

@@ -18,9 +18,10 @@ struct suspension {
     uint64_t kind;
     struct bytes key;
     struct origin origin;
-    uint64_t at_ms;           /* when the grant was widened */
-    struct bytes held;        /* the grant's state before the suspension */
-    uint8_t left[HASH_BYTES]; /* hash of the grant's state after the suspension */
+    uint64_t at_ms;    /* when the stolen node made or widened the grant */
+    struct bytes held; /* the grant's state before the suspension */
+    /* hash of the grant's state as the suspension left it, such as its remaining line in an access file */
+    uint8_t left[HASH_BYTES];
 };
 SCHEMA_FOR(suspension);
 
@@ -31,10 +32,12 @@ struct suspensions {
     bool stolen[AGENCY_NODES_MAX];
     /* whether this node has a key file for the web process, and one for the live feed */
     bool web_key, live_key;
-    bool file_due; /* DIR/stolen has to be read */
-    /* a client waits for the check for grants by stolen nodes in this round of the loop */
+    bool file_due; /* DIR/stolen, the file in which `comity node revoke --stolen` names stolen nodes, has to be read */
+    /* a client's request is deferred until this node has checked for grants made by stolen nodes, so that check must run in this
+       round of the engine's loop */
     bool awaited;
-    /* when the loop must wake for a waiting client (monotonic); 0: no client waits */
+    /* monotonic time at which the engine's loop must wake for a client that waits for the review of stolen nodes' grants; 0: no
+       client waits */
     uint64_t wake_ms;
 };
 MODULE_STATE(suspensions);
@@ -42,31 +45,38 @@ MODULE_STATE(suspensions);
 enum err suspensions_load(struct engine *engine) MUST_USE;
 void suspensions_free(struct engine *engine);
 bool suspensions_due(const struct engine *engine);
-/* Suspends the grants of stolen nodes. Call after all other changes of shared entries were applied. True: access_look has to run
-   again. */
+/* Suspends the grants that stolen nodes made. Call after all other changes to the access settings that this agency's nodes share
+   were applied. Returns true if access_look, which writes those settings to this node's access files, has to run again. */
 bool suspensions_review(struct engine *engine);
 void suspensions_work(struct engine *engine);
 uint64_t suspensions_due_ms(const struct engine *engine);
 
-/* The next suspension from *at on. `line` is its entry. */
+/* Finds the next suspension from index *at on. `line` receives the shared setting in which it is stored. */
 bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out);
 /* Ends the suspension with this key; with `restore`, the grant is in force again. ERR_CHAIN: the grant has changed since. */
 enum err suspension_end(struct engine *engine, const struct client *client, struct bytes key, bool restore) MUST_USE;
-/* Called by shared_access.c before an entry ACCESS_SUSPENDED changes from `before` to `line`; `origin` may be null. */
+/* Called by shared_access.c before a shared record of a suspension (ACCESS_SUSPENDED) changes from `before` to `line`. Writes to
+   the ledger that a grant was suspended or that the suspension ended, and updates the records of who made the grant. `origin` may
+   be null. */
 enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
                          const struct origin *origin) MUST_USE;
 /* Has this agency's node `node_id` reported that it reviewed the grants made by the stolen node `stolen_id`? */
 bool suspensions_reviewed_at(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
-/* When it said so, by its own clock; UINT64_MAX: it has not. */
+/* When the node `node_id` reported, by its own clock, that it had reviewed the stolen node's grants; UINT64_MAX: it has not. */
 uint64_t suspensions_reviewed_ms(const struct engine *engine, const uint8_t *stolen_id, const uint8_t *node_id);
-/* Is this the key of that node's own entry ACCESS_STOLEN? No node may report a review in the name of another. */
+/* Is `key` the key under which the node `node_id` reports its own review of a theft (ACCESS_STOLEN)? No node may report a review in
+   the name of another. */
 bool suspensions_report_by(struct bytes key, const uint8_t *node_id);
 
-/* suspension_introduced.c: partners that the policy file pinned on an introduction. */
+/* The following functions (suspension_introduced.c) review, after a node's theft, the partners that the policy file pinned
+   automatically on an introduction. */
 struct name_of_agency;
-/* Did the policy pin this partner before the review of this theft, and has it been neither suspended nor confirmed since? */
+/* Did the policy pin this partner on an introduction before the stolen node's grants were reviewed, and has the partner been
+   neither suspended nor confirmed since? */
 bool introduced_unchecked(const struct engine *engine, const uint8_t *stolen_id, const struct name_of_agency *partner);
-/* Records the stolen node as the origin of each such partner that the policy would not pin now. True: there was one. */
+/* Part of the review after a node's theft. Finds the partners that the policy file pinned automatically on an introduction before
+   this review, and that the policy would not pin now. Records the stolen node as the origin of those pins. Returns true if there
+   was such a partner. */
 bool introduced_attribute(struct engine *engine, const uint8_t *stolen_id);
 
 /* suspension_matters.c: reports the open matters that follow the theft of a node. */

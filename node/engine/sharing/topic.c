@@ -111,13 +111,15 @@ bool topic_follows(const struct topic *topic, const struct topic_head *held, uns
     return (topic->states[state].after & TOPIC_AFTER(held->state)) != 0;
 }
 
-/* Applies the message to the row. False: the message does not concern this agency, or is out of date. */
+/* Applies a message between two agencies, such as an answer to a request, to the row that holds the state of their exchange. False:
+   the message does not concern this agency, or is out of date. */
 static bool message_take(const struct topic *topic, struct topic_heard *heard, void *row) {
     const struct topic_message *kind = heard->kind;
     const struct schema *schema = kind->schema();
     const uint8_t *message = heard->message;
     struct topic_head *head = row;
-    static union topic_any before; /* static: only one thread uses it */
+    /* a copy of the row as it was before the message is applied; it can be static because only one thread runs this function */
+    static union topic_any before;
     memcpy(&before, row, topic->row()->bytes);
     heard->before = &before;
     if (kind->to > 0) heard->to = message + kind->to;
@@ -126,7 +128,7 @@ static bool message_take(const struct topic *topic, struct topic_heard *heard, v
         head->at_ms = heard->at_ms;
     }
     for (const struct schema_field *field = schema->fields; kind->into > 0 && field < schema->fields + schema->count; field++) {
-        /* each field must be a single struct member, without a separate length, to be copied like this */
+        /* the memcpy below works only for a field that is a single struct member, without a separate length member */
         assert(field->length_size == 0);
         memcpy((uint8_t *)row + kind->into + field->at, message + field->at, field->size);
     }
@@ -137,7 +139,8 @@ static enum topic_side side_of(const struct topic *topic, const struct topic_hea
     return heard->kind->says ? heard->kind->says : topic->states[head->state].says;
 }
 
-/* Derives from the message's sender which side asked. False: the message is not for this agency. */
+/* Works out from the message's sender whether this agency or the other one made the request, and records that in `head`. False: the
+   message is addressed to another agency. */
 static bool sides_set(const struct topic *topic, const struct topic_heard *heard, struct topic_head *head) {
     const uint8_t *other = heard->own ? heard->to : heard->agency_id;
     if (!heard->own && heard->to && memcmp(heard->to, heard->engine->agency_id, AGENCY_ID_BYTES) != 0) return false;
@@ -147,7 +150,8 @@ static bool sides_set(const struct topic *topic, const struct topic_heard *heard
     return true;
 }
 
-/* May the new row replace the stored row `held` (null: none)? No agency may speak for another, and no state may move backwards. */
+/* May the row that results from a message replace the exchange's stored row `held` (null: none)? Not if the message comes from an
+   agency that is not the exchange's party, or if the exchange's state would move backwards. */
 static bool comes_after(const struct topic *topic, const struct topic_heard *heard, const void *held, const void *row) {
     const struct topic_head *before = held, *now = row;
     if (!topic->states) return !held || topic->newer(held, row);
@@ -166,8 +170,8 @@ static const struct topic_message *message_of(struct bytes type, const struct to
     return NULL;
 }
 
-/* The message's time by its author's clock, but no later than its arrival. So a node that receives an old message late, and
-   forwards it, does not undo a newer one. */
+/* Returns the statement's time by its author's clock, but no later than its arrival here. Using the author's time keeps an old
+   statement that arrived late, and is then passed to sibling nodes, from overriding a newer one. */
 static uint64_t said_ms(struct engine *engine, const struct statement_seen *seen) {
     struct buf text = {0};
     struct entry entry;
@@ -263,7 +267,8 @@ enum err topic_done(struct engine *engine, struct client *client, struct store_b
     return err == OK ? OK : server_refuse(client, err, "%s: %s", what, err_text(err));
 }
 
-/* Answers with {count, overdue (of topics with deadlines), LIST: [...]}, as many rows as fit. */
+/* Answers a client's request to list a topic's rows, such as permissions. The reply has their count, the number of overdue rows if
+   the topic has deadlines, and as many rows as fit. */
 enum err topic_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_number *ask = frame->record;
     const struct topic *const *at = topics;

@@ -11,7 +11,8 @@
 
 #include <stddef.h>
 
-#define TOPIC_EXPIRED_MS (30ull * 24 * 3600 * 1000) /* this long after the deadline, nobody waits for an answer any more */
+/* a request to another agency expires this long after its deadline: nobody waits for its answer any more */
+#define TOPIC_EXPIRED_MS (30ull * 24 * 3600 * 1000)
 
 struct client;
 struct ledger_basis;
@@ -23,45 +24,52 @@ enum topic_side { TOPIC_ASKER = 1, TOPIC_ASKED = 2 };
 #define TOPIC_AFTER(state) (1u << (state))
 
 struct topic_state {
-    const char *name; /* the name shown to clients */
-    /* bit set (TOPIC_AFTER) of the states that this one may follow; TOPIC_NEW: it may be a row's first state */
+    const char *name; /* the state's name, as shown to clients */
+    /* the states from which an exchange between two agencies may move into this state, as TOPIC_AFTER bits; with TOPIC_NEW, an
+       exchange may also begin in this state */
     unsigned after;
-    enum topic_side says; /* the side that may set this state */
-    bool over;            /* a final state: nobody waits any more */
+    enum topic_side says; /* which side of the exchange may move it into this state: the asking or the asked agency */
+    bool over;            /* this state ends the exchange: neither agency waits for a further message */
 };
 
-/* A message that is being applied to a row. */
+/* A message of a two-agency exchange, such as a request or its answer, while it is being applied to the exchange's stored row. */
 struct topic_heard {
     const struct engine *engine;
     const struct topic_message *kind;
     const void *message; /* the decoded message: a struct of the type that `kind->schema` describes */
-    const void *before;  /* the row before the message */
+    const void *before;  /* the exchange's stored row as it was before this message was applied */
     const uint8_t *agency_id, *node_id;
     const struct item *item; /* the item that carried the message; null: this agency is sending it now */
     uint64_t at_ms;
     bool own;          /* the message is this agency's: read from a log, or about to be written to one */
-    const uint8_t *to; /* the agency that is asked or answered; null: the message does not say */
-    bool first;        /* the message created the row */
+    const uint8_t *to; /* the agency to which the message is addressed; null: the message does not say */
+    /* the message began a new exchange between two agencies, such as a new request: no row was stored for that exchange before */
+    bool first;
 };
 
 struct topic_message {
     const char *type;
     const struct schema *(*schema)(void);
-    /* A message is applied twice: to an empty row, to get the keys, then to the stored row with those keys. Fields that it does not
-       set keep their values. */
-    unsigned state;       /* the state that the message sets; 0: `take` sets it, or there is none */
-    enum topic_side says; /* for a message that does not change the state: the side that may send it */
-    size_t into;          /* offset in the row of the struct that receives the message's fields; 0: none */
-    size_t to;            /* offset in the message of the recipient agency; 0: none */
-    /* Called after the message's fields were copied into `row`, to make any other changes; may be null. False: the message does not
-       concern this agency, or is out of date. */
+    /* A message of an exchange between two agencies, such as a request, is copied into a row twice. The first copy, into an empty
+       row, yields the key fields by which the exchange's stored row is found. The second updates that stored row; fields that the
+       message does not set keep their values. */
+    /* the state into which the message moves the exchange; 0: the callback `take` sets the state, or the state does not change */
+    unsigned state;
+    /* for a message that does not change the exchange's state: which side may send it, the asking or the asked agency */
+    enum topic_side says;
+    /* offset of a struct within the stored row that tracks an exchange between two agencies; this message's fields are copied into
+       that struct. 0: they are not copied */
+    size_t into;
+    size_t to; /* offset, within the message's struct, of the recipient agency's id; 0: the message has none */
+    /* Called after the fields of a message between two agencies were copied into `row`, the stored state of their exchange, to make
+       any other changes to that row; may be null. Returns false if the message does not concern this agency, or is out of date. */
     bool (*take)(struct topic_heard *heard, void *row);
 };
 
 /* The offset and size of a row's member that is part of the row's key. */
 struct topic_key {
     size_t at, size;
-    bool text; /* the member is a struct bytes */
+    bool text; /* this member of the row's key is a struct bytes, so the bytes that it points to are compared */
 };
 #define TOPIC_KEY(T, m)                                                                                                            \
     { offsetof(struct T, m), sizeof((struct T *)0)->m, _Generic(((struct T *)0)->m, struct bytes : true, default : false) }
@@ -69,35 +77,42 @@ struct topic_key {
 struct topic {
     const char *prefix;                                      /* prefix of the store keys of the topic's rows */
     struct records *(*records)(const struct engine *engine); /* returns the topic's rows in memory */
-    size_t each_max, max;                                    /* limits on rows per agency and in total; 0: the defaults */
+    /* the most stored rows (one for each exchange of this kind, such as a request) per agency, and in total; 0: the default
+       limit */
+    size_t each_max, max;
     const struct schema *(*row)(void);
-    /* the members that identify a row, ending with one of size 0; lookups may use only the first few */
+    /* the struct members that together identify a stored row, like a database's primary key; the list ends with an entry of size 0.
+       A lookup may give only the first few of these members. */
     const struct topic_key *keys;
-    /* The topic's states, ending with one without a name; each row then begins with a struct topic_head. Null: rows have no state,
-       and `newer` decides which of two rows wins. */
+    /* The states that an exchange of this kind can be in; the list ends with an entry without a name. If there are states, each
+       stored row begins with a struct topic_head. Null: rows have no state, and the callback `newer` decides which of two versions
+       of a row is kept. */
     const struct topic_state *states;
     bool (*newer)(const void *held, const void *row);
-    /* True: the row must not be evicted. Null: a row may be evicted unless someone waits for it. */
+    /* Returns true if the row must not be evicted to make room for new rows. If this callback is null, a row may be evicted unless
+       an agency still waits for an answer to it. */
     bool (*stays)(const void *row);
     /* returns when the answer to a row's request is due; null: the topic has no deadlines */
     uint64_t (*deadline_ms)(const void *row);
     const struct topic_message *messages; /* the topic's message types, ending with an entry whose `type` is null */
     /* Called after a message has created or changed the row at `index`. */
     void (*kept)(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard);
-    /* Called when the other side sent a message that may not change the row: it may not have received this agency's message yet. */
+    /* Called when the other agency sent a message that is out of date for the row's state. That agency may not have received this
+       agency's last message yet, so this callback can send it again. */
     void (*late)(struct engine *engine, struct store_batch *batch, size_t index, unsigned state);
     /* Clears a row's node-local fields, for the exchange with this agency's other nodes; may be null. False: the row is not
        sent. */
     bool (*plain)(void *row);
-    /* Called when another node's row would replace `held` (null: no row). False rejects the row. If null, the row is accepted after
-       `plain`. */
+    /* Callback that decides whether a row received from a sibling node replaces this node's row `held` (null: there is none); false
+       rejects the received row. If this callback is null, the row is accepted after the callback `plain` has cleared the fields
+       that apply only to one node. */
     bool (*copied)(struct engine *engine, struct store_batch *batch, const void *held, void *row);
-    /* The request and verb with which clients ask for the list of rows. */
+    /* The control socket request, by frame type and verb, with which clients ask for the list of this topic's rows. */
     struct {
         enum frame_type type;
         uint64_t verb;
     } asked;
-    /* key under which the answer to a client's list request holds the rows */
+    /* name of the member that holds the array of rows in the reply when a client asks to list these rows */
     const char *list;
     /* writes one row into the answer to a client's list request */
     void (*put)(const struct engine *engine, struct buf *out, const void *row);
@@ -105,20 +120,23 @@ struct topic {
 
 extern const struct topic topic_permissions, topic_inquiries, topic_sightings, topic_alerts, topic_pins, topic_access;
 
-enum err topic_load(struct engine *engine) MUST_USE; /* loads all topics */
+/* loads the stored rows of all topics (kinds of exchange between agencies, such as permissions, requests and sightings) */
+enum err topic_load(struct engine *engine) MUST_USE;
 struct records *topic_records(const struct engine *engine, const struct topic *topic);
-/* The row at `index`; its views are valid until it changes. False: it cannot be read. */
+/* Decodes the topic's row at `index` into `row`. Pointers in `row` are valid until the stored row changes. False: it cannot be
+   read. */
 bool topic_at(const struct engine *engine, const struct topic *topic, size_t index, void *row);
 uint64_t topic_mark(struct bytes key); /* short hash of a row's first key, stored as the record's `mark` to speed up lookups */
-/* The next row, from `at` on, whose first `keys` keys equal those of `like` (null: any row); SIZE_MAX: there is none. */
+/* Searches the topic's stored rows, from index `at` on, for a row whose first `keys` key fields equal those of `like`; a null
+   `like` matches any row. Decodes the row into `held` and returns its index; SIZE_MAX: there is none. */
 size_t topic_next(const struct engine *engine, const struct topic *topic, size_t at, const void *like, size_t keys, void *held);
 /* Finds the stored row with the same keys as `row` and reads it into `held`. Returns its index, or SIZE_MAX. */
 size_t topic_find(const struct engine *engine, const struct topic *topic, const void *row, void *held);
-/* Replaces the row at `index`, or (SIZE_MAX) adds a row charged to `cause`; finished rows are evicted to make room. Errors as
-   records_add. */
+/* Stores `row` in the topic's table at `index`. With SIZE_MAX, adds a new row, which counts against the row limit of the agency
+   `cause`; rows of finished exchanges are evicted to make room. Errors as records_add. */
 enum err topic_keep(struct engine *engine, struct store_batch *batch, const struct topic *topic, size_t index,
                     const uint8_t cause[static AGENCY_ID_BYTES], const void *row) MUST_USE;
-/* May the row move to this state? */
+/* Does the topic allow a row to change from its current state, in `held`, to `state`? */
 bool topic_follows(const struct topic *topic, const struct topic_head *held, unsigned state);
 /* Is the row's exchange still waiting for a message? False if its state is final or its deadline is long past. */
 bool topic_open(const struct topic *topic, const void *row, uint64_t now_ms);
@@ -126,45 +144,53 @@ bool topic_open(const struct topic *topic, const void *row, uint64_t now_ms);
 bool topic_overdue(const struct topic *topic, const void *row, uint64_t now_ms);
 
 statement_handler topic_hear; /* handles a message of any topic */
-/* A message of this agency to another one. */
+/* A message that this agency is about to send to another agency as part of an exchange, such as a request for information. */
 struct topic_said {
     const char *type;    /* the message's type, such as "comity-request" */
     const void *message; /* the message's fields: a struct that the schema of `type` describes */
     const uint8_t *to;   /* id of the recipient agency */
     enum tlp tlp;
     const uint8_t *uuid; /* UUID for the item that carries the message; null: a random one */
-    bool over_link;      /* send it directly, not through the log, if the recipient supports that */
-    /* Set if the message contains free text or refers to an object: the policy then checks it under these marks. Null: no check. */
+    /* send the message over the direct link to the recipient, not through this node's log, if the recipient supports that */
+    bool over_link;
+    /* Handling marks under which the policy checks the message before it is sent. Set them if the message contains free text or
+       refers to an object. Null: the policy does not check the message. */
     struct marks *marks;
-    /* The retention limit to use if a clause requires one and the marks have none; 0: the message is refused in that case. */
+    /* If a clause of an agreement requires a retention limit and the message's marks have none, the message gets this time as its
+       limit; 0: the message is refused in that case. */
     uint64_t kept_until_ms;
-    bool known_there;   /* the message refers only to the recipient's own content, so it does not count as a disclosure */
-    struct buf encoded; /* the marks as sent; the caller frees them, even after an error */
+    /* the message refers only to the recipient's own content, so it does not count as a disclosure in the ledger */
+    bool known_there;
+    /* receives the message's encoded marks, as they were sent; the caller frees the buffer, even after an error */
+    struct buf encoded;
 };
-/* Sends the message. ERR_MEMORY: `batch` is null. ERR_DENIED: the policy refuses; it never refuses a message to this agency. */
+/* Sends a message of an exchange between two agencies, such as a request or its answer. ERR_MEMORY: `batch` is null. ERR_DENIED:
+   the policy refuses the message, which never happens if it is addressed to this agency itself. */
 enum err topic_say(struct engine *engine, struct store_batch *batch, struct topic_said *said) MUST_USE;
 /* Sends the message, like topic_say, to the other agency of the row at `index`, and applies it to that row. */
 enum err topic_answer(struct engine *engine, struct store_batch *batch, const struct topic *topic, size_t index,
                       struct topic_said *said) MUST_USE;
-/* topic_gate.c: checks the message against the policy and encodes its marks; `cause` receives the disclosure basis. */
+/* topic_gate.c: checks whether the policy allows sending the message, and encodes its marks. `cause` receives the grounds for the
+   disclosure, for the ledger. */
 enum err topic_gate(struct engine *engine, struct topic_said *said, struct ledger_basis *cause) MUST_USE;
 /* Returns ERR_DENIED, and tells the client which rule refused the last message. */
 enum err topic_gate_refuse(const struct engine *engine, struct client *client) MUST_USE;
 /* Commits the batch and waits for the disk; if `err` is set, discards the batch instead. Returns `err`. */
 enum err topic_commit(struct engine *engine, struct store_batch *batch, enum err err) MUST_USE;
-/* As topic_commit, and reports an error to the client: the rule that refused the message, or "WHAT: out of memory". */
+/* Commits the batch and waits for the disk, or discards the batch if `err` is set, like topic_commit. Also tells the client of an
+   error: the policy rule that refused the message, or the text `what` followed by ": out of memory". */
 enum err topic_done(struct engine *engine, struct client *client, struct store_batch *batch, enum err err,
                     const char *what) MUST_USE;
 
-/* Room for any row or message. */
+/* A buffer that is large enough, and aligned, for any topic's decoded row or message. */
 union topic_any {
-    uint8_t bytes[1024]; /* first member, so that the whole union is zeroed */
+    uint8_t bytes[1024]; /* the largest member comes first, so that initialising the union with {0} zeroes all of it */
     struct topic_head head;
     max_align_t aligned;
 };
 
-/* topic_copy.c: exports rows for this agency's other nodes, and merges their rows. `essence`: the part of a row that is the same at
-   all nodes. */
+/* topic_copy.c: exports the rows that track exchanges with partners, such as requests, for this agency's other nodes, and merges
+   those nodes' rows. The callback gets a row as `value`, and as `essence` the part of that row that is the same at all nodes. */
 typedef void topic_copy_visit(void *context, struct bytes value, struct bytes essence);
 void topic_copies(const struct engine *engine, const struct topic *topic, topic_copy_visit *visit, void *context);
 enum err topic_copy_take(struct engine *engine, struct store_batch *batch, const struct topic *topic, struct bytes value) MUST_USE;

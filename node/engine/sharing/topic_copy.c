@@ -1,4 +1,5 @@
-/* Copies of topic rows, exchanged between the nodes of this agency. */
+/* The nodes of this agency send each other copies of their rows of each topic (an exchange with other agencies, such as requests
+   for information). This file handles those copies. */
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/topic.h"
 
@@ -7,7 +8,8 @@ void topic_copies(const struct engine *engine, const struct topic *topic, topic_
     union topic_any row;
     struct buf essence = {0};
     for (size_t i = 0; (i = topic_next(engine, topic, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        if (topic->states) row.head.at_ms = 0; /* the time of receipt differs between nodes */
+        /* leave the time of the last state change out of the comparison, because it differs between nodes */
+        if (topic->states) row.head.at_ms = 0;
         if (topic->plain && !topic->plain(&row)) continue;
         buf_clear(&essence);
         if (schema_write(&essence, topic->row(), &row) == OK) visit(context, records_at(records, i), bytes_of_buf(&essence));
@@ -15,9 +17,10 @@ void topic_copies(const struct engine *engine, const struct topic *topic, topic_
     buf_free(&essence);
 }
 
-/* Is state `to` reachable from state `from`? */
+/* In this topic (a kind of exchange between agencies), can an exchange get from state `from` to the different state `to`, in one or
+   more steps? */
 static bool leads(const struct topic *topic, unsigned from, unsigned to) {
-    /* start counting states at 1, because not every topic has a state 0 */
+    /* count the topic's states from index 1, because in some topics state 0 has no name and would look like the table's end */
     unsigned reached = TOPIC_AFTER(from), before = 0, states = 1;
     while (states < 16 && topic->states[states].name) states++;
     while (reached != before) {

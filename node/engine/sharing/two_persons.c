@@ -9,7 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The acts that can require two persons. The order is fixed: an act's index is its bit in the stored set. */
+/* The acts for which the policy can require a second person's approval. The order is fixed: an act's index is its bit in the stored
+   set of such acts. */
 static const char *const acts[] = {"sign", "close", "erase"};
 #define ACT_COUNT (sizeof acts / sizeof *acts)
 
@@ -59,7 +60,8 @@ bool two_persons_contested(const struct engine *engine) {
     return (two_persons_of(engine)->in_force & ~two_persons_of(engine)->in_file) != 0;
 }
 
-/* The bits of the listed acts; 0 if a word of the list is not an act that needs two persons here. */
+/* Converts a comma-separated list of acts to a bit set. Returns 0 if any word in the list is not an act that currently needs two
+   persons at this node. */
 static uint64_t bits_in_force(const struct engine *engine, struct bytes list) {
     const uint64_t in_force = bits_of(&engine->policy.two_persons);
     uint64_t ended = 0;

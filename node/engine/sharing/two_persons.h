@@ -12,14 +12,18 @@ struct matter_visitor;
 /* Which administrative acts need a second person's confirmation; each member has one bit per act. */
 struct two_persons {
     uint64_t in_force;
-    uint64_t in_file; /* the acts that the policy file named when it was last read or written */
+    /* one bit for each act that needs a second person's confirmation according to the policy file, as of the last time that the
+       file was read or written */
+    uint64_t in_file;
 };
 MODULE_STATE(two_persons);
 
 enum err two_persons_load(struct engine *engine) MUST_USE;
-/* From now on, requires a second person for the acts that this policy file names. `here`: it has become this node's file. */
+/* From now on, also requires a second person's approval for the acts that the policy text `file` lists under `two_persons`. `here`:
+   that text is now this node's own policy file. */
 void two_persons_adopt(struct engine *engine, struct bytes file, bool here);
-/* Does an act need a second person although this node's policy file no longer names it? */
+/* True if some act still needs a second person's confirmation at this node, although the node's policy file no longer requires
+   that. */
 bool two_persons_contested(const struct engine *engine);
 /* Is each word of this comma-separated list an act that needs a second person here? */
 bool two_persons_in_force(const struct engine *engine, struct bytes acts);

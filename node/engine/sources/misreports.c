@@ -15,31 +15,35 @@
 
 #define DAY_MS      (24 * 3600 * 1000ull)
 #define VOTES_MAX   (64 * 1024)
-#define HITS_MAX    64 /* objects checked for one value */
+#define HITS_MAX    64 /* most stored objects that are checked for one value */
 #define BENIGN_BITS (1024 * 1024)
 #define NOBODY      UINT32_MAX
 
-/* The reports from one source on one day. */
+/* Counters of one source's reports on one day, and of the false ones among them. */
 struct day {
     uint32_t source, day; /* the source's index, and the day counted from 1970 */
     uint32_t reports, errors;
-    uint64_t first;   /* cursor of the first false report; 0: there is none */
-    uint64_t before;  /* number of the source's objects before its first false report of the day */
-    const char *list; /* the list that contains values of false reports, or null */
+    uint64_t first;  /* cursor of the source's first false report on this day; 0: there is none */
+    uint64_t before; /* number of the source's objects before its first false report of the day */
+    /* name of a list of popular names or internet infrastructure on which falsely reported values were found; null: none */
+    const char *list;
     uint32_t knowing[QUARANTINE_KNOWING_MAX];
     size_t knowing_count;
 };
 
 struct source {
     uint64_t decided; /* cursor up to which a person has already decided on this source's false reports */
-    uint64_t objects; /* the source's objects so far */
-    uint32_t last;    /* 1 + index in `days` of the source's newest day; 0: none */
+    uint64_t objects; /* number of this source's objects that the scan has seen so far */
+    /* 1 + the index, in the array `days`, of the counters for the latest day on which this source made reports; 0: there are
+       none */
+    uint32_t last;
     bool known;
 };
 
 /* A report that others call false or benign, with all votes on its value. The votes' `claim` is the dispute's index. */
 struct dispute {
-    uint32_t day; /* index in `days` of the source and day that the report belongs to */
+    /* index in the array `days`, which has one element per source and day, of the element for this report's source and day */
+    uint32_t day;
     uint64_t cursor, before;
     size_t from, to;
 };
@@ -54,7 +58,7 @@ struct misreports {
     size_t dispute_count;
     struct vote votes[VOTES_MAX];
     size_t vote_count;
-    uint32_t own; /* this agency's source number, if it has voted */
+    uint32_t own; /* this agency's own index among the sources, if it has voted on a disputed report */
     /* A bit for the hash of each value that an indicator calls benign. Kept between scans, because reports usually come first. */
     uint8_t benign[BENIGN_BITS / 8];
 };
@@ -133,10 +137,10 @@ static void benign_note(struct engine *engine, struct misreports *misreports, co
 struct hearing {
     struct engine *engine;
     struct misreports *misreports;
-    size_t from; /* index of the first vote on the disputed report */
+    size_t from; /* index in misreports->votes at which the agencies' votes on this disputed report begin */
 };
 
-/* Each source has one vote; if it says both yes and no, its vote is no. */
+/* Records an agency's vote on a disputed report. Each agency has one vote; if it says both yes and no, its vote is no. */
 static void said(void *context, const uint8_t *agency_id, bool yes) {
     struct hearing *hearing = context;
     struct misreports *misreports = hearing->misreports;
@@ -162,7 +166,8 @@ static bool doubted(struct engine *engine, const struct object_view *view) {
     return doubts > 0;
 }
 
-/* Collects the votes of all agencies that report the value, and of their readers. */
+/* Collects votes on whether the value is malicious: from the authors of all indicators that contain it, and from the agencies that
+   sent sightings of those indicators. */
 static void value_hear(struct hearing *hearing, struct observable value) {
     struct object_view other;
     struct buf copy = {0};
@@ -185,7 +190,8 @@ static void dispute_add(struct engine *engine, struct misreports *misreports, co
     struct dispute dispute = {.day = day, .cursor = view->cursor, .from = misreports->vote_count};
     if (misreports->dispute_count == MISREPORTS_DISPUTES_MAX) return;
     dispute.before = misreports->sources[misreports->days[day].source].objects;
-    memcpy(bytes, value.value.data, value.value.size); /* a copy, because loading other objects moves the page */
+    /* copy the value, because loading other objects may evict its page from the cache */
+    memcpy(bytes, value.value.data, value.value.size);
     value.value.data = bytes;
     value_hear(&hearing, value);
     dispute.to = misreports->vote_count;
@@ -231,7 +237,9 @@ void misreports_hear(struct engine *engine, struct misreports *misreports, const
 struct judging {
     struct misreports *misreports;
     const struct reliability *estimate;
-    uint32_t against[RATING_SOURCES_MAX]; /* for each source, how many of the day's false reports it calls false */
+    /* for each agency: how many reports it voted against, among those that the source being judged made on the day being judged and
+       that were found false */
+    uint32_t against[RATING_SOURCES_MAX];
 };
 
 static void found(void *context, uint32_t claim) {
@@ -246,7 +254,8 @@ static void found(void *context, uint32_t claim) {
     }
 }
 
-/* Finds the sources that most often call the reports false. */
+/* For one source's false reports on one day, finds the agencies that voted against the largest number of them, and lists those
+   agencies in day->knowing. */
 static void knowing_find(struct judging *judging, struct day *day) {
     for (day->knowing_count = 0; day->knowing_count < QUARANTINE_KNOWING_MAX; day->knowing_count++) {
         uint32_t most = 0;
@@ -258,7 +267,7 @@ static void knowing_find(struct judging *judging, struct day *day) {
     }
 }
 
-/* Copies the votes of the day's disputes, in order. Returns the number of votes. */
+/* Copies to `out`, in order, all votes on the disputed reports that one source made on one day. Returns the number of votes. */
 static size_t votes_take(const struct misreports *misreports, uint32_t day, struct vote *out) {
     size_t count = 0;
     for (size_t i = 0; i < misreports->dispute_count; i++) {

@@ -20,16 +20,18 @@ struct misreports;
    null. */
 const char *misreports_popular(const struct engine *engine, const struct item *item);
 
-struct misreports *misreports_new(void); /* null: out of memory */
+struct misreports *misreports_new(void); /* creates the empty state for counting each source's false reports; null: out of memory */
 void misreports_free(struct misreports *misreports);
 
 /* Resets the collected reports; call before the first object of a scan. */
 void misreports_begin(struct engine *engine, struct misreports *misreports);
-/* Handles the next object, from the source with this number. `sighted`: readers may have reported on it. Loads other pages. */
+/* Counts the scan's next object towards the daily reports of the source with index `source`, and notes whether the report is false
+   or disputed. `sighted`: readers may have sent sightings or opinions about the object. Loads other pages, so earlier views into
+   pages become invalid. */
 void misreports_hear(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t source,
                      bool sighted);
-/* Decides which disputed reports are false. Call after the scan's last object, on any thread. The estimate used one in every
-   `sampled` values. */
+/* Decides which disputed reports are false. Call after the scan's last object, on any thread. `sampled`: the estimate of the
+   sources' reliability was computed from only one in that many values. */
 void misreports_judge(struct misreports *misreports, const struct reliability *estimate, unsigned sampled);
 /* Quarantines the sources with too many false reports. `agencies`: ids by source number. */
 void misreports_tell(struct engine *engine, const struct misreports *misreports, const uint8_t (*agencies)[AGENCY_ID_BYTES]);

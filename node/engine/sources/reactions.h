@@ -6,13 +6,16 @@
 #include "crypto/agency.h"
 #include "node/engine/objects/object.h"
 
-#define REACTIONS_MAX (128 * 1024) /* beyond this the older half is dropped */
+#define REACTIONS_MAX (128 * 1024) /* the most sightings and opinions that are kept; beyond this the older half is dropped */
 
 struct reaction {
-    uint64_t mark; /* keyed hash of the id of the object that it refers to */
+    uint64_t mark; /* keyed hash of the id of the object that this sighting or opinion refers to */
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t seen_ms; /* of a sighting: its `last_seen`; 0: it is an opinion that strongly disagrees */
-    unsigned level;   /* the lowest level (sources.h) whose readers may know of it */
+    /* for a sighting, its `last_seen` time; 0: this record is not a sighting, but an opinion that strongly disagrees with the
+       object */
+    uint64_t seen_ms;
+    /* a principal learns of this sighting or opinion only if it may see at least this label (as a level of sources.h) */
+    unsigned level;
 };
 
 struct reactions {
@@ -20,11 +23,12 @@ struct reactions {
     size_t count, capacity;
 };
 
-/* Adds the object if it is such a sighting or opinion, in its newest version. Loads other pages. */
+/* Adds the object to `reactions` if it is the newest version of a STIX sighting, or of an opinion that strongly disagrees. Loads
+   other pages, so earlier views into pages become invalid. */
 void reactions_hear(struct engine *engine, struct reactions *reactions, const struct object_view *view, unsigned level);
-/* Call it after the last object, before reactions_find. */
+/* Sorts the collected sightings and opinions. Call it after the last reactions_hear, before reactions_find. */
 void reactions_sort(struct reactions *reactions);
-/* Returns the first reaction to the object with this id, and their number in *count. */
+/* Returns the first of the collected sightings and opinions about the object with this id, and their number in *count. */
 const struct reaction *reactions_find(const struct engine *engine, const struct reactions *reactions, struct bytes id,
                                       size_t *count);
 void reactions_free(struct reactions *reactions);

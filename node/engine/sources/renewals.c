@@ -11,30 +11,37 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MINUTE_MS    (60 * 1000ull)
-#define FRESH_MS     (60 * MINUTE_MS)           /* an item that was published this recently needs no renewal */
-#define REPEAT_MS    (6 * 60 * MINUTE_MS)       /* the same renewal goes to the same readers at most this often */
-#define KEPT_MS      (30 * 24 * 60 * MINUTE_MS) /* lifetime of the statement; its effect lasts */
-#define NOTES_MAX    1024                       /* blocks whose renewals are collected at a time */
-#define SENT_SLOTS   4096
-#define ROWS_MAX     8192 /* of up to 16 KiB each */
-#define ROWS_OF_EACH 2048 /* blocks of one other agency; its oldest rows make room */
+#define MINUTE_MS (60 * 1000ull)
+/* an item that was published within this time is not announced to its readers as still current (renewed) when it is published
+   again */
+#define FRESH_MS (60 * MINUTE_MS)
+/* minimum time before the same renewal, a notice that indicators are still current, is sent to the same readers again */
+#define REPEAT_MS (6 * 60 * MINUTE_MS)
+/* how long a renewal statement is valid; the renewal times that readers recorded from it stay afterwards */
+#define KEPT_MS    (30 * 24 * 60 * MINUTE_MS)
+#define NOTES_MAX  1024 /* most blocks for which renewed items are collected at one time */
+#define SENT_SLOTS 4096
+#define ROWS_MAX   8192 /* the most stored rows of renewal times: one row per block, of up to 16 KiB */
+/* the most blocks of one other agency whose renewal times are stored; its oldest rows are dropped to make room */
+#define ROWS_OF_EACH 2048
 #define TIME_BYTES   4
 
 SCHEMA(renewal_row, FIXED(node_id), UINT(seq), BIN(minutes));
 
 struct note {
     uint64_t seq;
-    struct buf items; /* as in struct renewal */
+    struct buf items; /* bitmap of the block's items that were renewed (published again unchanged), as in struct renewal */
 };
 
 struct renewals {
     struct records rows;
     struct note notes[NOTES_MAX];
     size_t note_count;
-    struct buf agencies; /* ids of the recipients of the publication that the notes are from */
+    struct buf agencies; /* ids of the agencies that receive the publication whose renewals are being collected */
     struct sent {
-        uint64_t hash, at_ms; /* of a renewal with its readers, and the wall time at which it was sent */
+        /* a hash of a renewal (the notice that objects were published again unchanged) and of its readers, and the wall time at
+           which that renewal was sent */
+        uint64_t hash, at_ms;
     } sent[SENT_SLOTS];
 };
 
@@ -74,7 +81,8 @@ void renewals_note(struct engine *engine, const struct publication *publication)
     }
 }
 
-/* Appends the ids of the publication's recipients that can read the block. */
+/* Appends the ids of those recipients of the current publication that can read this node's earlier block `seq`, whose items are
+   being published again unchanged. */
 static enum err readers_find(struct engine *engine, const struct renewals *renewals, uint64_t seq, struct buf *out) {
     struct buf nodes = {0};
     const enum err err = recall_block_readers(engine, seq, &nodes);
@@ -125,7 +133,8 @@ void renewals_send(struct engine *engine) {
 
 /* --- the readers --- */
 
-/* Returns the index of the block's row, or SIZE_MAX. A row's mark is its block's number. */
+/* Finds the stored row with the times at which the items of this node id's block `seq` were last renewed. Returns its index, or
+   SIZE_MAX. Each row's `mark` holds its block's number, for quick comparison. */
 static size_t row_find(const struct records *rows, const uint8_t *node_id, uint64_t seq, struct renewal_row *row) {
     for (size_t i = 0; i < rows->count; i++)
         if (rows->rows[i].mark == seq && renewal_row_read(row, records_at(rows, i)) &&

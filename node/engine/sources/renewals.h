@@ -1,6 +1,6 @@
-/* renewals: a source that publishes an indicator again, unchanged, still lists it. The node then sends the readers one bit for it
-   (gossip/statements/renewal.h), and their scores count its age from that time. The object itself, its validity and its retention
-   stay as they are. */
+/* renewals: when an author publishes an indicator again, unchanged, this shows that the indicator is still current. The node then
+   does not resend it, but sends its readers a short statement with one bit per indicator (gossip/statements/renewal.h). In their
+   scores, the indicator's age then counts from that time. The object itself, its validity and its retention stay as they are. */
 #ifndef NODE_RENEWALS_H
 #define NODE_RENEWALS_H
 
@@ -14,16 +14,20 @@ struct publication;
 struct renewal_row {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
-    struct bytes minutes; /* for each item, 4 bytes: minutes since 1970; 0 or absent: never */
+    /* when the author last renewed each item of the block by publishing it again unchanged: 4 bytes per item, in minutes since
+       1970; 0 or absent: never */
+    struct bytes minutes;
 };
 SCHEMA_FOR(renewal_row);
 
-/* Notes that the publication repeats an item. Call it right after publisher_known has found the item's stored copies. */
+/* Notes that the publication repeats an unchanged item, so that its readers will be told that the item is still current (a
+   renewal). Call it right after publisher_known has found the item's stored copies. */
 void renewals_note(struct engine *engine, const struct publication *publication);
-/* Sends what was noted. */
+/* Tells the readers of objects that were published again unchanged that these objects are still current. renewals_note has
+   collected the objects. */
 void renewals_send(struct engine *engine);
 statement_handler renewal_take;
-/* When the object's author last renewed it; 0: never. */
+/* When the object's author last renewed it, by publishing it again unchanged; 0: never. */
 uint64_t renewals_last_ms(const struct engine *engine, const struct object_view *view);
 
 enum err renewals_load(struct engine *engine) MUST_USE;

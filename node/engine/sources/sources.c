@@ -25,27 +25,37 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#define VOTES_MAX    (256 * 1024)
-#define TURN_MS      3
-#define PAUSE_MS     20
-#define REST_MS      5000 /* pause between two estimates, plus 100 times the duration of the last one */
-#define THREAD_MS    10
-#define MANY_OBJECTS 100   /* the scan pauses if this many objects arrived since its last step, as when a file is being published */
-#define QUIET_MS     500   /* the scan resumes once objects have arrived slowly for this long */
-#define GIVES_WAY_MS 60000 /* longest time that the scan pauses for arriving objects */
+#define VOTES_MAX (256 * 1024)
+#define TURN_MS   3
+#define PAUSE_MS  20
+/* the pause between two estimates of the sources' reliability is this time plus 100 times the duration of the last estimate */
+#define REST_MS   5000
+#define THREAD_MS 10
+/* the background scan for the sources' reliability pauses if this many objects arrived since its last step, as when a file is being
+   published */
+#define MANY_OBJECTS 100
+/* the paused background scan for the sources' reliability resumes once few objects have arrived for this long */
+#define QUIET_MS     500
+#define GIVES_WAY_MS 60000 /* longest time that the background scan for the sources' reliability pauses while many objects arrive */
 #define VOICE_SURE   0.9f
 #define SIGHTED_BITS (64 * 1024)
 
 /* One agency's vote on one value. */
 struct word {
-    uint64_t value;             /* hash of the value */
-    uint64_t cursor, stated_ms; /* of the object that reports the value; cursor 0: the vote is no report */
+    uint64_t value; /* hash of the value */
+    /* the cursor and time of the object that reports the value; cursor 0: the vote does not come from a report */
+    uint64_t cursor, stated_ms;
     uint32_t source;
-    bool yes, passed_on; /* passed_on: at the level that is being estimated */
-    uint8_t level;       /* the lowest level of estimate that may use this vote: the object's label, or SOURCES_ALL */
+    /* yes: the vote says that the value is malicious. passed_on: the report is part of a list that was copied from another agency,
+       judging only by the objects up to the label for which reliability is being estimated */
+    bool yes, passed_on;
+    /* Reliability is estimated separately for each label. This is the lowest label whose estimate may use the vote: the label of
+       the vote's object, or SOURCES_ALL if only the estimate from all objects may use it. */
+    uint8_t level;
 };
 
-/* The sources' reliability, estimated once per label (see SOURCES_ALL). Null: this label adds no evidence to the one below. */
+/* The sources' reliability, estimated once per label (see SOURCES_ALL). A null entry means that the objects with this label add no
+   evidence, so the estimate of the next lower label applies. */
 struct levels {
     struct source_record *records[SOURCES_ALL + 1];
     size_t record_count;
@@ -55,22 +65,33 @@ struct levels {
 
 struct sources {
     struct levels last;
-    uint64_t at, end;   /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
-    uint64_t short_end; /* the last scan's end. The newest pages may not be readable yet, so a short scan is repeated once */
+    uint64_t at, end; /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
+    /* the cursor at which the last scan of all objects was meant to end. A scan that stopped short of its end, because the newest
+       pages were not readable yet, is repeated, but only once for the same end */
+    uint64_t short_end;
     uint64_t due_ms, began_ms;
-    uint64_t seen_cursor, seen_sightings; /* the newest object and sighting when the last scan began, to detect new data */
-    uint64_t withdrawn_ms;                /* when an object was last withdrawn; 0: the last scan no longer saw it */
-    uint64_t turn_cursor;                 /* cursor of the newest object at the scan's last step */
-    uint64_t busy_ms, turn_ms;            /* the scan pauses for arriving objects until `busy_ms`; `turn_ms`: when it last ran */
-    uint64_t key;                         /* random seed of the hash of values */
+    /* the positions of the newest object and sighting when the last scan began; if they have changed, new data has arrived */
+    uint64_t seen_cursor, seen_sightings;
+    /* monotonic time at which an object was last withdrawn, which calls for a new scan; 0: a scan has begun since then, late enough
+       not to see the withdrawn object */
+    uint64_t withdrawn_ms;
+    /* cursor of the newest stored object at the background scan's last step, to tell how many objects have arrived since */
+    uint64_t turn_cursor;
+    /* `busy_ms`: the background scan for the sources' reliability is paused until this time, because many objects are arriving.
+       `turn_ms`: when the scan last ran. */
+    uint64_t busy_ms, turn_ms;
+    uint64_t key; /* random seed for hashing the values of indicators */
     struct word *words;
     size_t word_count;
-    uint64_t mask; /* sampling: only values whose hash has none of these bits are used */
+    /* to limit memory, votes are collected only for a sample of the values: those whose hash has none of these bits set */
+    uint64_t mask;
     uint8_t (*agencies)[AGENCY_ID_BYTES];
     uint64_t (*taken_back)[SOURCES_ALL + 1]; /* counts of withdrawn reports, by source and by level (label) */
-    /* the level (label, or SOURCES_ALL) of the object being read; the bit set of all levels seen so far */
+    /* Reliability is estimated separately for each level, which is a label or SOURCES_ALL. `level`: the level of the object being
+       read. `levels`: the bit set of the levels of all objects read so far. */
     unsigned level, levels;
-    uint32_t agency_count, own;        /* own: this agency's number, or RATING_NOBODY */
+    /* agency_count: number of agencies that the scan has met; own: this agency's index among them, or RATING_NOBODY */
+    uint32_t agency_count, own;
     uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap, indexed by a hash of the object id, of the objects that may have sightings */
     struct buf page;
     struct misreports *misreports;
@@ -94,7 +115,8 @@ static void levels_free(struct levels *levels) {
     *levels = (struct levels){0};
 }
 
-/* The highest level up to this one that has an estimate of its own. */
+/* The sources' reliability is estimated separately for some labels. Returns the highest label, not above `level`, that has an
+   estimate of its own. */
 static unsigned level_estimated(const struct sources *sources, unsigned level) {
     while (level > 0 && !sources->last.records[level]) level--;
     return level;
@@ -168,7 +190,8 @@ uint32_t sources_number(struct engine *engine, const uint8_t agency_id[static AG
     return agency_number(sources_of(engine), agency_id);
 }
 
-/* There are too many values: skips half of them from now on, for all sources alike. */
+/* Halves the sample when too many values were collected: drops the votes on half of the values, chosen by hash for all sources
+   alike, and skips those values from now on. */
 static void words_halve(struct sources *sources) {
     size_t kept = 0;
     sources->mask = 2 * sources->mask + 1;
@@ -209,7 +232,7 @@ static void author_said(struct sources *sources, const struct object_view *view,
     for (size_t i = 0; i < item->observable_count; i++) word_add(sources, item->observables[i], view->author, word);
 }
 
-/* STIX 2.0 has the types of an indicator among its labels. */
+/* Checks for "benign" both in indicator_types and in labels, where STIX 2.0 keeps an indicator's types. */
 bool sources_harmless(const struct item *item) {
     return jsonpick_has(item->text, "indicator_types", "benign") || jsonpick_has(item->text, "labels", "benign");
 }
@@ -259,7 +282,8 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     sources->seen_cursor = sources->end;
     sources->seen_sightings = sighting_rows_of(engine)->next;
     sources->began_ms = now_ms;
-    if (now_ms >= sources->withdrawn_ms + REST_MS) sources->withdrawn_ms = 0; /* until then its page may not be rewritten */
+    /* for REST_MS after a withdrawal, a scan may still see the object, because its page may not have been rewritten yet */
+    if (now_ms >= sources->withdrawn_ms + REST_MS) sources->withdrawn_ms = 0;
     sources->word_count = 0;
     levels_free(&sources->next);
     sources->mask = 0;
@@ -318,7 +342,8 @@ static int compare(const void *a, const void *b) {
 
 static bool is_report(const struct word *word, unsigned level) { return word->cursor != 0 && word->level <= level; }
 
-/* Marks the sorted votes up to this level that are part of a list that was passed on. */
+/* Among the sorted votes from objects with labels up to `level`, marks those that are part of a list that one agency copied from
+   another, so that they do not count as independent confirmation. */
 static enum err copies_mark(struct sources *sources, unsigned level) {
     struct word *words = sources->words;
     struct copies_report *reports = calloc(sources->word_count + 1, sizeof *reports);
@@ -337,8 +362,8 @@ static enum err copies_mark(struct sources *sources, unsigned level) {
     return err;
 }
 
-/* Builds the estimator's input from the sorted votes up to this level, keeping only values on which several agencies vote. If a
-   source says both yes and no, its vote is no. */
+/* Builds the input for estimating the sources' reliability from the sorted votes of objects with labels up to `level`. Keeps only
+   values on which several agencies vote. If a source calls a value both malicious and harmless, its vote is "harmless". */
 static void votes_make(struct sources *sources, unsigned level) {
     const struct word *words = sources->words;
     sources->vote_count = 0;
@@ -505,7 +530,8 @@ static bool has_news(const struct engine *engine, const struct sources *sources)
            sources->withdrawn_ms != 0;
 }
 
-/* Runs one step of the scan or the estimate. Returns the time of the next step; UINT64_MAX: not until new data arrives. */
+/* Runs one step of estimating the sources' reliability: continues the scan of all objects for votes, or checks on the thread that
+   computes the estimate. Returns the time of the next step; UINT64_MAX: not until new data arrives. */
 static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t now_ms) {
     if (sources->estimating && !atomic_load(&sources->done)) return now_ms + THREAD_MS;
     if (sources->estimating) {

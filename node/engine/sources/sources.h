@@ -27,14 +27,18 @@ struct source_record {
     unsigned trust;        /* the percentage with which the source's reports count in a score; 100 if nothing is known about it */
     /* Id of a cluster of sources that agree because they are not independent, and so count as one source; 0: in no cluster. */
     unsigned voice;
-    double weight; /* weight of its opinion on others' reports, up to 1; 0 until someone has confirmed the source */
+    /* weight, up to 1, of this source's votes when other sources' reports are judged; 0 until another source has confirmed one of
+       its reports */
+    double weight;
 };
 
-/* Source trust is estimated once per label, so that it reveals nothing about objects that a reader may not see. The estimate for a
-   label uses the objects up to that label that are in no group and not withheld by marks. The level TLP_NONE uses no objects, and
-   SOURCES_ALL uses all. */
+/* The reliability of sources is estimated separately for each TLP label, so that an estimate reveals nothing about objects that its
+   reader may not see. A label's estimate uses the objects up to that label that are in no group and are not withheld by their
+   marks. TLP_NONE selects an estimate from no objects; this constant selects the estimate from all objects. */
 #define SOURCES_ALL (TLP_RED + 1)
-/* Chooses which estimate of source trust a reader may see, given its labels (bits of enum tlp), groups (null: all) and output. */
+/* The sources' reliability is estimated separately for each label, so that an estimate reveals nothing about stricter objects.
+   Returns the level (a label, or SOURCES_ALL) of the estimate that a reader may see, given the reader's exit, labels (bits of enum
+   tlp) and groups (null: all). */
 unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope);
 
 /* The agency's estimated reliability at this level (sources_level); null: nothing is known. Valid until the next round of the
@@ -42,8 +46,9 @@ unsigned sources_level(const struct engine *engine, enum policy_exit exit, unsig
 const struct source_record *sources_record(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                                            unsigned level);
 
-/* Fills in what the node knows about the object, for a reader of this level. `out` points into `names`, which the caller frees.
-   Reads no pages. */
+/* Fills `out` with the facts that affect an indicator's score: whether it is this agency's own, has only popular values, was
+   renewed or was copied from another agency, when it was last sighted, and which agencies disagree. `level` (sources_level) limits
+   the facts to what the reader may know. `out` points into `names`, which the caller frees. Reads no pages. */
 void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
                       struct buf *names);
 

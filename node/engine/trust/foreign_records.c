@@ -12,12 +12,13 @@
 
 /* --- the effect of a record --- */
 
-/* The chain's state at a record, as far as needed to describe the change that the next record makes. */
+/* The agency's nodes and keys at one point in a walk through its chain, as far as needed to describe what the next record
+   changes. */
 struct walk {
     struct agency_node nodes[AGENCY_NODES_MAX]; /* the agency's nodes, as their newest certificates describe them */
     size_t count;
     struct agency_root_draft root;
-    uint32_t ops_changed; /* index of the last record that this node made and that changed the ops keys */
+    uint32_t ops_changed; /* index, in the agency's chain, of the last record in which this node replaced the agency's ops keys */
 };
 
 static struct agency_node *node_known(struct walk *walk, const uint8_t *id) {
@@ -33,7 +34,7 @@ static bool same_address(const struct agency_node *one, const struct agency_node
     return true;
 }
 
-/* Could another node of the agency have renewed a certificate by itself? */
+/* Does the agency have another unrevoked node, which could have renewed a certificate automatically? */
 static bool others(const struct walk *walk, const uint8_t *own_id) {
     for (size_t i = 0; i < walk->count; i++)
         if (!walk->nodes[i].revoked && memcmp(walk->nodes[i].id, own_id, NODE_ID_BYTES) != 0) return true;
@@ -52,7 +53,8 @@ static void node_step(struct walk *walk, const struct engine *engine, struct age
         snprintf(text, FOREIGN_TEXT_BYTES, "adds the node %s at %s", hex, address);
     else if (memcmp(before->curve_public, node->curve_public, CURVE_KEY_BYTES) != 0)
         snprintf(text, FOREIGN_TEXT_BYTES, "gives the node %s another key", hex);
-    else if (own && !same_address(before, node)) /* other nodes manage their own addresses */
+    /* report a changed address only for this node: other nodes change their own addresses routinely */
+    else if (own && !same_address(before, node))
         snprintf(text, FOREIGN_TEXT_BYTES, "gives this node another address, %s", address);
     else if (own && !others(walk, engine->node_id))
         snprintf(text, FOREIGN_TEXT_BYTES, "renews the certificate of this node");
@@ -90,8 +92,8 @@ static struct foreign_record *find(struct foreign_records *records, uint32_t ind
     return NULL;
 }
 
-/* Describes each record of this agency's chain that was made elsewhere, and forgets those from before this node last replaced the
-   agency's operational (ops) keys. */
+/* Writes a description, for the operator, of each record in this agency's chain that this node did not make. Records from before
+   this node last replaced the agency's ops keys need no review any more, and are dropped from the list of such records. */
 static void review(struct engine *engine) {
     static struct walk walk; /* static because it is large; only one thread uses it */
     struct agency_body body;
@@ -157,7 +159,8 @@ static uint32_t chain_records(const struct engine *engine) { return gossip_agenc
 
 void foreign_records_free(struct engine *engine) { buf_free(&foreign_records_of(engine)->chain); }
 
-/* The number of the first record that `chain` does not share with `before`. */
+/* Compares an agency's chain with its earlier state `before`. Returns the index of the first record of `chain` that `before` does
+   not have; UINT32_MAX: there is none. */
 static uint32_t parted_at(struct bytes before, struct bytes chain) {
     struct agency_body body;
     uint32_t common = agency_common(before, chain);
@@ -197,7 +200,8 @@ enum err foreign_records_load(struct engine *engine) {
         keep(engine);
         return OK;
     }
-    /* Records in the card on disk were made here, by commands while the node was stopped, so they need no review. */
+    /* The chain records in this agency's card on disk were made at this node, by commands that ran while the node was stopped. So
+       the operator need not review them as records made elsewhere. */
     if (err == OK && records->accounted < engine->own_records) records->accounted = engine->own_records;
     if (err == OK) follow(engine);
     if (err == OK) review(engine);

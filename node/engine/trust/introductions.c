@@ -35,7 +35,8 @@ static const uint8_t *introducer_at(const struct engine *engine, size_t index) {
     return introductions_of(engine)->rows.rows[index].agency_id;
 }
 
-/* Was this row written by this agency? Then it is no introduction, but records that the agency in it is or was pinned here. */
+/* Was the row at `index` written by this agency itself? Such a row is no introduction: it records that the agency that it names is
+   or was pinned here. */
 static bool own_at(const struct engine *engine, size_t index) {
     return memcmp(introducer_at(engine, index), engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
@@ -110,11 +111,13 @@ enum err introductions_load(struct engine *engine) {
 /* An agency that is introduced but not pinned, with all its introductions merged. */
 struct newcomer {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct card_file file;                /* the card with the longest chain received; released by newcomer_free */
+    /* of the cards that the introducers sent for this agency, the one with the longest chain; released by newcomer_free */
+    struct card_file file;
     char name[AGENCY_NAME_BYTES_MAX + 1]; /* the name that the agency's card gives */
     char names[TRUST_ORIGIN_BYTES];
-    unsigned listed; /* number of introducers that the policy file lists, and that are not suspended */
-    bool removed;    /* the agency was pinned once: only a person can pin it again */
+    /* how many of the partners that introduced this agency are listed as introducers in the policy file and are not suspended */
+    unsigned listed;
+    bool removed; /* the agency was pinned once: only a person can pin it again */
     uint64_t since_ms;
     char note[INTRODUCTION_NOTE_BYTES + 1]; /* the first note that an introducer attached */
 };
@@ -129,14 +132,16 @@ static void word_add(const struct engine *engine, struct newcomer *out, size_t i
         out->listed += policy_names_has(&engine->policy.introductions.by, bytes_of_text(name));
     if (out->since_ms == 0 || row->at_ms < out->since_ms) out->since_ms = row->at_ms;
     if (!out->note[0]) snprintf(out->note, sizeof out->note, "%.*s", (int)row->said.note.size, (const char *)row->said.note.data);
-    /* Keep the longest card, which is the newest; an older card still vouches for the same agency. */
+    /* Of the cards that the introductions of this agency contain, keep the longest, which is the newest. An introduction with an
+       older card still counts, as it vouches for the same agency. */
     if (row->said.card.size <= out->file.binary.size) return;
     buf_clear(&out->file.binary);
     buf_put(&out->file.binary, row->said.card);
 }
 
-/* Collects the introductions of the agency in the row at `index`, if that row is its first valid introduction. Introductions by
-   partners that were unpinned since are ignored. Does not parse the card. */
+/* Collects all introductions of the agency that the row at `index` introduces. Returns false unless that row is the agency's first
+   valid introduction, so that each agency is handled once. Ignores introductions by partners that are no longer pinned. Does not
+   parse the card. */
 static bool newcomer_words(const struct engine *engine, size_t index, struct newcomer *out) {
     const struct records *rows = &introductions_of(engine)->rows;
     struct introduction_row row;

@@ -18,8 +18,9 @@ struct engine;
 struct frame;
 struct matter_visitor;
 
-/* One introduction. The agency_id of the enclosing record names the introducing partner. A record of this agency, without a card,
-   means that the agency is or was pinned here: once an operator has removed it, the policy file does not pin it again. */
+/* One introduction of an agency. The agency_id of the enclosing record names the introducing partner. If that id is this node's own
+   agency and there is no card, the row is no introduction: it notes that the named agency is or was pinned here, so that the policy
+   does not pin it again after an operator has removed it. */
 struct introduction_row {
     uint8_t agency_id[AGENCY_ID_BYTES]; /* the introduced agency */
     uint64_t at_ms;

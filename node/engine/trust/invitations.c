@@ -47,7 +47,8 @@ static void say_kind(struct engine *engine, enum invitation_kind kind, const cha
     say(engine, &(struct invitation_message){.kind = kind, .text = bytes_of_text(text)});
 }
 
-/* Ends the invitation, so that its code no longer works. The reason is kept for later requests. */
+/* Ends the invitation, so that its code no longer works. `why` is kept, so that later requests about the invitation can report why
+   it ended. */
 static void end(struct engine *engine, const char *why) {
     struct invitation *invitation = invitation_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
@@ -232,7 +233,8 @@ static enum err show(struct engine *engine, struct client *client, const struct 
     return OK;
 }
 
-/* The address in the code: the one given as an option, or else the advertised address. */
+/* Sets the address that the invitation code will contain: `given`, from a command line option, or else this node's advertised
+   address. */
 static enum err address_read(struct engine *engine, struct bytes given, struct invitation_code *out) {
     char text[ENDPOINT_BYTES_MAX];
     if (given.size == 0) given = bytes_of_text(engine->settings.advertise);

@@ -6,13 +6,13 @@
 
 struct engine;
 
-/* writes this agency's card, with these PREKEY entries if they are newer */
+/* Writes this agency's card file. The PREKEY entries in `prekeys` go into the card if they are newer than those in it. */
 void own_card_write(struct engine *engine, struct bytes prekeys);
 /* updates the card after a start, since the chain may have grown while the node was stopped */
 void own_card_complete(struct engine *engine);
 /* Appends the newest stored PREKEY entry of a node's log; false: there is none. */
 bool own_prekey_find(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
-void own_chain_look(struct engine *engine); /* checks whether the mesh brought a longer chain */
+void own_chain_look(struct engine *engine); /* checks whether a longer version of this agency's chain has arrived from the mesh */
 void own_prekey_seen(struct engine *engine, struct bytes entry);
 enum err own_chain_take(struct engine *engine, struct bytes chain, struct bytes prekeys) MUST_USE;
 /* Renews certificates that are due. False: a renewal still waits until partners have had time to report the current state of the

@@ -9,7 +9,7 @@
 #include <sodium.h>
 #include <string.h>
 
-/* True if the partner's node has a key, and this node has no key or a different one. */
+/* True if the partner's node has a pre-shared key for this agency, and this node has no such key or a different one. */
 static bool differs(const struct engine *engine, const struct preshared_told *told) {
     const uint8_t *key = preshared_with(engine, told->agency_id);
     return !sodium_is_zero(told->proof, sizeof told->proof) && !(key && preshared_same(engine, told, key));

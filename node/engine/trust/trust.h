@@ -6,7 +6,8 @@
 
 struct engine;
 
-/* The kinds of addresses (node/net/address_kind.h) at which the owner of this key may be dialled though they are not public. */
+/* Returns the kinds of non-public addresses (node/net/address_kind.h) that this node may dial to reach the node with this CURVE
+   key. */
 unsigned trust_address_kinds(const struct engine *engine, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 size_t trust_load_all(struct engine *engine); /* returns the number of pinned agencies */
 /* Call when the card with this name was written, replaced or removed. ERR_CHAIN: the card contradicts the agency's known chain. */

@@ -68,7 +68,8 @@ static void limit_heard(struct engine *engine, const struct access_line *line) {
     card_file_free(&file);
 }
 
-/* Tells this agency's other nodes that a partner was pinned here with a label limit, or that a person here has lifted it. */
+/* Tells this agency's other nodes that the policy pinned a partner here with a limit on the labels that it may receive, or that a
+   person here has lifted that limit. */
 static void limit_note(struct engine *engine, const struct name_of_agency *name) {
     struct trust_origin origin;
     if (limit_read(engine, name->agency_id).by_policy == name->by_policy) return;
@@ -100,7 +101,7 @@ static enum err card_write_here(const struct engine *engine, const struct pin *p
     return err;
 }
 
-/* Applies another node's change to DIR/trust. */
+/* Applies a sibling node's pinning or unpinning of a partner here: writes the partner's card to DIR/trust, or removes it. */
 static void pin_apply(struct engine *engine, const struct pin *pin) {
     char name[TRUST_NAME_BYTES_MAX + 1];
     const bool here = name_of(engine, pin->agency_id) != NULL;
@@ -149,7 +150,8 @@ void trust_changed(struct engine *engine, const char *name) {
     store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
     if (pinned) logs_load_known(engine, name ? id : NULL);
     if (name && pinned) grants_pinned(engine, id);
-    grants_of(engine)->heirs = true; /* check the successors of lost nodes again: one may have been confirmed just now */
+    /* check again which nodes succeed lost nodes, since this change of pins may have confirmed a successor */
+    grants_of(engine)->heirs = true;
     outbox_again(engine);
     statement_again(engine);
     group_history_again(engine, NULL);
@@ -182,7 +184,8 @@ void pins_look(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct pin own = {0}, pin;
     if (!batch) return;
-    /* A row for this agency itself, which is never really pinned, records that DIR/trust has been scanned before. */
+    /* The table of pins gets a row for this agency itself, although an agency never pins itself. That row only marks that the
+       folder of pinned cards, DIR/trust, has been scanned before. */
     memcpy(own.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     bool first = topic_find(engine, &topic_pins, &own, &pin) == SIZE_MAX, noted = first;
     if (first) (void)!pin_keep(engine, batch, SIZE_MAX, &own);
@@ -194,7 +197,8 @@ void pins_look(struct engine *engine) {
         (void)!pin_keep(engine, batch, i, &pin);
     }
     access_do(engine, ACCESS_LIMIT, limit_heard);
-    /* Send label limits before pins, so that no other node has a pin without its limit. */
+    /* A partner that no person has accepted may receive only limited labels. Send these limits to the sibling nodes before the
+       pins, so that no sibling has a pin without its limit. */
     for (size_t i = 0; i < engine->name_count; i++) limit_note(engine, &engine->names[i]);
     for (size_t i = 0; i < engine->name_count; i++) noted = pinned_note(engine, batch, &engine->names[i], first) || noted;
     for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define SHOWN_BYTES 32
-#define RECORD_MAX  8192 /* size of the largest struct of any table */
+#define RECORD_MAX  8192 /* size of the largest struct into which any table of fields (schema) decodes a record */
 
 /* --- lines --- */
 
@@ -83,7 +83,7 @@ static bool value_skip(struct pack_reader *reader, unsigned depth) {
     return !pack_failed(reader);
 }
 
-/* The size of a field in a fixed layout; SIZE_MAX if it reaches past the text. */
+/* Returns the size of a field of a record with a fixed binary layout; SIZE_MAX if the field reaches past the end of `text`. */
 static size_t layout_size(const struct schema_field *field, struct bytes text) {
     size_t size = field->width;
     if (field->kind == SCHEMA_FIXED) return size + field->size;
@@ -136,7 +136,8 @@ static void value_put(struct buf *out, const struct schema_field *field, const u
 
 /* --- fields --- */
 
-/* Reads the field through a table with only this field, so that it is decoded exactly as the real decoder does. */
+/* Describes one field of a record. The field is decoded with a temporary schema that has only this field, so that the result is
+   exactly that of the real decoder. */
 static bool field_explain(struct explain *explain, const struct schema *schema, const struct schema_field *field,
                           struct bytes text) {
     _Alignas(max_align_t) static uint8_t record[RECORD_MAX];

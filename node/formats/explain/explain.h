@@ -11,7 +11,7 @@
 struct explain {
     struct buf *out;               /* receives lines of offset, name and value */
     const uint8_t *start;          /* start of the file: offsets count from here */
-    char path[EXPLAIN_NAME_BYTES]; /* path of the current record: "card.chain[0]" */
+    char path[EXPLAIN_NAME_BYTES]; /* position of the current record within the records that enclose it, such as "card.chain[0]" */
     bool wrong;                    /* an invalid field was found; `problem` names it and the reason */
     char problem[512];
 };
@@ -23,10 +23,12 @@ bool explain_record(struct explain *explain, const char *name, const struct sche
    terminal. */
 void explain_line(struct explain *explain, const uint8_t *at, const char *name, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Records a problem, unless one was recorded before. Returns false. */
+/* Records why the data being decoded is invalid at the field `name`, unless an earlier problem was recorded. Always returns false,
+   so that the caller can return the result. */
 bool explain_wrong(struct explain *explain, const uint8_t *at, const char *name, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* Appends `name` to the path of the following fields. Returns the previous length, for explain_leave. */
+/* Enters a nested record of the file being described: appends `name` to the path that is printed with each following field. Returns
+   the path's previous length, which explain_leave restores. */
 size_t explain_enter(struct explain *explain, const char *name);
 void explain_leave(struct explain *explain, size_t length);
 /* Appends the first bytes in hexadecimal, and the total size. */

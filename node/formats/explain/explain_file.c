@@ -62,7 +62,7 @@ static bool endpoints(struct explain *explain, unsigned count, struct bytes *tex
     return true;
 }
 
-/* Describes one record with its signatures, or a draft without them. */
+/* Describes one record of an agency's chain with its signatures, or an unsigned draft of such a record. */
 static bool record(struct explain *explain, const char *name, struct bytes text, bool is_signed) {
     static const struct schema *const kinds[] = {&explain_root, &explain_root, &explain_node, &explain_revoke};
     const uint8_t *start = text.data;
@@ -199,7 +199,7 @@ static bool item(struct explain *explain, struct bytes file) {
     return true;
 }
 
-/* Statements, by the type of their item. */
+/* For each type of statement, the table that describes its fields. */
 static const struct {
     const char *type;
     const struct schema *(*schema)(void);

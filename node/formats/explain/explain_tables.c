@@ -3,7 +3,8 @@
 #include "gossip/records/entry.h"
 #include "gossip/records/wire.h"
 
-/* Each field is decoded on its own, so all fields share one struct member. */
+/* Defines a table of fields that is used only to describe a file. Each field is decoded and printed on its own, so all fields can
+   be decoded into the same struct member. */
 #define LAYOUT(title, ...)                                                                                                         \
     {                                                                                                                              \
         title, SCHEMA_LAYOUT, 8192, 0, NULL, (const struct schema_field[]){__VA_ARGS__},                                           \

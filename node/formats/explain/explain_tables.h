@@ -5,7 +5,8 @@
 
 #include "gossip/codec/schema.h"
 
-/* The header common to all entries, and the body of an entry of this type; null: a body without fields. */
+/* Field tables for log entries. explain_entry_head describes the header common to all entries. explain_entry_body returns the table
+   for the body of an entry of this type; null if the body has no fields. */
 extern const struct schema explain_entry_head;
 const struct schema *explain_entry_body(unsigned type);
 extern const struct schema explain_card_head, explain_request_head, explain_offer, explain_record_head, explain_root, explain_node,

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-#define STEPS 200000 /* work budget: about 3 ms for one object */
+#define STEPS 200000 /* most steps for evaluating a STIX pattern against one object: about 3 ms */
 
 struct filter_pattern {
     struct pattern_plan plan;

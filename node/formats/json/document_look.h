@@ -4,14 +4,16 @@
 
 #include "crypto/bytes.h"
 
-/* `heading` and `cell` get text that is safe for a terminal, and must not change its width. */
+/* Callbacks that customise how a document is printed. `heading` and `cell` get text that is safe for a terminal, and must not
+   change its displayed width. */
 struct document_look {
     void (*name)(struct buf *out, struct bytes key);
     void (*heading)(struct buf *out, const char *text);
     void (*cell)(struct buf *out, const char *text);
 };
 
-/* With a null `look` this is document_text. ERR_FORMAT. */
+/* Prints a document as text, using the callbacks in `look`; with a null `look` it equals document_text. ERR_FORMAT: the document is
+   malformed. */
 enum err document_text_as(struct buf *out, struct bytes document, const struct document_look *look) MUST_USE;
 
 #endif

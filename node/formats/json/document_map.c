@@ -21,7 +21,8 @@ static void value_write(struct buf *out, const struct document_key *key) {
         pack_write_array(out, (uint32_t)key->number);
         buf_put(out, key->text);
         return;
-    case DOCUMENT_FAILED: out->failed = out->memory_failed = true; return; /* memory ran out while the rows were written */
+    /* memory ran out while the rows of this key's array were written, so mark the whole output as failed */
+    case DOCUMENT_FAILED: out->failed = out->memory_failed = true; return;
     case DOCUMENT_HEX: hex_write(out, key->text); return;
     default:
         if (key->number == 0 && key->kind == DOCUMENT_TIME) {

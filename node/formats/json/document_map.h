@@ -28,19 +28,20 @@ struct document_key {
         DOCUMENT_LEFT_OUT,
         DOCUMENT_FAILED
     } kind;
-    uint64_t number; /* a number, or the length of an array */
+    uint64_t number; /* the key's value if it is a number; the number of elements if it is an array */
     struct bytes text;
 };
 
-/* `keys` ends with a key that has no name. document_map_write writes a whole map; the function after it adds keys to a map whose
-   header is already written. */
+/* document_map_write writes `keys` and their values as a whole map; document_keys_write adds them to a map whose header is already
+   written. The array `keys` ends with a key that has no name. */
 void document_map_write(struct buf *out, const struct document_key *keys);
 void document_keys_write(struct buf *out, const struct document_key *keys);
 #define document_map(out, ...)  document_map_write(out, (const struct document_key[]){__VA_ARGS__, {0}})
 #define document_keys(out, ...) document_keys_write(out, (const struct document_key[]){__VA_ARGS__, {0}})
 #define document_row(rows, ...) ((rows)->count++, document_map(&(rows)->values, __VA_ARGS__))
 
-/* Write these keys into an open JSON object, or (json_out_map) as a whole object. Rows are not supported. */
+/* Writes these keys into an open JSON object; json_out_map writes them as a whole object. Values of type struct document_rows are
+   not supported. */
 void json_out_keys_write(struct json_out *json, const struct document_key *keys);
 #define json_out_keys(json, ...) json_out_keys_write(json, (const struct document_key[]){__VA_ARGS__, {0}})
 #define json_out_map(json, ...)  (json_out_object(json), json_out_keys(json, __VA_ARGS__), json_out_object_end(json))

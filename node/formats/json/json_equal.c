@@ -4,11 +4,12 @@
 
 #include <sodium.h>
 
-/* Computes a digest of a value. The digests of members and list entries are added, so their order does not matter. */
+/* The state of computing a digest of a JSON value. The digests of members and list entries are added up, so their order does not
+   matter. */
 struct reader {
     uint8_t key[crypto_shorthash_KEYBYTES]; /* hash key, random for each comparison so that no collision can be prepared */
     uint64_t sums[JSON_DEPTH_MAX + 2];
-    uint64_t names[JSON_DEPTH_MAX + 2]; /* hash of the current member's name, for each level */
+    uint64_t names[JSON_DEPTH_MAX + 2]; /* for each nesting level, the hash of the name of the JSON member being read */
     size_t depth;
 };
 

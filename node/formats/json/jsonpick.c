@@ -6,23 +6,26 @@
 #include <string.h>
 
 struct pick {
-    /* What to look for. */
-    const char *wanted; /* the string to compare the member with; may be null */
-    uint8_t *room;      /* buffer that receives the member's string; may be null */
+    /* The next fields say what to do with the JSON member that is searched for: compare it with a string, or copy its string. */
+    const char *wanted; /* the string that the wanted JSON member's value is compared with; null: no comparison is made */
+    uint8_t *room;      /* buffer that receives the string value of the JSON member that is searched for; may be null */
     size_t room_bytes;
-    /* The current position in the text. */
-    const char *rest; /* the keys of the path that are still to be found; null: all were found */
-    size_t depth;     /* number of open objects and lists */
-    size_t entered;   /* number of open objects and lists that lie on the path */
-    bool next;        /* the next value lies on the path */
-    bool in_list;     /* the member at the path is a list, which is open */
-    bool left;        /* the walk has left the object that could hold the member; keys are unique, so it cannot come later */
-    /* The result. */
+    /* The next fields track the parser's position in the JSON text, relative to the path of the wanted member. */
+    /* the rest of the path to the wanted JSON member: the keys that the parser has not reached yet; null: it has reached all */
+    const char *rest;
+    size_t depth;   /* number of open objects and lists */
+    size_t entered; /* number of the currently open JSON objects and lists that lie on the path to the wanted member */
+    bool next;      /* the next JSON value that the parser reports is on the path to the wanted member */
+    bool in_list;   /* the JSON member that is searched for is a list, and the parser is now inside that list */
+    /* the parser has left the JSON object that could hold the wanted member; keys are unique, so the member cannot come later */
+    bool left;
+    /* The result: whether the member exists, whether its value is `true`, and whether it is or contains the wanted string. */
     bool exists, is_true, has;
-    size_t size; /* size of the string that was copied into `room` */
+    size_t size; /* size of the JSON member's string value, as copied into the caller's buffer `room` */
 };
 
-/* Called once for each value. True: it is the member at the path. */
+/* Called at the start of each JSON value. Returns true if the value is that of the wanted member, the one at the path that is
+   searched for. */
 static bool value_begin(struct pick *pick) {
     const bool member = pick->next && !pick->rest;
     pick->left |= pick->next;

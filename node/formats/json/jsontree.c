@@ -54,7 +54,8 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
 enum err jsontree_init(struct jsontree *tree) {
     static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
     *tree = (struct jsontree){.walk = jsonwalk_new(&events)};
-    if (tree->walk != NULL) node_add(tree, JSONTREE_NULL, bytes_of(NULL, 0)); /* node 0 means "none" */
+    /* add a dummy as the first node, because the index 0 means "no node" */
+    if (tree->walk != NULL) node_add(tree, JSONTREE_NULL, bytes_of(NULL, 0));
     return tree->walk != NULL && !tree->failed ? OK : ERR_MEMORY;
 }
 

@@ -20,7 +20,7 @@ struct jsontree_node {
     enum jsontree_kind kind;
     uint32_t next;     /* the next value in the same array or object */
     uint32_t child;    /* the first value inside an array or object */
-    struct bytes key;  /* its name, if it is a member of an object */
+    struct bytes key;  /* this JSON value's name, if it is a member of an object */
     struct bytes text; /* the decoded text of a string, or a number as it was written */
 };
 
@@ -29,7 +29,9 @@ struct jsontree {
     size_t count, capacity;
     struct arena arena;
     struct jsonwalk *walk;
-    uint32_t last[JSON_DEPTH_MAX + 2], open[JSON_DEPTH_MAX + 2]; /* parser state for each nesting level */
+    /* for each nesting level while parsing: the index of the last value added (`last`), and of the array or object that is open
+       (`open`) */
+    uint32_t last[JSON_DEPTH_MAX + 2], open[JSON_DEPTH_MAX + 2];
     size_t depth;
     struct bytes key;
     bool failed;
@@ -39,8 +41,8 @@ enum err jsontree_init(struct jsontree *tree) MUST_USE; /* fails only with ERR_M
 void jsontree_free(struct jsontree *tree);
 void jsontree_clear(struct jsontree *tree); /* forgets all values, and keeps the memory */
 
-/* Adds a value and copies its strings. Returns the errors of jsonwalk_run, and ERR_LIMIT beyond 2^32 nodes; the partly read value
-   is then removed. */
+/* Parses the JSON text and adds its value to the tree, copying its strings. Returns the errors of jsonwalk_run, and ERR_LIMIT
+   beyond 2^32 nodes; the partly read value is then removed. */
 enum err jsontree_add(struct jsontree *tree, struct bytes text, uint32_t *root, struct jsonwalk_fault *fault) MUST_USE;
 
 static inline const struct jsontree_node *jsontree_at(const struct jsontree *tree, uint32_t node) { return &tree->nodes[node]; }

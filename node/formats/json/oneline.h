@@ -5,7 +5,8 @@
 
 #include "crypto/bytes.h"
 
-/* Replaces control bytes from `start` on with spaces. Most texts have none, so eight bytes are checked at a time. */
+/* Puts the JSON in `out` on one line, by replacing the control bytes from offset `start` on with spaces. Most texts have none, so
+   eight bytes are checked at a time. */
 void oneline(struct buf *out, size_t start);
 
 #endif

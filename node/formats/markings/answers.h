@@ -11,7 +11,8 @@
 #define ANSWERS_HARMLESS       "none" /* the meaning of a marking that restricts nothing */
 
 struct answer {
-    struct bytes source;  /* the objects' creator: an identity's id, a MISP organisation, a file or a token; empty: any */
+    /* whose objects this definition applies to: an identity's id, a MISP organisation, a file or a token; empty: anybody's */
+    struct bytes source;
     struct bytes name;    /* the marking's name, or its definition's id */
     struct bytes meaning; /* what the operator says the marking means: "TLP:AMBER", "PAP:RED", "EU:R-UE/EU-R", "none" */
     struct marks marks;   /* `meaning` in parsed form; its texts are valid as long as the struct answers */

@@ -60,7 +60,7 @@ enum err answers_file_read(struct answers *out, struct bytes yaml, char message[
     return err == ERR_LIMIT ? ERR_SYNTAX : err;
 }
 
-/* The value is written as a JSON string, which YAML reads in the same way. */
+/* Appends one line, `key: value`, for markings.yaml. The value is written as a JSON string, which YAML reads in the same way. */
 static void line_put(struct buf *out, const char *key, struct bytes value) {
     struct json_out json = json_out_of(out);
     buf_put_text(out, key);

@@ -99,7 +99,8 @@ void conditions_each(const struct marks *marks, conditions_visit *visit, void *c
     buf_free(&telling.text);
 }
 
-/* Semicolons separate conditions, so a condition's text must not contain one. */
+/* Appends one condition of use, as name and text, to a line of conditions. Semicolons separate the conditions, so a semicolon in
+   the text becomes a comma. */
 static void line_add(void *context, const char *name, struct bytes text) {
     struct buf *out = context;
     buf_put_format(out, "%s%s ", out->size > 0 ? "; " : "", name);
@@ -192,7 +193,7 @@ void conditions_json(struct json_out *json, const struct marks *marks) {
     text_json(json, "unknown_marking", marks->unknown);
 }
 
-/* Writes the form that stixmarks.c reads. */
+/* Writes the conditions of use as the JSON object of Comity's STIX extension, in the form that stixmarks.c reads. */
 void conditions_extension(struct json_out *json, const struct marks *marks) {
     json_out_object(json);
     text_json(json, "extension_type", bytes_of_text("property-extension"));

@@ -23,8 +23,8 @@ void conditions_line(struct buf *out, const struct marks *marks);
 bool conditions_read(struct marks *marks, struct bytes name, struct bytes text) MUST_USE;
 bool conditions_line_read(struct marks *marks, struct bytes line) MUST_USE;
 
-/* Writes one condition as a MISP machine tag: comity:purpose="investigation". MISP allows 255 bytes, so a longer text is
-   truncated. */
+/* conditions_tag writes one condition of use as a MISP machine tag: comity:purpose="investigation". MISP allows 255 bytes for a
+   tag, so the condition's text is truncated to this size. */
 #define CONDITIONS_TAG_TEXT_BYTES 200
 void conditions_tag(struct buf *out, const char *name, struct bytes text);
 bool conditions_tag_is(struct bytes tag);

@@ -57,7 +57,8 @@ static bool says_anything(const struct marks *marks) {
            marks->personal || marks->police;
 }
 
-/* Appends the extension's object; false if the marks have nothing that belongs in it. */
+/* Appends the JSON object of Comity's STIX extension for these marks; false if the marks have no conditions of use that belong in
+   it. */
 static bool extension_write(struct buf *out, struct bytes encoded) {
     struct marks *marks = malloc(sizeof *marks); /* on the heap, because the struct is large */
     struct json_out json = json_out_of(out);
@@ -72,7 +73,8 @@ void conditions_put(struct buf *out, size_t start, struct bytes encoded) {
     static const char name[] = "\"" STIXMARKS_EXTENSION "\":";
     if (encoded.size == 0 || out->failed || out->size < start + 2 || out->data[out->size - 1] != '}') return;
     struct bytes text = bytes_of(out->data + start, out->size - start);
-    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return; /* the author's text already has the extension */
+    /* add nothing if the author's JSON text already has Comity's extension with the conditions of use */
+    if (jsonpick_exists(text, "extensions." STIXMARKS_EXTENSION)) return;
     struct buf extension = {0}, rest = {0};
     if (!extension_write(&extension, encoded)) {
         out->failed |= extension.failed;

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Parses the conditions that conditions_each writes. */
+/* This file parses conditions of use from the text form that conditions_each writes. ends_with: true if `text` ends with `end`. */
 
 static bool ends_with(struct bytes text, const char *end) {
     const size_t size = strlen(end);
@@ -19,7 +19,8 @@ static size_t find(struct bytes text, const char *part) {
     return text.size;
 }
 
-/* Returns the text up to `separator`, and consumes both. */
+/* Returns the part of *text before the first `separator` (all of it if there is none), and advances *text past that part and the
+   separator. */
 static struct bytes take(struct bytes *text, const char *separator) {
     const size_t at = find(*text, separator), behind = at == text->size ? at : at + strlen(separator);
     const struct bytes part = bytes_of(text->data, at);
@@ -33,7 +34,7 @@ static bool names_read(struct marks_names *names, struct bytes text) {
     return true;
 }
 
-/* Parses "H1, H3: not to be named in court". */
+/* Parses handling codes and an optional free text into `marks`, from a text such as "H1, H3: not to be named in court". */
 static bool handling_read(struct marks *marks, struct bytes text) {
     struct bytes codes = take(&text, ": ");
     while (codes.size > 0) {
@@ -45,7 +46,8 @@ static bool handling_read(struct marks *marks, struct bytes text) {
     return marks->handling != 0;
 }
 
-/* Parses "FR:SECRET (NOFORN, ORCON), releasable to FR, DE". */
+/* Parses a national classification into `marks`: its authority, level, caveats and permitted recipients, from a text such as
+   "FR:SECRET (NOFORN, ORCON), releasable to FR, DE". */
 static bool level_read(struct marks *marks, struct bytes text) {
     if (marks->level_count == MARKS_LEVELS_MAX) return false;
     struct marks_level level = {0};
@@ -73,7 +75,8 @@ static bool data_read(struct marks *marks, struct bytes text) {
     return true;
 }
 
-/* Parses "B2 (admiralty)". A single part grades the source, unless it is a digit in a scheme that grades sources by letters. */
+/* Parses a grading such as "B2 (admiralty)", where B grades the source and 2 the information. A code with only one part grades the
+   source, except that a lone digit in the admiralty scheme grades the information. */
 static bool grading_read(struct marks *marks, struct bytes text) {
     struct bytes code = take(&text, " (");
     if (marks->grade_count == MARKS_GRADES_MAX || code.size == 0 || !ends_with(text, ")")) return false;

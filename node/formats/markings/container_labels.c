@@ -8,7 +8,7 @@ struct holder {
     uint64_t key;
     size_t first, count; /* the range of this container's references in `refs` */
     enum tlp tlp;
-    uint32_t label; /* index of its label in `labels`, from 1; 0: none */
+    uint32_t label; /* index of this container's markings in `labels`, counted from 1; 0: it has none */
     bool own;
 };
 
@@ -32,7 +32,7 @@ void container_labels_free(struct container_labels *holders) {
 }
 
 uint64_t container_labels_key(struct bytes id) {
-    uint64_t key = 0xcbf29ce484222325ull; /* FNV-1a, then mixed */
+    uint64_t key = 0xcbf29ce484222325ull; /* hash the id with FNV-1a, then mix the bits of the result */
     for (size_t i = 0; i < id.size; i++) key = (key ^ id.data[i]) * 0x100000001b3ull;
     key = (key ^ (key >> 32)) * 0xd6e8feb86659fd93ull;
     key ^= key >> 32;
@@ -51,7 +51,8 @@ static void *grown(void *array, size_t size, size_t count, size_t more, size_t *
 
 /* --- labels --- */
 
-/* Returns the index of these marks; 0 if they are empty, or if there is no room (`full` is set then). */
+/* Finds or adds these marks in the table of distinct markings, and sets *out to their index, counted from 1. *out is 0 if the marks
+   are empty, or if the table has no room (`full` is set then). */
 static enum err label_number(struct container_labels *holders, struct bytes marks, struct bytes unsure, struct bytes unsure_id,
                              uint32_t *out) {
     *out = 0;
@@ -121,7 +122,7 @@ enum err container_labels_add(struct container_labels *holders, struct bytes id,
     return OK;
 }
 
-/* The key's slot, or the free slot where it belongs. */
+/* Returns the hash table's slot that holds this key, or else the free slot where the key belongs. */
 static struct held *held_at(const struct container_labels *holders, uint64_t key) {
     size_t at = key & (holders->held_size - 1);
     while (holders->held[at].key != 0 && holders->held[at].key != key) at = (at + 1) & (holders->held_size - 1);

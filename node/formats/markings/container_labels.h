@@ -27,21 +27,24 @@ struct container_labels_marks;
 /* The containers of one input and their labels. Zero-initialise it; release it with container_labels_free. */
 struct container_labels {
     struct holder *list;
-    uint64_t *refs;    /* the referenced ids, as container_labels_key values */
+    /* the ids of the objects that the input's containers, such as reports, refer to; each id is hashed by container_labels_key */
+    uint64_t *refs;
     struct held *held; /* hash table of the contained objects' inherited labels, with 2^n slots; built by container_labels_settle */
     struct container_labels_marks *labels;
     size_t count, capacity, ref_count, ref_capacity, held_size, label_count, label_capacity;
     struct arena texts;
-    bool full; /* a limit was exceeded: inherited labels are unknown */
+    /* the input's containers, such as reports, exceeded a limit of this table, so the labels that objects inherit from them are
+       unknown */
+    bool full;
 };
 
 void container_labels_free(struct container_labels *holders);
 
-/* The hash that represents an id in this module. */
+/* Returns the hash under which this module stores and looks up a STIX id. */
 uint64_t container_labels_key(struct bytes id);
 
-/* Adds a container and the hashes of the ids that it refers to. `own`: it has its own label; otherwise it passes on the one that it
-   inherits. ERR_MEMORY. */
+/* Adds a container, such as a report, with the hashes of the ids that it refers to. `own`: the container has a label of its own;
+   otherwise it passes on the label that it inherits. Can return ERR_MEMORY. */
 enum err container_labels_add(struct container_labels *holders, struct bytes id, const uint64_t *refs, size_t ref_count,
                               const struct container_label *label, bool own) MUST_USE;
 

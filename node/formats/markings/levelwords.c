@@ -90,7 +90,8 @@ static const char *const shared_names[] = {
     "cui",
 };
 
-/* Organisations' internal levels. They count only in prose; as tags they are free text. */
+/* Phrases for organisations' internal classification levels. They are recognised as levels only inside a longer text; a tag that
+   consists of such a phrase is treated as free text. */
 static const char *const house_names[] = {"internal use", "internal only", "company internal"};
 
 #define COUNT(list) (sizeof(list) / sizeof *(list))

@@ -9,8 +9,8 @@
    (node/formats/text/fold.h). */
 enum scheme_said levelwords_read(const char *folded, struct marks *marks) MUST_USE;
 
-/* Finds a level's name inside a longer text, given both as written and folded. Words that have another meaning in plain English
-   count only in capitals. */
+/* Finds the name of a classification level, such as "NATO RESTRICTED", inside a longer text. `text` is the text as written,
+   `folded` the same text normalised by fold(). A name that is also an ordinary English word is recognised only in capitals. */
 enum scheme_said levelwords_within(struct bytes text, const char *folded, struct marks *marks) MUST_USE;
 
 #endif

@@ -30,9 +30,9 @@
             HEAD(uuid, TLP_10_CREATED) "\"definition_type\":\"tlp\",\"name\":\"" shown "\",\"definition\":{\"tlp\":\"" word "\"}}" \
     }
 
-/* PAP labels are written as statement markings, which every STIX tool and every version of this program can read. The UUID is
-   version 5 of the name under GENERATE_SPACE (node/formats/table/generate.h). The definition itself is not secret, so it can be
-   published again. */
+/* Creation time of Comity's PAP marking definitions. They are STIX statement markings, which every STIX tool and every version of
+   this program can read. A definition's id is a version 5 UUID of its name, in the namespace GENERATE_SPACE
+   (node/formats/table/generate.h). The definition itself is TLP:CLEAR, so it can be published again. */
 #define PAP_CREATED "2022-10-01T00:00:00.000Z"
 #define PAP(label, uuid, shown)                                                                                                    \
     {                                                                                                                              \
@@ -50,7 +50,8 @@
                                 "{\"extension_type\":\"property-extension\",\"pap\":\"" word "\"}}}"                               \
     }
 
-/* STIX 2.1, 7.3: an extension's definition names its creator, and its schema may be a description in words. */
+/* Creation time of Comity's own STIX extension definitions and of the identity that they name as creator. STIX 2.1, 7.3 requires a
+   creator, and allows an extension's schema to be a description in words. */
 #define OWN_CREATED "2026-01-01T00:00:00.000Z"
 #define CREATOR     "identity--c0a1b7d4-3e5f-4a69-8b2c-7d914e6f0a35"
 #define OWN(type, id, name, members)                                                                                               \
@@ -113,7 +114,8 @@ static const struct {
 static const char *const statements[] = {"fa42a846-8d90-4e51-bc29-71d5b4802168", "e8afcdc4-be08-5e57-a3b6-c24d2396d3de",
                                          "17d82bb2-eeeb-4898-bda5-3ddbcd2b799d"};
 
-/* Ids are compared without regard to case, as those of TLP are (gossip/records/label.h). */
+/* Compares `size` bytes of a marking's id with the lower-case text `known`, ignoring case, as is done for the ids of TLP markings
+   (gossip/records/label.h). */
 static bool same(const uint8_t *id, const char *known, size_t size) {
     for (size_t i = 0; i < size; i++)
         if ((id[i] >= 'A' && id[i] <= 'Z' ? id[i] | 0x20 : id[i]) != (uint8_t)known[i]) return false;

@@ -11,26 +11,28 @@
 
 struct markdef {
     const char *id, *name, *created;
-    enum tlp tlp; /* a marking has either `tlp` or `pap` */
+    enum tlp tlp; /* the definition's TLP label; a marking has either this or a PAP label (`pap`) */
     enum pap pap;
     const char *text; /* the object as minified JSON */
 };
 
-/* TLP 2.0 from least to most strict; in that order also PAP as statements, TLP 1.0, and PAP as OASIS publishes it; then the
-   extensions and their creator. New ones go at the end: TAXII derives the date on which each was added from its index. */
+/* The built-in definitions, in this order: TLP 2.0, PAP as statement markings, TLP 1.0, and PAP as OASIS publishes it, each from
+   least to most strict; then Comity's extensions and the identity that created them. Add new definitions at the end: TAXII derives
+   the date on which each was added from its index. */
 extern const struct markdef markdefs[MARKDEFS_COUNT];
 
 /* The index of the definition with this id, ignoring case; MARKDEFS_COUNT if there is none. */
 size_t markdefs_find(struct bytes id);
 
-/* The index of the definition for a label. `old`: for a STIX 2.0 object, which uses TLP 1.0 if that has the label, and
-   whose references must be UUIDs of version 4. MARKDEFS_COUNT for no label. */
+/* Returns the index in `markdefs` of a label's marking definition; MARKDEFS_COUNT for no label. `old`: choose the definition for a
+   STIX 2.0 object, which uses TLP 1.0 if that has the label, and may refer only to UUIDs of version 4. */
 size_t markdefs_of_tlp(enum tlp tlp, bool old);
 size_t markdefs_of_pap(enum pap pap, bool old);
 
-/* Sets of definitions are numbers with bit n for markdefs[n]. Returns this program's extensions whose ids occur in a text. */
+/* Returns which of Comity's own STIX extension definitions have their id in the text, as a bit set: bit n stands for
+   markdefs[n]. */
 unsigned markdefs_extensions_in(struct bytes text);
-/* Returns the set with all definitions added that its members refer to. */
+/* Takes a bit set of definitions (bit n: markdefs[n]), and returns it extended by all definitions to which they refer. */
 unsigned markdefs_complete(unsigned set);
 
 /* Returns the PAP label that a marking-definition's id stands for, if it is in `markdefs` or in the extension that OASIS published

@@ -20,7 +20,8 @@ static struct marks_grade *admiralty(struct marks *marks) {
     return &marks->grades[marks->grade_count++];
 }
 
-/* MISP's taxonomy uses lower case; the grading scheme itself uses capitals. */
+/* Sets the Admiralty grade of the source, or else of the information; false if `value` is not one of the characters in `valid`.
+   MISP's taxonomy writes grades in lower case, and they are stored in capitals. */
 static bool grade_set(struct marks *marks, struct bytes value, const char *valid, bool source) {
     static const char letters[] = "ABCDEF123456";
     const char *found = value.size == 1 ? strchr(valid, value.data[0]) : NULL;

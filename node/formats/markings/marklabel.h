@@ -5,7 +5,8 @@
 
 #include "node/formats/markings/scheme.h"
 
-/* Adds the label's meaning to `marks` and `tlp`. Returns whether it was understood, unknown or free text, as scheme_tag does. */
+/* Adds the meaning of one entry of a STIX object's `labels` to `marks` and `tlp`. Returns whether the entry was an understood
+   classification, an unknown one, or free text. */
 enum scheme_said marklabel_read(struct bytes label, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 #endif

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/markings/markrefs.h"
 
 #include "gossip/codec/pack.h"
@@ -8,8 +8,8 @@
 #define KEY        "\"object_marking_refs\""
 #define REFS_FIRST KEY ":["
 
-/* Reads the PAP label from encoded markings. They are a map with ascending keys, of which PAP has the lowest
-   (gossip/records/marks.h). */
+/* Reads the PAP label from an item's encoded marks. The marks are a map with ascending keys, and PAP has the lowest key, so it
+   comes first (gossip/records/marks.h). */
 static enum pap pap_of_marks(struct bytes marks) {
     struct pack_reader reader = pack_reader_of(marks);
     if (marks.size == 0 || pack_read_map(&reader) == 0 || pack_read_uint(&reader) != 1) return PAP_NONE;
@@ -37,12 +37,13 @@ void markrefs_member(struct buf *out, struct markrefs_label label, bool old) {
 
 static bool id_at(const uint8_t *at, size_t definition) { return memcmp(at, markdefs[definition].id, MARKDEFS_ID_BYTES) == 0; }
 
-/* The size of the list for this label: ["ID"] or ["ID","ID"]. */
+/* The size in bytes of the object_marking_refs list for this label: ["ID"] for TLP alone, ["ID","ID"] for TLP and PAP. */
 static size_t list_bytes(struct markrefs_label label) {
     return 2 + MARKDEFS_ID_BYTES + (label.pap != PAP_NONE ? 3 + MARKDEFS_ID_BYTES : 0) + 2;
 }
 
-/* True if exactly the list for this label begins at `at`. */
+/* True if the text at offset `at` is an object_marking_refs list with exactly this label's ids: the TLP id, then the PAP id if
+   there is one. */
 static bool list_says(struct bytes text, size_t at, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     size_t tlp = markdefs_of_tlp(label.tlp, false), pap = markdefs_of_pap(label.pap, old);
     const uint8_t *list = text.data + at;
@@ -59,8 +60,9 @@ static bool list_says(struct bytes text, size_t at, struct markrefs_label label,
     return memcmp(list, "\"]", 2) == 0;
 }
 
-/* True if the text ends with this label's object_marking_refs, as texts that were labelled here do. A JSON string cannot contain an
-   unescaped quote, so a match is the object's own key. False for a PAP label, whose id depends on the object's STIX version. */
+/* Fast check of an object's JSON text: true if its last member is object_marking_refs with this label's id, as in texts that Comity
+   labelled. A JSON string cannot contain an unescaped quote, so a match is the object's own key. False for a PAP label, whose id
+   depends on the object's STIX version. */
 static bool ends_labelled(struct bytes text, struct markrefs_label label, struct markrefs_seen *seen) {
     static const char key[] = "," KEY ":";
     size_t tail = list_bytes(label) + 1;
@@ -84,7 +86,7 @@ static int hex_digit(uint8_t c) {
     return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
 }
 
-/* True if a JSON string's content is this word, however it is escaped. */
+/* True if the content of a JSON string equals `word` once its escapes are decoded. */
 static bool says(struct bytes text, const char *word) {
     size_t at = 0;
     for (; *word; word++) {
@@ -99,7 +101,8 @@ static bool says(struct bytes text, const char *word) {
     return at == text.size;
 }
 
-/* Records a top-level key, whose string ends before `end`. */
+/* Records a top-level JSON key in `places` if it is object_marking_refs, created or spec_version. `end` is the offset after the
+   key's closing quote. */
 static void key_note(struct markrefs_places *places, struct bytes name, size_t end) {
     bool escaped = name.size > 0 && memchr(name.data, '\\', name.size) != NULL;
     if ((name.size == 19 || escaped) && says(name, "object_marking_refs")) places->refs = end;
@@ -107,7 +110,8 @@ static void key_note(struct markrefs_places *places, struct bytes name, size_t e
     places->spec_next = (name.size == 12 || escaped) && says(name, "spec_version");
 }
 
-/* Finds the positions by tracking strings and brackets, as json.c does. */
+/* Finds where the object's text has object_marking_refs, and which STIX version it is, by tracking strings and brackets as json.c
+   does. */
 static void places_find(struct markrefs_places *places, struct bytes text) {
     size_t at = 0, depth = 0;
     bool key_next = false;
@@ -133,7 +137,7 @@ static void places_find(struct markrefs_places *places, struct bytes text) {
     }
 }
 
-/* The value after the key that ends at `at`, including brackets and quotes. */
+/* Returns the text of the JSON value that follows the key that ends at offset `at`, including the value's brackets or quotes. */
 static struct bytes value_find(struct bytes text, size_t at) {
     size_t depth = 0;
     while (at < text.size && (text.data[at] <= ' ' || text.data[at] == ':')) at++;
@@ -150,7 +154,7 @@ static struct bytes value_find(struct bytes text, size_t at) {
 
 /* --- the references of a list --- */
 
-/* The next string in the list, with its quotes; empty at the end. */
+/* Returns the next string of a JSON list, with its quotes, and advances *at past it; empty at the end of the list. */
 static struct bytes ref_next(struct bytes list, size_t *at) {
     while (*at < list.size && list.data[*at] != '"') ++*at;
     size_t start = *at;
@@ -161,13 +165,15 @@ static struct bytes ref_next(struct bytes list, size_t *at) {
 
 static struct bytes inside(struct bytes string) { return bytes_of(string.data + 1, string.size - 2); }
 
-/* True if the id has to go: it names a weaker label than the effective one, or is this program's id for that PAP label in a STIX
-   2.0 object (`old`). *tlp and *pap are set if it names a sufficient one. */
+/* True if this marking id must be removed from the object: it names a weaker label than `label`, or the object is STIX 2.0 (`old`)
+   and the id is this program's STIX 2.1 id for the PAP label. Sets *tlp or *pap if the id names a TLP or PAP label that is strict
+   enough. */
 static bool weaker(struct bytes id, struct markrefs_label label, bool old, bool *tlp, bool *pap) {
     enum tlp says_tlp = tlp_of_marking(id);
     enum pap says_pap = markdefs_pap_of(id);
     if (old && says_pap != PAP_NONE && markdefs_find(id) == markdefs_of_pap(label.pap, false) && says_pap == label.pap) return true;
-    /* Few tools know OpenCTI's own ids for TLP labels, so only a standard id counts; otherwise one is added. */
+    /* Few tools know OpenCTI's own ids for TLP labels. So only a standard id shows that the object has its TLP label; without one,
+       the caller adds the standard id. */
     if (says_tlp != TLP_NONE && says_tlp >= label.tlp && markdefs_find(id) < MARKDEFS_COUNT) *tlp = true;
     if (says_pap != PAP_NONE && says_pap >= label.pap) *pap = true;
     return (says_tlp != TLP_NONE && says_tlp < label.tlp) || (says_pap != PAP_NONE && says_pap < label.pap);
@@ -193,7 +199,8 @@ static void known_put(struct buf *out, struct markrefs_seen *seen, size_t defini
     if (definition < MARKDEFS_COUNT) ref_put(out, seen, bytes_of(markdefs[definition].id, MARKDEFS_ID_BYTES), any);
 }
 
-/* Appends the list, rebuilt if it lacks the label. The label goes first, where the weaker one usually was. */
+/* Appends an object's object_marking_refs list. If the list lacks `label` or has a weaker label, it is rebuilt with the ids of
+   `label` first, where the weaker label usually was. */
 static void refs_put(struct buf *out, struct bytes list, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     bool tlp = label.tlp == TLP_NONE, pap = label.pap == PAP_NONE, change = false, any = false;
     struct bytes ref;
@@ -211,7 +218,7 @@ static void refs_put(struct buf *out, struct bytes list, struct markrefs_label l
     if (change) buf_put_u8(out, ']');
 }
 
-/* Adds a list at the end of an object that has none. */
+/* Appends the object's text with object_marking_refs added as the last member. For objects that lack this member. */
 static void refs_add(struct buf *out, struct bytes text, struct markrefs_label label, bool old, struct markrefs_seen *seen) {
     size_t end = text.size;
     while (end > 0 && text.data[end - 1] != '}') end--;
@@ -232,7 +239,8 @@ static bool is_object(struct bytes text) {
     return at < text.size && text.data[at] == '"';
 }
 
-/* An object without spec_version is STIX 2.0 if it has `created`: in 2.1 only observables may omit spec_version. */
+/* True for a STIX 2.0 object. An object without spec_version is 2.0 if it has `created`: in 2.1 only observables may omit
+   spec_version. */
 static bool is_old(const struct markrefs_places *places) { return places->spec_said ? !places->spec_21 : places->created; }
 
 bool markrefs_labelled(struct bytes text, struct markrefs_label label, const struct markrefs_places *places,
@@ -262,7 +270,7 @@ void markrefs_put_at(struct buf *out, struct bytes text, struct markrefs_label l
     struct bytes list = value_find(text, places->refs);
     const uint8_t *behind = list.data + list.size;
     buf_put(out, bytes_of(text.data, (size_t)(list.data - text.data)));
-    /* Some foreign texts have a value here that is not a list; treat it as empty. */
+    /* In some texts from other tools, object_marking_refs is not a list; treat it as an empty list. */
     refs_put(out, list.data[0] == '[' ? list : bytes_of_text("[]"), label, old, seen);
     buf_put(out, bytes_of(behind, (size_t)(text.data + text.size - behind)));
 }
@@ -273,8 +281,8 @@ void markrefs_put(struct buf *out, struct bytes text, struct markrefs_label labe
 
 /* --- removing references to labels --- */
 
-/* Appends the references of a list, starting with the one at `at`, except those to labels. Returns the offset after the closing
-   bracket; 0 if it is not a list of strings. */
+/* Copies the ids of an object_marking_refs list to `out`, starting at offset `at` and leaving out the ids of TLP and PAP labels.
+   Returns the offset after the closing bracket; 0 if it is not a list of strings. */
 static size_t others_put(struct buf *out, struct bytes text, size_t at, bool *any) {
     while (at < text.size && text.data[at] == '"') {
         size_t end = string_end(text, at);
@@ -303,7 +311,8 @@ void markrefs_strip(struct buf *out, struct bytes text) {
             buf_put_u8(out, ']');
             continue;
         }
-        /* Also remove the key and one comma: the one before it, or the one after it if it is the first member. */
+        /* No reference is left, so remove the key object_marking_refs too, and one comma: the one before the key, or the one after
+           the member if it is the first. */
         out->size -= strlen(REFS_FIRST);
         if (out->size > 0 && out->data[out->size - 1] == ',')
             out->size--;

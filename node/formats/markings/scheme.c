@@ -7,8 +7,9 @@
 
 #include <string.h>
 
-#define WORDS_BYTES     160  /* size limit of a tag or value; a longer one names no level */
-#define STATEMENT_BYTES 8192 /* size limit of a folded statement; a longer one counts as not understood */
+#define WORDS_BYTES 160 /* size limit of a tag or value; a longer one is not read as a classification level */
+/* size limit of a marking statement's text, once normalised by fold(); a longer statement is treated as an unknown marking */
+#define STATEMENT_BYTES 8192
 #define MARKING_ID      "marking-definition--"
 #define SEPARATORS      ",;|" /* separators of several values in one text */
 
@@ -28,8 +29,8 @@ static const char *past(const char *words, const char *word) {
     return words[size] == ' ' ? words + size + 1 : words + size;
 }
 
-/* The colour that these words begin with, after any filler words between "TLP" and its colour: "TLP 2.0: AMBER", tlp:color="red".
-   TLP_NONE: no colour. *rest: the words after the colour. */
+/* Returns the TLP label whose colour begins these words, which follow "TLP" in a tag. Filler words before the colour are skipped,
+   as in "TLP 2.0: AMBER" or tlp:color="red". TLP_NONE: no colour. *rest: the words after the colour. */
 static enum tlp colour_first(const char *words, const char **rest) {
     static const char *const fillers[] = {"v1", "v2", "1", "2", "0", "color", "colour", "marking", "level", "label"};
     static const struct {
@@ -54,7 +55,7 @@ static enum tlp colour_first(const char *words, const char **rest) {
     return TLP_NONE;
 }
 
-/* The colour, if these words are exactly one colour. */
+/* Returns the TLP label if the words are exactly one TLP colour, such as "amber"; otherwise TLP_NONE. */
 static enum tlp colour_of(const char *words) {
     const char *rest;
     enum tlp tlp = colour_first(words, &rest);
@@ -124,7 +125,7 @@ enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp
     }
     bool whole = fold(words, sizeof words, tag, false);
     const char *behind = tlp_words(words);
-    /* "TLP:AMBER+" is a truncated label. */
+    /* A tag that ends in '+', such as "TLP:AMBER+", was cut short, so it is treated as an unknown marking. */
     if (behind) return tlp_add(whole && tag.data[tag.size - 1] != '+' ? colour_of(behind) : TLP_NONE, tlp);
     enum scheme_said said = pap_tag(tag, words, marks);
     if (said == SCHEME_OTHER && whole) said = levelwords_read(words, marks);
@@ -145,7 +146,7 @@ static bool says_nothing(const char *words, enum scheme_name name) {
     return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && AMONG(words, open));
 }
 
-/* Reads the id of a well-known marking-definition. */
+/* If `id` is the id of a well-known marking-definition, adds that definition's meaning to `marks` and `tlp`. */
 static enum scheme_said id_value(struct bytes id, struct marks *marks, enum tlp *tlp) {
     enum pap pap = markdefs_pap_of(id);
     if (pap > marks->pap) marks->pap = pap;
@@ -171,7 +172,7 @@ bool scheme_part(struct bytes *list, struct bytes *part) {
     if (list->size == 0) return false;
     while (size < list->size && (list->data[size] == 0 || !strchr(SEPARATORS, list->data[size]))) size++;
     *part = trimmed(bytes_of(list->data, size), " \t\r\n[]'");
-    /* Strip the quotes of "x", but not those of x="y". */
+    /* Strip the quotes from a value that begins with one ("x"), but leave a machine tag such as x="y" as it is. */
     if (part->size > 1 && part->data[0] == '"') *part = trimmed(*part, "\"");
     size_t taken = size < list->size ? size + 1 : size;
     *list = bytes_of(list->data + taken, list->size - taken);
@@ -240,7 +241,7 @@ enum scheme_name scheme_name_of(struct bytes name) {
     char text[64];
     if (name.size < 3 || !fold(text, sizeof text, name, true)) return SCHEME_NAME_NONE;
     const char *words = past(text, "x"), *last = word_last(text);
-    bool own = words != NULL; /* a custom property, such as x_acme_classification */
+    bool own = words != NULL; /* the name begins with the word "x", so it names a custom property, such as x_acme_classification */
     if (!own) words = text;
     if (fold_find(text, "tlp") || fold_find(text, "traffic light protocol") || tlp_words(text)) return SCHEME_NAME_TLP;
     if (strncmp(text, "tlpmarking", 10) == 0 || strcmp(text, "tlplevel") == 0) return SCHEME_NAME_TLP;
@@ -254,14 +255,16 @@ enum scheme_name scheme_name_of(struct bytes name) {
 
 /* --- statements --- */
 
-/* Finds the colours that follow this word anywhere in the text; sets *unclear if they differ. */
+/* Returns the colour that follows `word` ("tlp" or "pap") anywhere in the text. Sets *mentioned if the word occurs, and *unclear if
+   it occurs with different colours. */
 static enum tlp colours_named(const char *text, const char *word, bool *mentioned, bool *unclear) {
     enum tlp found = TLP_NONE;
     const char *rest;
     for (const char *at = text; (at = strstr(at, word)) != NULL; at += strlen(word)) {
         if (at > text && at[-1] != ' ') continue;
         const char *behind = strcmp(word, "tlp") == 0 ? tlp_words(at) : past(at, word);
-        /* A joined form such as "tlpred" is judged by that word alone, since other words may follow. */
+        /* Read only the TLP or PAP colour that directly follows the keyword, also in a joined form such as "tlpred". Ignore the
+           text after the colour, because the sentence may go on. */
         enum tlp colour = behind ? colour_first(behind, &rest) : TLP_NONE;
         if (behind) *mentioned = true;
         if (colour != TLP_NONE && found != TLP_NONE && colour != found) *unclear = true;

@@ -12,22 +12,24 @@ enum scheme_said {
     SCHEME_UNKNOWN /* the text looks like a classification, but its level is not known */
 };
 
-/* The kind of values that the name of a column or property indicates. */
+/* What the name of a column or property says about the classification scheme of its values. */
 enum scheme_name {
-    SCHEME_NAME_NONE,  /* the column or property holds no classification */
-    SCHEME_NAME_TLP,   /* a TLP label, also without "TLP:" */
-    SCHEME_NAME_PAP,   /* a PAP label, also without "PAP:" */
-    SCHEME_NAME_LEVEL, /* a classification of any scheme: a value that is not understood is an unknown one */
-    SCHEME_NAME_LABEL, /* perhaps a classification: other values are free text */
-    SCHEME_NAME_TAGS   /* a list of tags, each of which names its own scheme */
+    SCHEME_NAME_NONE, /* the column or property holds no classification */
+    SCHEME_NAME_TLP,  /* the column or property holds a TLP label, with or without the prefix "TLP:" */
+    SCHEME_NAME_PAP,  /* the column or property holds a PAP label, with or without the prefix "PAP:" */
+    /* the column or property holds a classification of any scheme; a value that is not understood is an unknown marking */
+    SCHEME_NAME_LEVEL,
+    SCHEME_NAME_LABEL, /* the column or property may hold a classification; a value that is not understood is free text */
+    SCHEME_NAME_TAGS   /* the column or property holds a list of tags, each of which names its own scheme, as "tlp:red" does */
 };
 
 /* Classifies a name such as "TLP Marking", "x_tlp", "pap", "classification", "attribute_tag" or "label", ignoring case, also in
    camelCase. */
 enum scheme_name scheme_name_of(struct bytes name) MUST_USE;
 
-/* Reads a tag: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN", nato:classification="NR", "NATO RESTRICTED". The
-   texts added to the marks are static. *tlp becomes the stricter of the two labels. */
+/* Adds the meaning of a tag to `marks` and `tlp`: "tlp:amber", "TLP: white", "tlp_red", "TLPv2:RED", "PAP:GREEN",
+   nato:classification="NR", "NATO RESTRICTED". The texts added to the marks are static. *tlp becomes the stricter of its old value
+   and the tag's label. */
 enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) MUST_USE;
 
 /* Reads the value of a column or property whose name scheme_name_of has classified. Lists are separated by comma, semicolon or |;

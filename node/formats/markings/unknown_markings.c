@@ -7,7 +7,8 @@ void unknown_markings_merge(struct marks *into, const struct marks *more) {
     if (!marking_merge(into, more)) *into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
 }
 
-/* Shortens a text and cleans it of control characters, so that it can be stored in struct marks. */
+/* Returns an unknown marking's name in a form that struct marks can store: shortened, or replaced by a placeholder if it is empty
+   or has control characters. */
 static struct bytes shown(struct bytes what) {
     if (what.size > MARKS_NAME_BYTES_MAX) what.size = MARKS_NAME_BYTES_MAX;
     while (what.size > 0 && !pack_utf8_valid(what)) what.size--;

@@ -7,8 +7,9 @@
 #include <ctype.h>
 #include <string.h>
 
-/* Observables whose id is derived from exactly these properties, which are therefore in the order of canonical JSON. $1 and $2 are
-   the parts of the value as text, #1 is a number, @1 a registry key. */
+/* Templates for converting MISP attribute types to STIX observables. An observable's id is derived from exactly these properties,
+   so they are in the order of canonical JSON. Placeholders: $1 and $2 are the parts of the attribute's value as text, #1 is the
+   value as a number, @1 as a registry key. */
 static const struct {
     const char *name, *type, *properties;
 } forms[] = {
@@ -131,8 +132,8 @@ static struct bytes blanks_escaped(struct bytes text, struct arena *arena) {
     return bytes_of(out, (size_t)(at - out));
 }
 
-/* A value declared as a URL is often a bare name or address, lacks a scheme, or contains spaces. An observation blocks nothing, so
-   the most likely interpretation is good enough. */
+/* Writes the observable for a value that MISP declares to be a URL. Such a value is often a bare name or address, lacks a scheme,
+   or contains spaces. An observation blocks nothing, so the most likely interpretation is good enough. */
 static bool put_called_url(struct json_out *json, struct bytes text) {
     struct arena arena = {0};
     struct observable value;

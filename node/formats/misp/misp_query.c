@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/misp/misp_query.h"
 
 #include "crypto/hash.h"
@@ -16,10 +16,12 @@
 #define SHOWN_BYTES        40
 #define WILDCARD_TERMS_MAX 32
 
-/* What a parameter sets. */
+/* The part of a MISP search query that a request's parameter sets. */
 enum role {
     ROLE_TEXTS,
-    ROLE_TIME, /* of what is searched for: attributes or events */
+    /* the parameter limits the results to a period, by their timestamp: that of the attributes or of the events, whichever is
+       searched for */
+    ROLE_TIME,
     ROLE_ATTRIBUTE_TIME,
     ROLE_EVENT_TIME,
     ROLE_FROM,
@@ -35,13 +37,13 @@ enum role {
     ROLE_METADATA,
     ROLE_FORMAT,
     ROLE_SIGHTING_TYPE,
-    ROLE_NOTHING /* selects nothing: it asks for data that the node does not have, or always gives */
+    ROLE_NOTHING /* the parameter has no effect: it asks for extra data that the node either does not have or always includes */
 };
 
 struct parameter {
     const char *name;
     enum role role;
-    enum misp_filter filter; /* of ROLE_TEXTS */
+    enum misp_filter filter; /* for a parameter with ROLE_TEXTS: the filter that it sets */
 };
 
 static const struct parameter of_searches[] = {{"value", ROLE_TEXTS, MISP_FILTER_VALUE},
@@ -94,7 +96,7 @@ static bool begins(struct bytes text, const char *start) {
     return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
 
-/* Null: it is unknown. */
+/* Finds the search parameter with this name for this kind of query; null: it is unknown. */
 static const struct parameter *parameter_of(enum misp_query_kind kind, struct bytes name) {
     static const struct parameter including = {"include", ROLE_NOTHING, 0};
     for (const struct parameter *each = kind == MISP_QUERY_SIGHTING ? of_sightings : of_searches; each->name; each++)
@@ -107,7 +109,7 @@ static const struct parameter *parameter_of(enum misp_query_kind kind, struct by
 struct reading {
     struct misp_query *query;
     uint64_t now_s;
-    struct bytes name; /* of the parameter that is being read */
+    struct bytes name; /* the name of the parameter that is being read */
 };
 
 static const struct jsontree_node *node_at(const struct reading *reading, uint32_t node) {
@@ -127,7 +129,8 @@ static bool is_word(struct bytes text, const char *word) {
     return text.size == strlen(word) && strncasecmp((const char *)text.data, word, text.size) == 0;
 }
 
-/* Reads the digits at the start, and returns what follows them. More than DIGITS_MAX are left over. */
+/* Parses the decimal number at the start of the text into *out, and returns the rest of the text. Digits after the first DIGITS_MAX
+   stay in that rest. */
 static struct bytes digits_read(uint64_t *out, struct bytes text) {
     size_t at = 0;
     for (*out = 0; at < text.size && at < DIGITS_MAX && isdigit(text.data[at]); at++) *out = *out * 10 + (text.data[at] - '0');
@@ -166,7 +169,8 @@ uint64_t misp_day_s(struct bytes date) {
     return moment_parse(&ms, bytes_of(text, sizeof text - 1)) ? ms / 1000 : 0;
 }
 
-/* Seconds, also with a fraction; an age such as 14d; a date; or a time in UTC. */
+/* Parses a time in a MISP search parameter, as seconds since 1970. It may be given in seconds, also with a fraction; as an age such
+   as 14d; as a date; or as a time in UTC. */
 static bool time_read(const struct reading *reading, const struct jsontree_node *node, uint64_t *out_s) {
     static const char units[] = "dhms";
     static const uint64_t seconds[] = {DAY_S, 3600, 60, 1};
@@ -186,7 +190,8 @@ static bool time_read(const struct reading *reading, const struct jsontree_node 
     return *out_s != 0;
 }
 
-/* One time is the start of the period; a pair gives both ends, in any order. */
+/* Parses a period in a MISP search parameter. A single time is the period's start; a list of two times gives both ends, in any
+   order. */
 static enum err period_read(const struct reading *reading, const struct jsontree_node *node, struct misp_period *out) {
     const bool list = node->kind == JSONTREE_ARRAY;
     const struct jsontree_node *first = list ? node_at(reading, node->child) : node;
@@ -218,7 +223,7 @@ static enum err order_read(const struct reading *reading, const struct jsontree_
 
 /* --- texts --- */
 
-/* In a text such as a URL whose every % begins an escape, it is no wildcard. */
+/* Does the text contain a % that is a wildcard? If every % begins an escape such as %20, as in a URL, none is a wildcard. */
 static bool has_wildcard(struct bytes text) {
     for (size_t i = 0; i < text.size; i++)
         if (text.data[i] == '%' && (i == 0 || i + 2 >= text.size || !isxdigit(text.data[i + 1]) || !isxdigit(text.data[i + 2])))
@@ -287,8 +292,9 @@ static enum err texts_read(const struct reading *reading, const struct jsontree_
 
 /* --- the query --- */
 
-/* Clients send null, "" or [] for a parameter that they do not use. An empty `value` is an error: a script that looks up nothing
-   must not take the first attribute for a hit. */
+/* True if the client left this search parameter unused, for which clients send null, "" or []. For the parameter `value` only null
+   counts as unused, and an empty one is an error: otherwise a script that looks up an empty value would get all attributes, and
+   take the first for a hit. */
 static bool unused(const struct jsontree_node *node, const struct parameter *parameter) {
     const bool is_value = parameter && parameter->role == ROLE_TEXTS && parameter->filter == MISP_FILTER_VALUE;
     const bool container = node->kind == JSONTREE_ARRAY || node->kind == JSONTREE_OBJECT;
@@ -311,7 +317,7 @@ static enum err parameter_read(const struct reading *reading, const struct jsont
         return period_read(reading, node, query->kind == MISP_QUERY_EVENTS ? &query->event_time : &query->attribute_time);
     case ROLE_ATTRIBUTE_TIME: return period_read(reading, node, &query->attribute_time);
     case ROLE_EVENT_TIME: {
-        /* Several parameters limit this time, and all must hold. */
+        /* Several parameters can limit the event's timestamp, and all must hold, so their periods are intersected. */
         struct misp_period period = query->event_time;
         const enum err err = period_read(reading, node, &period);
         if (period.from_s > query->event_time.from_s) query->event_time.from_s = period.from_s;
@@ -338,7 +344,8 @@ static enum err parameter_read(const struct reading *reading, const struct jsont
     return OK;
 }
 
-/* Sets *first to the first parameter in a JSON text; 0: it has none. */
+/* Parses a JSON text of search parameters into the query's tree. Sets *first to the tree node of the first parameter; 0: there is
+   none. */
 static enum err parameters_parse(struct misp_query *query, struct bytes text, uint32_t *root, uint32_t *first) {
     struct jsonwalk_fault fault = {0};
     *root = *first = 0;
@@ -406,14 +413,15 @@ void misp_query_free(struct misp_query *query) { jsontree_free(&query->tree); }
 
 /* --- parameters in a path --- */
 
-/* The length of the name with which a part of a path begins; 0: the part is no "name:value". */
+/* For a segment of a URL path that has the form "name:value", returns the length of the name; otherwise 0. */
 static size_t name_size(struct bytes part) {
     size_t size = 0;
     while (size < part.size && size < SHOWN_BYTES && (isalpha(part.data[size]) || part.data[size] == '_')) size++;
     return size < part.size && part.data[size] == ':' ? size : 0;
 }
 
-/* The offset of the slash at which the value ends, or the end of the text. In a URL only a known name begins a parameter. */
+/* For a "name:value" parameter in a path, returns the offset of the slash that ends the value, or the text's size. If the value is
+   a URL, only a slash followed by a known parameter name ends it. */
 static size_t value_end(struct bytes text) {
     bool in_url = false;
     for (size_t at = 0; at < text.size; at++) {
@@ -457,7 +465,8 @@ bool misp_query_path(struct json_out *json, struct bytes path) {
 
 /* --- matching --- */
 
-/* Each stretch between wildcards matches at its earliest place, so only the last wildcard is ever tried again. */
+/* True if the text matches a search term, in which % may stand for any characters. Each stretch between wildcards is matched at its
+   earliest place, so only the last wildcard needs backtracking. */
 static bool term_matches(const struct misp_term *term, struct bytes text) {
     const struct bytes pattern = term->text;
     size_t in_pattern = 0, in_text = 0, again_pattern = 0, again_text = 0;

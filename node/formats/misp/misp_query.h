@@ -6,12 +6,12 @@
 #include "node/formats/json/jsontree.h"
 
 #define MISP_QUERY_BYTES_MAX (128 * 1024)
-#define MISP_QUERY_TERMS_MAX 1000 /* of all filters together */
+#define MISP_QUERY_TERMS_MAX 1000 /* the most search terms in all filters of one query together */
 #define MISP_QUERY_WHY_BYTES 200
 
 enum misp_query_kind { MISP_QUERY_ATTRIBUTES, MISP_QUERY_EVENTS, MISP_QUERY_SIGHTING };
 
-/* The filters that compare texts. */
+/* The filters of a MISP search that compare texts, such as an attribute's value or id, with the search terms. */
 enum misp_filter {
     MISP_FILTER_VALUE,
     MISP_FILTER_TYPE,
@@ -40,7 +40,7 @@ struct misp_period {
     uint64_t from_s, to_s;
 };
 
-/* The values of a flag that a query accepts. */
+/* Which states of a yes/no flag, such as to_ids or published, a search result may have. */
 enum misp_accepts { MISP_ACCEPTS_NO = 1, MISP_ACCEPTS_YES = 2, MISP_ACCEPTS_BOTH = 3 };
 
 struct misp_query {
@@ -49,16 +49,17 @@ struct misp_query {
     size_t term_count;
     struct misp_period attribute_time, event_time, event_date;
     enum misp_accepts to_ids, published, deleted;
-    uint64_t page, limit; /* pages count from 1; limit 0: everything */
+    uint64_t page, limit; /* which page of the results is wanted, counted from 1, and the results per page; limit 0: all results */
     bool by_time;         /* the order is by timestamp, oldest first */
     bool event_tags, warninglist, metadata;
-    uint64_t fingerprint; /* the same for queries that differ only in `page` */
+    uint64_t fingerprint; /* a hash of the query, equal for queries that differ only in `page` */
     char why[MISP_QUERY_WHY_BYTES];
-    struct jsontree tree; /* holds the texts */
+    struct jsontree tree; /* the parsed JSON parameters; owns the texts that the query points to */
 };
 
-/* Reads the parameters of the address and then those of the body, which take precedence. Each is a JSON object, or empty. Ages such
-   as "14d" count back from `now_s`. ERR_SYNTAX or ERR_LIMIT with `why`; ERR_MEMORY. Call misp_query_free in any case. */
+/* Parses a MISP search: first the parameters from the URL (`address`), then those from the request's body, which take precedence.
+   Each is a JSON object, or empty. Ages such as "14d" count back from `now_s`. Fails with ERR_SYNTAX or ERR_LIMIT, with the reason
+   in out->why, or with ERR_MEMORY. Call misp_query_free in any case. */
 enum err misp_query_read(struct misp_query *out, enum misp_query_kind kind, struct bytes address, struct bytes body,
                          uint64_t now_s) MUST_USE;
 void misp_query_free(struct misp_query *query);
@@ -69,9 +70,11 @@ struct json_out;
 bool misp_query_path(struct json_out *json, struct bytes path) MUST_USE;
 
 bool misp_query_has(const struct misp_query *query, enum misp_filter filter);
-/* Does something with these texts pass the filter? Case is ignored. A filter without terms passes everything. */
+/* True if an attribute or event with these texts (its values, say) passes this filter of the query. Case is ignored. A filter
+   without search terms passes everything. */
 bool misp_query_passes(const struct misp_query *query, enum misp_filter filter, const struct bytes *texts, size_t count);
-/* True if only values that the query spells out can pass, so that an index finds them all. */
+/* True if the query can match only values that it spells out in full, so that looking these up in the store's index finds all
+   results. */
 bool misp_query_indexed(const struct misp_query *query);
 
 static inline bool misp_period_has(struct misp_period period, uint64_t time_s) {

@@ -5,11 +5,11 @@
 
 #include <string.h>
 
-/* The UUID namespace of the ids made here. */
+/* The UUID namespace from which `comity export misp` derives its UUIDs. */
 static const uint8_t space[UUID_BYTES] = {0x1d, 0x4f, 0x8c, 0x0e, 0x37, 0x55, 0x4d, 0x12,
                                           0xb6, 0xaa, 0x0f, 0x5e, 0x91, 0x60, 0x2c, 0x47};
 
-#define HALF_CHARS 18 /* the text of a UUID's first 8 bytes */
+#define HALF_CHARS 18 /* number of characters that a UUID's first 8 bytes take in its text form */
 
 void misp_made_bytes(uint8_t out[static UUID_BYTES], const char *what, struct bytes a, struct bytes b) {
     struct buf name = {0};

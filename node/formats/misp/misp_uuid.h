@@ -6,26 +6,27 @@
 #include "gossip/records/item.h"
 #include "node/formats/text/uuid.h"
 
-/* If another author's event already has an event's UUID, everything in the event gets a new UUID, derived from this text, the
-   author's name and the old UUID. */
+/* A fixed input for deriving UUIDs. If two authors' MISP events have the same UUID, everything in one of the events gets a new
+   UUID, derived from this text, the author's name and the old UUID. */
 #define MISP_UUID_AGAIN "within the event of another author"
-/* Likewise for what did not fit into the first part of a large event. */
+/* The text from which new UUIDs are derived for attributes and objects that did not fit into the first part of a large event. */
 #define MISP_UUID_LATER "within a later part"
 
-/* Derives a UUID from two texts, deterministically. */
+/* Derives a UUID for something in a MISP export that has none, from the texts `what`, `a` and `b`. The same texts always give the
+   same UUID. */
 void misp_made_uuid(char out[static UUID_CHARS + 1], const char *what, struct bytes a, struct bytes b);
 
-/* The same, as bytes. */
+/* Derives a UUID deterministically from texts, like misp_made_uuid, but writes it as 16 bytes. */
 void misp_made_bytes(uint8_t out[static UUID_BYTES], const char *what, struct bytes a, struct bytes b);
-/* Turns a UUID into one for this event alone, because MISP refuses a UUID that it has in another event. The first half stays, so
-   that misp_made_from still knows it. */
+/* Changes a UUID into one that is specific to this event, because MISP refuses a UUID that it already has in another event. The
+   first half is kept, so that misp_made_from still recognises the UUID. */
 void misp_uuid_within(uint8_t uuid[static UUID_BYTES], const uint8_t event[static UUID_BYTES]);
 
 /* Returns the MISP attribute type for this kind of value, such as "domain". */
 const char *misp_made_type(enum observable_kind kind);
 
-/* True if this UUID was derived for the object's value, or for the attribute that the object came from. `author`: the author's name
-   at the exporting node. */
+/* True if `comity export misp` derived `uuid` for this value of the object, or for the MISP attribute that the object came from.
+   `author`: the name of the object's author at the exporting node. */
 bool misp_made_from(struct bytes uuid, struct bytes object_id, struct observable value, struct bytes author);
 
 #endif

@@ -46,7 +46,7 @@ static size_t slots_for(size_t count) {
     return slots;
 }
 
-/* The first slot with this hash, or the next free slot; `slots` is a power of two. */
+/* Probes a hash table, and returns the first slot that has this hash or is free. `slots`, the table's size, is a power of two. */
 static struct observed_slot *slot_of(struct observed_slot *table, size_t slots, uint64_t hash) {
     size_t at = hash & (slots - 1);
     while (table[at].node != 0 && table[at].hash != hash) at = (at + 1) & (slots - 1);
@@ -77,7 +77,8 @@ static enum err observation_add(struct observed *observed, uint32_t node) {
     return OK;
 }
 
-/* Recognises observed-data by its content, because for STIX 2.0 the OASIS matcher never checks the type. */
+/* True if the JSON object is STIX observed-data, by its type or else by its content (first_observed and objects). Content suffices
+   because the OASIS reference matcher never checks the type in STIX 2.0. */
 static bool tells_of_observations(const struct jsontree *tree, uint32_t node) {
     uint32_t objects = jsontree_member(tree, node, bytes_of_text("objects"));
     return bytes_equal_text(jsontree_string(tree, node, "type"), "observed-data") ||
@@ -142,7 +143,8 @@ static int observation_order(const void *a, const void *b) {
                                     : (x->object > y->object) - (x->object < y->object);
 }
 
-/* Collects the embedded and the referenced objects. A referenced object that is missing is left out. */
+/* Collects an observation's objects: those embedded in "objects", and those named in "object_refs". A referenced object that the
+   input lacks is left out. */
 static enum err objects_find(struct observed *observed, struct observation *observation) {
     const struct jsontree *tree = &observed->tree;
     uint32_t own = observation->object, inside = jsontree_member(tree, own, bytes_of_text("objects"));

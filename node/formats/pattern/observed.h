@@ -15,8 +15,8 @@ struct observed_object {
 struct observation {
     struct bytes id;
     int64_t first_us, last_us;
-    bool alone;                  /* a single observable, not wrapped in observed-data */
-    uint64_t count;              /* number_observed: counts as this many identical observations */
+    bool alone;                  /* this observation is a single observable that was not wrapped in observed-data */
+    uint64_t count;              /* STIX's number_observed: pattern matching treats this observation as this many identical ones */
     uint32_t object, object_end; /* the range of this observation's objects in observed.objects, where they are sorted by id */
 };
 
@@ -33,21 +33,25 @@ struct observed {
     size_t object_count, object_capacity;
     uint32_t *roots; /* JSON tree nodes of the STIX objects that have an id; used only until observed_end */
     size_t root_count, root_capacity;
-    struct observed_slot *ids, *texts; /* hash tables: objects by id; all strings, to rule out absent constants quickly */
+    /* two hash tables: `ids` finds an object by its id; `texts` has every string of the input, to see quickly that a pattern's
+       constant occurs nowhere */
+    struct observed_slot *ids, *texts;
     size_t id_slots, text_slots;
     uint64_t seed;
     size_t unusable; /* number of observed-data objects skipped because they have no time, or were observed 0 times */
 };
 
-/* `seed` must be random, so that nobody can provoke hash collisions. ERR_MEMORY. */
+/* Initialises an empty set of observations. `seed` must be random, so that nobody can provoke hash collisions. Fails with
+   ERR_MEMORY. */
 enum err observed_init(struct observed *observed, uint64_t seed) MUST_USE;
 void observed_free(struct observed *observed);
 
-/* Adds a bundle, a list of bundles, or one object. Returns the errors of jsonwalk_run. */
+/* Adds the observations in a JSON text: a bundle, a list of bundles, or one object. Returns the errors of jsonwalk_run. */
 enum err observed_add(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault) MUST_USE;
-/* Adds one object: observed-data, or an observable, which counts as seen once at any time. */
+/* Adds one STIX object to the observations: observed-data, or a bare observable, which is treated as one observation that fits any
+   time window. */
 enum err observed_add_alone(struct observed *observed, struct bytes text, struct jsonwalk_fault *fault) MUST_USE;
-/* Call after everything was added, before patterns are evaluated. ERR_MEMORY. */
+/* Prepares the observations for pattern matching; call it after all were added. Fails with ERR_MEMORY. */
 enum err observed_end(struct observed *observed) MUST_USE;
 
 /* Returns the JSON tree node of the object with this id in this observation; 0 if there is none. */

@@ -2,8 +2,11 @@
 
 #include <stdlib.h>
 
-#define SHARE_STEPS        10000 /* free steps for each pattern, to compile it and again to match it */
-#define SHARE_OBJECT_STEPS 100   /* further free steps for each observed object */
+/* steps of work that each pattern may use without charge to its author's budget: this many to compile it, and as many to match
+   it */
+#define SHARE_STEPS 10000
+/* for each observed object, a pattern may use this many more steps without charge to its author's budget */
+#define SHARE_OBJECT_STEPS 100
 
 struct pattern_account *pattern_account_of(struct pattern_accounts *accounts, struct bytes author) {
     for (size_t i = 0; i < accounts->count; i++)
@@ -23,14 +26,16 @@ void pattern_accounts_free(struct pattern_accounts *accounts) {
     *accounts = (struct pattern_accounts){0};
 }
 
-/* Borrows up to `most` evaluation steps from the author's budget. */
+/* Takes up to `most` steps for evaluating a STIX pattern from the work budget of the pattern's author, and returns how many it
+   took. */
 static uint64_t lend(struct pattern_account *account, uint64_t most) {
     const uint64_t lent = account->pool < most ? account->pool : most;
     account->pool -= lent;
     return lent;
 }
 
-/* Returns unused evaluation steps to the author's budget. The pattern's free steps are used first, and are not saved up. */
+/* Returns the evaluation steps that a pattern borrowed (`lent`) but did not use to its author's budget. Each pattern also gets some
+   steps for free; those count as used first, and are never credited to the budget. */
 static void settle(struct pattern_account *account, uint64_t lent, uint64_t left, enum err err) {
     account->pool += left < lent ? left : lent;
     account->left_out += err == ERR_LIMIT;

@@ -1,6 +1,6 @@
-/* Every temporal condition becomes a bound on single observations: WITHIN chooses the start of its window, FOLLOWEDBY a time
-   between its two sides. The remaining task is to assign each bracket its own observation, which is a matching in a bipartite graph
-   and needs no guessing. */
+/* Matches a STIX pattern against observations. Each condition on time is turned into time bounds on single observations: for WITHIN
+   the search picks the start of the window, for FOLLOWEDBY a time between its two sides. Then each [bracketed] expression must get
+   an observation of its own. That is a matching in a bipartite graph, and needs no backtracking. */
 #include "node/formats/pattern/pattern_match.h"
 
 #include <stdlib.h>
@@ -8,18 +8,21 @@
 #define NONE      UINT32_MAX
 #define DEPTH_MAX 1000 /* limit on the recursion depth of the backtracking search */
 
-/* The observations that match one bracket, or several brackets joined by OR. */
+/* The observations that match one [bracketed] expression of a STIX pattern, or several such expressions joined by OR. */
 struct pattern_leaf {
     uint32_t part;
-    size_t from, to; /* the range of its matching observations in the list of candidates */
+    size_t from, to; /* the start and end, in match->candidates, of the observations that match this part of the pattern */
 };
 
 struct pattern_candidate {
     uint32_t observation;
-    int64_t first_least; /* earliest start among this and all later candidates; lets a search stop at a window's end */
+    /* the earliest start time of this candidate observation and all later ones in the list; a search stops once it is past the
+       allowed time window */
+    int64_t first_least;
 };
 
-/* The goals not yet satisfied, as a linked list: `next` is an index + 1. */
+/* A part of the pattern that still has to be matched, with its time bounds. Goals form a linked list: `next` is the next goal's
+   index + 1. */
 struct pattern_goal {
     uint32_t part, next;
     uint32_t times;
@@ -28,8 +31,11 @@ struct pattern_goal {
 
 struct pattern_use {
     uint64_t count;
-    uint32_t first;  /* the first binding that uses this observation */
-    uint32_t from;   /* the binding from which the current search reached this observation */
+    /* matching assigns observations to the [bracketed] expressions of a pattern; this is the head of the list of such assignments
+       (bindings) that use this observation */
+    uint32_t first;
+    /* the binding (assignment to a bracket of the pattern) from which the search for an augmenting path reached this observation */
+    uint32_t from;
     uint64_t search; /* number of the last search for an augmenting path that reached this observation */
 };
 
@@ -87,8 +93,8 @@ static const struct pattern_leaf *leaf_of(struct pattern_match *match, uint32_t 
     return leaf;
 }
 
-/* The first candidate from `at` on that lies within the time bounds; leaf->to if there is none. Candidates are sorted by their end
-   time. */
+/* Returns the index of the first candidate observation, from index `at` on, that starts by `first_max` and ends no earlier than
+   `last_min`; leaf->to if there is none. Candidates are sorted by their end time. */
 static size_t candidate_next(struct pattern_match *match, const struct pattern_leaf *leaf, size_t at, int64_t first_max,
                              int64_t last_min) {
     if (at == leaf->from) {
@@ -135,7 +141,8 @@ static void bind(struct pattern_match *match, uint32_t number, uint32_t observat
     use->count++;
 }
 
-/* Gives this binding an observation that is taken, by moving other bindings elsewhere along the shortest augmenting path. */
+/* Finds an observation for binding `number` (one bracket of the pattern) when all that fit are taken: moves other bindings to other
+   observations, along the shortest augmenting path. False if that is impossible. */
 static bool make_room(struct pattern_match *match, uint32_t number) {
     size_t read = 0, count = 1;
     uint32_t *first = grown(match, (void **)&match->queue, match->binding_count, &match->queue_capacity, sizeof *match->queue);
@@ -180,7 +187,8 @@ static bool bind_new(struct pattern_match *match, const struct pattern_goal *goa
     return true;
 }
 
-/* Binds goal->times observations to one bracket, trying free ones first. */
+/* Assigns goal->times matching observations to one [bracketed] expression of the pattern, trying unassigned observations first.
+   False if there are not enough. */
 static bool bracket_satisfied(struct pattern_match *match, const struct pattern_goal *goal) {
     const struct pattern_leaf *leaf = leaf_of(match, goal->part);
     uint64_t there = 0, left = goal->times;
@@ -204,7 +212,7 @@ static bool bracket_satisfied(struct pattern_match *match, const struct pattern_
 
 /* --- goals --- */
 
-/* Returns the list with one more goal in front. */
+/* Puts a goal (a part of the pattern still to be matched) at the head of the linked list `next`, and returns the new head. */
 static uint32_t goal_add(struct pattern_match *match, struct pattern_goal goal, uint32_t part, uint32_t next) {
     struct pattern_goal *added = grown(match, (void **)&match->goals, match->goal_count, &match->goal_capacity, sizeof *added);
     if (added == NULL) return next;
@@ -214,8 +222,8 @@ static uint32_t goal_add(struct pattern_match *match, struct pattern_goal goal, 
     return (uint32_t)++match->goal_count;
 }
 
-/* Tries each relevant time in turn: a WITHIN window starts at some observation's end time, and the sides of FOLLOWEDBY are split at
-   the start time of an observation on the left. */
+/* Matches a WITHIN or FOLLOWEDBY by trying each possible time in turn. A WITHIN window starts at some observation's end time. The
+   time that separates the two sides of FOLLOWEDBY is the start time of an observation that matches the left side. */
 static bool some_moment(struct pattern_match *match, const struct pattern_goal *goal, uint32_t rest) {
     const struct pattern_part *parts = match->plan->parts, *part = &parts[goal->part];
     bool within = part->joint == PATTERN_WITHIN;
@@ -262,7 +270,7 @@ static void bindings_drop(struct pattern_match *match, size_t mark) {
     }
 }
 
-/* Satisfies all goals of the list. On failure the state is unchanged. */
+/* Tries to match all parts of the pattern in the linked list `goals`. On failure the state of the match is unchanged. */
 static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
     while (goals != 0 && !over(match)) {
         struct pattern_goal goal = match->goals[goals - 1];
@@ -276,7 +284,9 @@ static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
         }
         bool chooses = part->joint == PATTERN_ANY || part->joint == PATTERN_FOLLOWEDBY ||
                        (part->joint == PATTERN_WITHIN && !match->plan->parts[inner].plain);
-        if (goal.times > 1 && chooses) { /* each repetition makes its own choice */
+        /* if a part of the pattern must match several times (REPEATS), split off one repetition and match it separately, because
+           each repetition may take another OR branch or another time */
+        if (goal.times > 1 && chooses) {
             goal.times--;
             goals = goal_add(match, goal, goal.part, goals);
             goal.times = 1;
@@ -303,7 +313,9 @@ static bool goals_satisfied(struct pattern_match *match, uint32_t goals) {
             break;
         case PATTERN_WITHIN:
             if (!match->plan->parts[inner].plain) return some_moment(match, &goal, goals);
-            goals = goal_add(match, goal, inner, goals); /* a single observation always fits the window */
+            /* the expression under WITHIN needs only a single observation, which fits any time window, so match that expression and
+               ignore the window */
+            goals = goal_add(match, goal, inner, goals);
             break;
         default: return some_moment(match, &goal, goals);
         }

@@ -8,13 +8,16 @@
 
 #define PATTERN_STEPS 20000000 /* work budget for one pattern: about a third of a second */
 
-/* The assignment of one observation to one bracket of the pattern. */
+/* The assignment of one observation to one [bracketed] expression of a STIX pattern. */
 struct pattern_binding {
     uint32_t part;
-    /* the latest start and the earliest end that FOLLOWEDBY and the qualifiers allow the observation */
+    /* time bounds from FOLLOWEDBY and the pattern's qualifiers: the observation must start by first_max, and end no earlier than
+       last_min */
     int64_t first_max, last_min;
     uint32_t observation;
-    uint32_t before, after; /* other bindings to the same observation (if number_observed is above 1) */
+    /* previous and next in the list of the pattern's [bracketed] expressions that are assigned to the same observation; several can
+       share an observation whose number_observed is above 1 */
+    uint32_t before, after;
 };
 
 /* The state of a pattern evaluation. Zero-initialise it, and reuse it for the next pattern. Use one for each set of
@@ -25,7 +28,7 @@ struct pattern_match {
     const struct observed *observed;
     uint32_t *found; /* after a match: the matching observations, each once, in order */
     size_t found_count, found_capacity;
-    /* The remaining members are internal working memory. */
+    /* The remaining members are the pattern matcher's internal working memory. */
     struct pattern_binding *bindings;
     size_t binding_count, binding_capacity;
     struct pattern_leaf *leaves;
@@ -34,7 +37,7 @@ struct pattern_match {
     size_t candidate_count, candidate_capacity;
     struct pattern_goal *goals;
     size_t goal_count, goal_capacity;
-    struct pattern_use *uses; /* for each observation, which brackets are using it */
+    struct pattern_use *uses; /* for each observation: which [bracketed] expressions of the pattern it is assigned to */
     size_t use_count;
     uint32_t *queue;
     size_t queue_capacity;
@@ -52,7 +55,7 @@ void pattern_match_free(struct pattern_match *match);
 /* pattern_object.c: true if one object of an observation matches a bracket's content (`part` and its operands). */
 bool pattern_object_fits(struct pattern_match *match, uint32_t part, const struct observation *observation,
                          const struct observed_object *object);
-/* False if no object in the whole input can match the bracket. */
+/* A quick test before matching: false if no observed object at all can match `part`, a [bracketed] expression of the pattern. */
 bool pattern_object_possible(struct pattern_match *match, uint32_t part);
 
 #endif

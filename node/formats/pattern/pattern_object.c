@@ -27,7 +27,8 @@ static enum pattern_coding coding_of(struct bytes name) {
     return ends_with(name, "_hex") ? PATTERN_CODED_HEX : ends_with(name, "_bin") ? PATTERN_CODED_BASE64 : PATTERN_PLAIN;
 }
 
-/* The object that a reference names, if it belongs to the same observation. */
+/* Resolves a STIX reference, the JSON string at `node`: returns the JSON node of the object that it names, or 0 if the same
+   observation has no such object. */
 static uint32_t referred(const struct walk *walk, uint32_t node) {
     const struct jsontree_node *ref = jsontree_at(&walk->match->observed->tree, node);
     return ref->kind == JSONTREE_STRING ? observed_find(walk->match->observed, walk->observation, ref->text) : 0;
@@ -41,7 +42,8 @@ static bool value_fits(const struct walk *walk, uint32_t node, enum pattern_codi
     return pattern_value_fits(&value, match->plan, walk->part, &match->budget);
 }
 
-/* Follows the path from `node`, starting at step `at`. `refs`: the elements of this list are references. */
+/* Follows a comparison's object path from the JSON node `node`, starting at the path's step `at`. True if a value at the path's end
+   satisfies the comparison. `refs`: `node` is a list of references, which are followed. */
 static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum pattern_coding coding, bool refs) {
     const struct jsontree *tree = &walk->match->observed->tree;
     if (node == 0 || spent(walk->match)) return false;
@@ -87,8 +89,8 @@ static bool comparison_fits(struct pattern_match *match, const struct pattern_pa
     return part->relation == PATTERN_EXISTS ? fits != part->negated : fits;
 }
 
-/* Evaluates `part` and all its operands. Any object may satisfy brackets that are joined by OR, so they are treated as one
-   bracket. */
+/* Evaluates the pattern's subexpression `part` for one object. [Bracketed] expressions that are joined by OR are evaluated as one,
+   because a single object that satisfies any of them is enough. */
 static bool formula(struct pattern_match *match, uint32_t part, const struct observation *observation,
                     const struct observed_object *object) {
     bool values[VALUES_MAX] = {false};

@@ -16,7 +16,7 @@ static void fail(struct pattern_plan *plan, enum err err, struct bytes at, const
     if (reason != plan->fault->reason) snprintf(plan->fault->reason, sizeof plan->fault->reason, "%s", reason);
 }
 
-/* Grows a list by one element; null if out of memory. */
+/* Adds one element to an array of the compiled pattern, and returns a pointer to the new element; null if out of memory. */
 static void *grown(struct pattern_plan *plan, void **list, size_t count, size_t *capacity, size_t size) {
     void *bigger = array_room(*list, count, capacity, size);
     if (bigger == NULL) {
@@ -127,7 +127,8 @@ static void qualifier_read(struct pattern_plan *plan, struct pattern_part *part,
     } else if (join->joint == PATTERN_WITHIN) {
         long double us = pattern_number(join->from) * 1000000;
         if (us <= 0) fail(plan, ERR_SYNTAX, join->from, "WITHIN needs more than 0 seconds");
-        part->to = us < 1e17L ? (int64_t)us : (int64_t)1e17; /* capped at about 3,000 years */
+        /* the duration of WITHIN in microseconds, capped at about 3,000 years */
+        part->to = us < 1e17L ? (int64_t)us : (int64_t)1e17;
     } else if (join->joint == PATTERN_BETWEEN) {
         if (!moment_parse_signed(&part->from, join->from)) fail(plan, ERR_SYNTAX, join->from, "there is no such date");
         if (!moment_parse_signed(&part->to, join->to)) fail(plan, ERR_SYNTAX, join->to, "there is no such date");

@@ -20,15 +20,15 @@ struct pattern_constant {
     bool truth;
 };
 
-/* One node of a pattern's expression tree. Parts are in postfix order: the right (or only) operand is directly before its part, and
-   the left operand is before the right one's `first`. */
+/* One node of a pattern's expression tree. The nodes are stored in an array in postfix order: a node's right (or only) operand is
+   directly before it, and its left operand is directly before the index `first` of the right operand. */
 struct pattern_part {
-    bool compares; /* a comparison; otherwise an operator or qualifier */
+    bool compares; /* true: this node of the pattern is a comparison; false: it is an operator or qualifier */
     enum pattern_joint joint;
     enum pattern_operator relation;
     bool negated;
-    bool plain;     /* a bracket, or brackets joined by OR: one observation can satisfy it */
-    uint32_t first; /* index of the first part of this subexpression */
+    bool plain;     /* this node is one [bracketed] expression, or several joined by OR, so one observation can satisfy it */
+    uint32_t first; /* index, in the pattern's postfix array of nodes, at which the subexpression that ends with this node begins */
     struct bytes object;
     uint32_t step, step_count; /* the object path: its first index and length in the plan's `steps` */
     /* the constants compared with: first index and count in the plan's `constants`; only IN has several */
@@ -50,7 +50,7 @@ struct pattern_plan {
     struct pattern_constant *constants;
     size_t constant_count, constant_capacity;
     uint64_t compile_max;        /* work budget for compiling, set by the caller; 0: PATTERN_COMPILE_STEPS */
-    uint64_t compile_left;       /* the steps left after compiling */
+    uint64_t compile_left;       /* the steps of the work budget that are left after compiling */
     struct pattern_fault *fault; /* receives the description of an error; set only while the plan is built */
     struct bytes text;
     enum err err;

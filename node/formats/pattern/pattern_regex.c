@@ -8,13 +8,13 @@
 #include <string.h>
 #include <uninorm.h>
 
-#define HEAP_KIB_MAX 16384 /* memory limit for backtracking */
+#define HEAP_KIB_MAX 16384 /* limit in KiB on the memory that PCRE2 may use for backtracking */
 
 struct pattern_regex {
     pcre2_code *text, *binary;
     struct buf
-        /* The expression compiled for binary values, on first use. `failed`: it has characters above U+00FF, which no byte can
-           match. */
+        /* The regular expression with one byte for each character, for matching binary values; compiled on first use. narrow.failed
+           is set if the expression has characters above U+00FF, which no byte can match. */
         narrow;
     pcre2_match_context *context;
     uint64_t compile_cost;
@@ -64,7 +64,7 @@ static bool spend(uint64_t *budget, uint64_t cost) {
     return *budget > 0;
 }
 
-/* Is there anything that looks like "(?i)" or "(?xi:"? */
+/* True if the regular expression has anything that looks like a switch to ignore case, such as "(?i)" or "(?xi:". */
 static bool may_ignore_case(struct bytes expression) {
     for (size_t i = 0; i + 2 < expression.size; i++) {
         if (expression.data[i] != '(' || expression.data[i + 1] != '?') continue;
@@ -78,7 +78,7 @@ static bool may_ignore_case(struct bytes expression) {
 /* Returns an upper bound for the code point at `at`, assuming that it ends a range in a character class. */
 static uint32_t range_end(struct bytes expression, size_t at) {
     const uint32_t first = character(expression, &at);
-    /* (?xx) ignores white space here, so the range's end could be anything */
+    /* in PCRE's mode (?xx) a blank in a character class is ignored, so the range could end at any character: assume the highest */
     if (first == ' ' || first == '\t') return CHARACTER_LAST;
     if (first != '\\' || at == expression.size) return first;
     const uint32_t escaped = character(expression, &at);
@@ -93,11 +93,13 @@ static uint32_t range_end(struct bytes expression, size_t at) {
         return CHARACTER_LAST;
     }
     if (escaped == 'o' || escaped == 'N' || escaped == 'Q' || escaped == 'E') return CHARACTER_LAST;
-    return escaped > 0777 ? escaped : 0777; /* an octal escape has at most three digits */
+    /* the escape may be octal, with at most three digits, so its code point may be as high as 0777 */
+    return escaped > 0777 ? escaped : 0777;
 }
 
-/* PCRE2 cannot be interrupted while it compiles, so the cost is estimated first, from above. Looking up group names is quadratic in
-   the length. Without regard to case, it looks up every character of every range: "(?i)[a-\x{10ffff}]" takes milliseconds. */
+/* Returns an upper estimate of the cost of compiling, which is needed beforehand because PCRE2 cannot be interrupted while it
+   compiles. Looking up group names takes time quadratic in the expression's length. When it ignores case, PCRE2 looks up every
+   character of every range: "(?i)[a-\x{10ffff}]" takes milliseconds. */
 static uint64_t compile_cost(struct bytes expression) {
     uint64_t cost = 8 * expression.size + (uint64_t)expression.size * expression.size / 64;
     if (!may_ignore_case(expression)) return cost;
@@ -116,8 +118,8 @@ struct steps {
     size_t frame_bytes; /* bytes that PCRE2 copies at each backtracking point; grows with the number of groups */
 };
 
-/* PCRE2's callout, which charges the budget for each step. One item may scan the whole rest of the value, and a long character
-   class takes longer for each character. */
+/* PCRE2 calls this before each element of the regular expression; it charges the element's worst-case cost to the work budget. One
+   element may scan the whole rest of the value, and a long character class takes longer for each character. */
 static int on_step(pcre2_callout_block *block, void *context) {
     const struct steps *steps = context;
     const uint64_t rest = block->subject_length - block->current_position, length = block->next_item_length;
@@ -125,8 +127,8 @@ static int on_step(pcre2_callout_block *block, void *context) {
     return spend(steps->budget, cost) ? 0 : PCRE2_ERROR_CALLOUT;
 }
 
-/* Compiles the expression; the caller has already charged compile_cost. Counted repetitions turn a short expression into long code,
-   which is charged here. */
+/* Compiles the regular expression. The caller has already charged the estimate of compile_cost to the work budget. This function
+   also charges for the compiled size, because repetitions such as {1000} turn a short expression into long code. */
 static pcre2_code *compiled(struct bytes expression, uint32_t options, uint64_t *budget, char *reason, size_t reason_size) {
     PCRE2_SIZE at;
     size_t code_bytes = 0;
@@ -197,7 +199,8 @@ bool pattern_regex_finds(struct pattern_regex *regex, struct bytes value, bool b
     pcre2_match_data *found = pcre2_match_data_create(1, NULL);
     int result = found ? pcre2_match(code, value.data, value.size, 0, binary ? 0 : PCRE2_NO_UTF_CHECK, found, regex->context)
                        : PCRE2_ERROR_NOMEMORY;
-    /* Any other error means too much memory or nesting: give up. */
+    /* Any error other than "no match" means that PCRE2 hit its limit on memory or nesting. Empty the budget, so that the evaluation
+       gives up. */
     if (result < 0 && result != PCRE2_ERROR_NOMATCH) *budget = 0;
     pcre2_match_data_free(found);
     free(made);
@@ -238,7 +241,8 @@ bool pattern_like(struct bytes pattern, struct bytes value, bool binary, uint64_
     uint8_t *made_pattern, *made_value = NULL;
     struct buf wide = {0};
     pattern = normal(pattern, &made_pattern);
-    for (size_t i = 0; binary && i < value.size; i++) { /* a byte counts as the character with that code point */
+    /* convert a binary value to UTF-8, taking each byte as the character with that code point */
+    for (size_t i = 0; binary && i < value.size; i++) {
         if (value.data[i] >= 0x80) buf_put_u8(&wide, (uint8_t)(0xc0 | value.data[i] >> 6));
         buf_put_u8(&wide, value.data[i] < 0x80 ? value.data[i] : (uint8_t)(0x80 | (value.data[i] & 0x3f)));
     }

@@ -1,5 +1,5 @@
-/* pattern_regex: evaluates MATCHES and LIKE of a STIX pattern on a value. Patterns come from partners, so compiling and matching
-   are counted and stop when its budget is used up, for any expression. */
+/* pattern_regex: evaluates MATCHES and LIKE of a STIX pattern on a value. Patterns come from partners, so the work of compiling and
+   matching any expression is charged to a budget, and stops when the budget is used up. */
 #ifndef NODE_PATTERN_REGEX_H
 #define NODE_PATTERN_REGEX_H
 
@@ -11,7 +11,7 @@ struct pattern_regex;
    compiling from *budget. ERR_LIMIT: the budget does not cover it. ERR_SYNTAX with a reason; ERR_MEMORY. */
 enum err pattern_regex_new(struct pattern_regex **out, struct bytes expression, uint64_t *budget, char *reason,
                            size_t reason_size) MUST_USE;
-void pattern_regex_free(struct pattern_regex *regex); /* accepts null */
+void pattern_regex_free(struct pattern_regex *regex); /* frees a compiled regular expression; accepts null */
 
 /* Searches UTF-8 text, or the bytes of a binary property. Subtracts its cost from *budget; when that reaches 0, it gives up and
    returns false. */

@@ -63,7 +63,8 @@ enum order { LESS = -1, SAME = 0, MORE = 1, INCOMPARABLE = 2 };
 
 static enum order order_of(int result) { return result < 0 ? LESS : result > 0 ? MORE : SAME; }
 
-/* Compares each character with the byte of the same number. Text with a character above U+00FF has no binary form (9.6.4). */
+/* Compares a text with binary data: each character's code point with the byte at the same position. A text with a character above
+   U+00FF cannot be compared (STIX 2.1, 9.6.4). */
 static enum order text_with_binary(struct bytes text, struct bytes binary) {
     enum order order = SAME;
     size_t at = 0, i = 0;

@@ -12,9 +12,11 @@
 
 /* An author whose clock is ahead publishes indicators with a start in the future. A start up to one day ahead counts as now. */
 #define CLOCK_AHEAD_MS 86400000u
-#define FORMS_MAX      65536 /* for each object: the most indexed values that are normalised again for comparison */
+/* limit, per object, on how often an indexed value is converted to this release's normal form to compare it with the pattern's
+   values */
+#define FORMS_MAX 65536
 
-/* The containers and properties that this reader needs. */
+/* The JSON containers and properties of an indicator that matter for deciding what it asks to block. */
 enum what {
     NOTHING,
     ROOT,
@@ -36,9 +38,10 @@ struct blockable_reader {
     const struct item *item;
     struct blockable *out;
     unsigned depth;
-    uint8_t inside[5]; /* the kind of container at each depth */
-    uint8_t expected;  /* the kind of JSON value that is expected after the last key */
-    unsigned forms;    /* indexed values that were normalised again so far */
+    uint8_t inside[5]; /* for each nesting depth, which JSON container is open there (an enum what) */
+    uint8_t expected;  /* which property the last JSON key named, and so what the next value means (an enum what) */
+    /* how often an indexed value of this object was converted to this release's normal form; limited by FORMS_MAX */
+    unsigned forms;
     bool revoked, benign, told, other_language, valued, broken;
     uint64_t valid_from_ms, valid_until_ms, start_ms, stop_ms;
 };
@@ -64,14 +67,16 @@ void blockable_begin(struct blockable_reader *reader, const struct item *item, s
 
 /* --- the values of a pattern --- */
 
-/* A hash that is also compared with files is a file's. */
+/* Marks the item's value number `index` as one to block, and records which TLS fingerprint it is, if any. A hash that the pattern
+   uses both as a fingerprint and as a file's hash is recorded as a file's hash. */
 static void name(struct blockable_reader *reader, size_t index, enum tlsprint print) {
     if (print == TLSPRINT_NONE || !(reader->out->named[index / 64] >> index % 64 & 1)) reader->out->prints[index] = (uint8_t)print;
     reader->valued = true;
     reader->out->named[index / 64] |= (uint64_t)1 << index % 64;
 }
 
-/* Fast path: almost every pattern is [PATH = 'VALUE'] with the usual path of its kind. Returns the text between the quotes. */
+/* Fast path that avoids parsing: almost every STIX pattern is [PATH = 'VALUE'], with the usual object path for this kind of value.
+   True if this pattern is; *value then gets the text between the quotes. */
 static bool plain_value(struct bytes pattern, enum observable_kind kind, struct bytes *value) {
     static const char *const heads[OBSERVABLE_KIND_COUNT] = {
         [OBSERVABLE_IPV4] = "[ipv4-addr:value",         [OBSERVABLE_IPV6] = "[ipv6-addr:value",
@@ -111,7 +116,8 @@ static int compare(struct observable a, struct observable b) {
     return bytes_compare(a.value, b.value);
 }
 
-/* The author may run another version with another normal form, so the indexed value is converted to ours before it is compared. */
+/* True if `indexed` equals `wanted` once it is converted to this release's normal form. The author, who made the indexed value, may
+   run a release with another normal form. */
 static bool same_in_our_form(struct blockable_reader *reader, struct observable indexed, struct observable wanted) {
     struct observable ours;
     struct buf text = {0};
@@ -155,7 +161,8 @@ struct pattern_walk {
     struct conjuncts conjuncts;
 };
 
-/* STIX has no property for JA3 or JA4, so tools invent their own: any step of the path may name one. */
+/* Returns the kind of TLS fingerprint that a pattern's object path names, if the value fits it. STIX has no property for JA3 or
+   JA4, so tools invent their own, and any component of the path may name one. */
 static enum tlsprint fingerprint_of(const struct pattern_path *path, struct observable value) {
     if (value.kind < OBSERVABLE_MD5) return TLSPRINT_NONE;
     for (size_t step = path->step_count; step-- > 0;) {
@@ -201,7 +208,8 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
     }
     struct pattern_walk walk = {.reader = reader};
     arena_reset(&reader->arena);
-    /* The STIX 2.0 grammar accepts everything that 2.1 does. */
+    /* Parse the pattern with the STIX 2.0 grammar whatever the object's version, because that grammar accepts everything that the
+       2.1 grammar does. */
     if (pattern_read_joined(pattern, PATTERN_20, &reader->arena, on_comparison, on_join, &walk, &fault) != OK)
         reader->broken = true;
     reader->out->joined = walk.conjuncts.narrowed || reader->broken;
@@ -263,7 +271,8 @@ static bool equal_any_case(struct bytes text, const char *lower) {
     return true;
 }
 
-/* STIX 2.0 has the types of an indicator among its labels; tools that convert MISP's events put to_ids there. */
+/* Reads one of an indicator's labels, which may say that it is not to be blocked: STIX 2.0 lists indicator types such as "benign"
+   among the labels, and tools that convert MISP events put the flag to_ids there. */
 static void label_read(struct blockable_reader *reader, struct bytes label) {
     if (equal_any_case(label, "benign")) reader->benign = true;
     if (equal_any_case(label, "misp:to_ids=\"false\"") || equal_any_case(label, "misp:to_ids=\"0\"")) reader->told = true;

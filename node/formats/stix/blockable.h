@@ -1,6 +1,7 @@
-/* blockable: finds the values that an object asks its readers to block, and the period. The object's text decides, because that is
-   what people read. The values indexed with it (gossip/records/item.h) are only the author's claim, and this node may have removed
-   some. A value counts if it is in both. Pure. The caller walks the text (jsonwalk.h) and passes the events on. */
+/* blockable: finds the values that an object asks its readers to block, and for which period. The object's text decides, because
+   that is what people read. The list of values that travels with the item (gossip/records/item.h) is only the author's claim, and
+   this node may have removed some. A value is to be blocked only if it is in both the text and that list. Pure. The caller walks
+   the text (jsonwalk.h) and passes the JSON events to this module. */
 #ifndef NODE_BLOCKABLE_H
 #define NODE_BLOCKABLE_H
 
@@ -10,44 +11,55 @@
 
 enum blockable_answer {
     BLOCKABLE_NOTHING, /* the object is not an indicator */
-    BLOCKABLE_VALUES,  /* block the values in `named`, from from_ms to until_ms */
+    /* the indicator's values (the member `named` of struct blockable) may be blocked, during the period from its from_ms to its
+       until_ms */
+    BLOCKABLE_VALUES,
     BLOCKABLE_REVOKED,
-    BLOCKABLE_BENIGN, /* indicator_types or a label marks it as benign */
-    BLOCKABLE_TOLD,   /* MISP's to_ids is off: for information only, not for alerting */
+    BLOCKABLE_BENIGN, /* block nothing: the indicator's indicator_types or one of its labels marks it as benign */
+    BLOCKABLE_TOLD,   /* block nothing: the indicator has MISP's flag to_ids off, so it is for information only, not for alerting */
     /* The pattern's values are combined by AND or FOLLOWEDBY (conjuncts.h), negated, or must repeat, so no value may be blocked
        alone. */
     BLOCKABLE_JOINED,
     /* The pattern describes values without naming one (LIKE, MATCHES, ...), or is not a STIX pattern. */
     BLOCKABLE_FORM,
-    BLOCKABLE_BROKEN /* its pattern or its times are invalid */
+    BLOCKABLE_BROKEN /* block nothing: the indicator's pattern or its timestamps are invalid */
 };
 
 struct blockable {
     enum blockable_answer answer;
-    bool joined;                /* the pattern combines values as for BLOCKABLE_JOINED, even if another result takes precedence */
-    bool harmless;              /* as for BLOCKABLE_BENIGN or BLOCKABLE_TOLD, even if another result takes precedence */
+    /* no value of the pattern may be blocked alone, because the values are negated, must repeat, or are combined by AND or
+       FOLLOWEDBY; set even if `answer` gives another reason than BLOCKABLE_JOINED */
+    bool joined;
+    /* the indicator is marked as benign, or MISP's to_ids is off; this flag is set even if the member `answer` gives another
+       result */
+    bool harmless;
     uint64_t from_ms, until_ms; /* the period of blocking in wall time, excluding until_ms; until_ms 0: no end */
-    size_t missing;             /* values that the text asks to block and that are not indexed */
+    /* number of values that the pattern asks to block but that are missing from the item's list of values */
+    size_t missing;
     uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables, set if it is to be blocked */
-    uint8_t prints[ITEM_OBSERVABLES_MAX];             /* for each of them, the enum tlsprint that the pattern compares it with */
+    /* for each of the item's observables, the kind of TLS fingerprint (enum tlsprint) that the pattern says it is */
+    uint8_t prints[ITEM_OBSERVABLES_MAX];
 };
 
 static inline bool blockable_names(const struct blockable *blockable, size_t index) {
     return blockable->answer == BLOCKABLE_VALUES && (blockable->named[index / 64] >> index % 64 & 1) != 0;
 }
 
-struct blockable_reader;                                     /* reusable; one per thread */
-struct blockable_reader *blockable_reader_new(void);         /* null if out of memory */
-void blockable_reader_free(struct blockable_reader *reader); /* accepts null */
+/* the state for finding what an object asks to block; reusable for many objects; use one per thread */
+struct blockable_reader;
+/* creates the reusable state for finding which values an object asks to block; null if out of memory */
+struct blockable_reader *blockable_reader_new(void);
+void blockable_reader_free(struct blockable_reader *reader); /* frees the reader; accepts null */
 
-/* Call before walking the text of `item`, whose observables must be sorted. */
+/* Begins finding the values that `item` asks to block; the result goes to `out`. Call it before walking the item's JSON text. The
+   item's observables must be sorted. */
 void blockable_begin(struct blockable_reader *reader, const struct item *item, struct blockable *out);
 void blockable_open(struct blockable_reader *reader, bool object);
 void blockable_close(struct blockable_reader *reader);
 void blockable_key(struct blockable_reader *reader, struct bytes key);
 void blockable_string(struct blockable_reader *reader, struct bytes value);
 void blockable_scalar(struct blockable_reader *reader, enum jsonwalk_scalar scalar, struct bytes number);
-/* Call after the whole text was walked. */
+/* Completes the result, the values that the object asks to block. Call it after the object's whole JSON text was walked. */
 void blockable_end(struct blockable_reader *reader);
 
 #endif

@@ -34,8 +34,8 @@ static bool same_place(const struct conjunct *a, const struct conjunct *b) {
     return bytes_equal(a->object, b->object) && bytes_equal(a->reference, b->reference);
 }
 
-/* True if the comparison `extra` adds no condition to `value`. Two hashes by one algorithm do not count, because they would
-   contradict each other. */
+/* True if the comparison `extra`, joined to `value` by AND, adds no real condition: it gives only the type of the same reference,
+   or the size or another hash of the same file. False for two hashes of one algorithm, which would contradict each other. */
 static bool restates(const struct conjunct *extra, const struct conjunct *value) {
     if (value->what == CONJUNCT_VALUE)
         return extra->what == CONJUNCT_TYPE && same_place(extra, value) && (value->kinds & ~extra->kinds) == 0;
@@ -44,7 +44,7 @@ static bool restates(const struct conjunct *extra, const struct conjunct *value)
            (extra->what == CONJUNCT_HASH && (extra->kinds & value->kinds & ~(1u << OBSERVABLE_TEXT)) == 0);
 }
 
-/* Replaces the last two operands by their conjunction or disjunction. */
+/* Replaces the top two operands on the stack by their AND (if `both`) or their OR. */
 static void reduce(struct conjuncts *conjuncts, bool both) {
     if (conjuncts->count < 2) return;
     const struct conjunct right = conjuncts->stack[--conjuncts->count];

@@ -1,6 +1,6 @@
-/* conjuncts: does each value of a pattern mean something alone, although AND joins its comparisons? It does where the other side of
-   each AND only restates it: the type of the same reference (dst_ref.type = 'ipv4-addr'), or another hash or the size of the same
-   file. Pure. */
+/* conjuncts: decides whether each value of a STIX pattern may be blocked alone, although AND joins the comparisons. It may if the
+   other side of each AND adds no real condition: it gives only the type of the same reference (dst_ref.type = 'ipv4-addr'), or
+   another hash or the size of the same file. Pure. */
 #ifndef NODE_CONJUNCTS_H
 #define NODE_CONJUNCTS_H
 
@@ -15,10 +15,12 @@ struct conjuncts {
     struct conjunct {
         enum { CONJUNCT_OTHER, CONJUNCT_TYPE, CONJUNCT_VALUE, CONJUNCT_HASH, CONJUNCT_SIZE } what;
         struct bytes object, reference;
-        unsigned kinds; /* a bit for each observable_kind that this operand allows or has */
+        /* the kinds of value in this comparison, a bit for each observable_kind: for a comparison such as dst_ref.type =
+           'ipv4-addr', the kinds that it allows; otherwise the kinds of its constants */
+        unsigned kinds;
     } stack[CONJUNCTS_MAX];
     size_t count;
-    bool in_set; /* the last operand is an IN whose values are still arriving */
+    bool in_set; /* the operand on top of the stack is an IN comparison, and more values of its set may follow */
 };
 
 void conjuncts_compare(struct conjuncts *conjuncts, const struct pattern_comparison *comparison);

@@ -4,7 +4,8 @@
 #include <string.h>
 #include <zstd.h>
 
-#define PIECE_BYTES (4 * 1024 * 1024) /* uncompressed size of a piece; a small input is never compressed */
+/* queued objects are compressed in pieces of this uncompressed size; a smaller input is never compressed */
+#define PIECE_BYTES (4 * 1024 * 1024)
 #define HEAD_BYTES  (sizeof(struct intake_place) + sizeof(size_t))
 
 struct deferred_objects_piece {
@@ -19,7 +20,7 @@ void deferred_objects_free(struct deferred_objects *aside) {
     *aside = (struct deferred_objects){0};
 }
 
-/* Compresses the filled buffer into a piece. */
+/* Compresses the buffer of newly queued objects, and stores the result as the queue's next piece. */
 static enum err compress(struct deferred_objects *aside) {
     struct deferred_objects_piece *grown = array_room(aside->pieces, aside->count, &aside->capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;

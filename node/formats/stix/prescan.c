@@ -16,8 +16,9 @@ static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('
 #define WIDE
 #endif
 
-/* True if "tlp" in any case, a string that begins with a colour, or "\u0" may begin in these BLOCK bytes. It has no branches, so
-   that the compiler vectorises it, and may give false positives. It reads three bytes past the block. */
+/* True if one of these may begin in the BLOCK bytes at `at`: "tlp" in any case, a JSON string that starts with a TLP colour, or the
+   escape "\u0". May give false positives. The function has no branches, so that the compiler vectorises it. It reads three bytes
+   past the block. */
 WIDE static bool words_begin(const uint8_t *at) {
     uint8_t found = 0;
     for (size_t i = 0; i < BLOCK; i++) {
@@ -48,7 +49,8 @@ static void word_read(struct prescan *prescan, const uint8_t *first, const uint8
         prescan->unsure = true;
 }
 
-/* Handles a string that is only a colour. Its key decides whether it is a label. */
+/* Checks for a JSON string that is only a TLP colour, such as "amber". Whether that is a label depends on its key, which this scan
+   does not read, so the scan's result becomes "unsure". */
 static void colour_read(struct prescan *prescan, const uint8_t *at, const uint8_t *end) {
     const uint8_t *stop = at + 1;
     enum tlp tlp;
@@ -57,7 +59,8 @@ static void colour_read(struct prescan *prescan, const uint8_t *at, const uint8_
         prescan->unsure = true;
 }
 
-/* An escaped letter could hide any word. Other escapes ("\u003c", "\u00e9") cannot be part of a relevant word. */
+/* Checks a \u escape. An escaped ASCII letter could hide a word such as "tlp" from the scan. Other escapes ("\u003c", "\u00e9")
+   cannot be part of a word that the scan looks for. */
 static void escape_read(struct prescan *prescan, const uint8_t *at, const uint8_t *end) {
     if (end - at > 5 && at[3] == '0' && at[4] >= '4' && at[4] <= '7') prescan->unsure = true;
 }
@@ -81,14 +84,14 @@ static void marking_read(struct prescan *prescan, struct bytes id) {
     if (id.size == prescan->last_size && memcmp(id.data, prescan->last, id.size) == 0) return;
     enum tlp tlp = tlp_of_marking(id);
     if (tlp == TLP_NONE)
-        prescan->unsure = true; /* the marking is defined elsewhere */
+        prescan->unsure = true; /* not the id of a well-known TLP marking, so the scan cannot tell which label it stands for */
     else
         prescan->labels |= 1u << tlp;
     prescan->last_size = id.size <= sizeof prescan->last ? id.size : 0;
     memcpy(prescan->last, id.data, prescan->last_size);
 }
 
-/* Reads the id, or the list of ids, after a marking's key. */
+/* Reads the marking id, or the list of ids, after a key such as marking_ref or object_marking_refs. */
 static void markings_read(struct prescan *prescan, const uint8_t *at, const uint8_t *end) {
     bool list = false;
     for (; at < end; at++) {
@@ -101,7 +104,8 @@ static void markings_read(struct prescan *prescan, const uint8_t *at, const uint
         if (!list) return;
         at = close;
     }
-    prescan->unsure = true; /* the list does not end within the look-ahead */
+    /* the list of marking ids does not end within the bytes that the scan may read ahead, so its labels are unknown */
+    prescan->unsure = true;
 }
 
 static bool behind(const uint8_t *first, const uint8_t *at, const char *text) {
@@ -114,9 +118,9 @@ static void key_read(struct prescan *prescan, const uint8_t *first, const uint8_
     if (end - at < 6 || memcmp(at, "_ref", 4) != 0) return;
     const uint8_t *quote = at + 4 + (at[4] == 's');
     if (*quote != '"') return;
-    if (behind(first, at, "marking"))
-        markings_read(prescan, quote + 1, end);
-    else if (!behind(first, at, "_by") || at[4] == 's') /* only _by_ref names a creator */
+    if (behind(first, at, "marking")) markings_read(prescan, quote + 1, end);
+    /* a key that ends in _by_ref only names a creator; any other _ref or _refs key refers to another object */
+    else if (!behind(first, at, "_by") || at[4] == 's')
         prescan->refers = true;
 }
 

@@ -15,7 +15,7 @@ struct prescan {
     bool unsure;      /* some text may carry a label that the scan could not read */
     uint8_t last[64]; /* the id of the last marking seen, cached because the next one is usually the same */
     size_t last_size;
-    size_t seen; /* bytes at the start of the next window that were already scanned */
+    size_t seen; /* number of bytes at the start of the next piece of input that were already scanned */
 };
 
 /* Scans the next piece of the input and returns how many bytes are done. Pass the rest again at the front of the next piece.
@@ -25,7 +25,8 @@ size_t prescan_feed(struct prescan *prescan, struct bytes window, bool last);
 /* Merges in the results of another scan of the same input. */
 void prescan_join(struct prescan *prescan, const struct prescan *other);
 
-/* May two objects have different labels, when each gets at least `least` (TLP_NONE: those without a label are refused)? */
+/* True if two objects of the scanned input may have different labels. `least` is the lowest label that any object gets; if it is
+   TLP_NONE, objects without a label are refused, and so do not count. */
 bool prescan_mixed(const struct prescan *prescan, enum tlp least);
 
 #endif

@@ -7,9 +7,10 @@
 
 /* Returns the UUID of the object's creator: the identity in `created_by_ref`, or else the organisation that made the MISP event. */
 struct bytes property_creator(struct bytes text, uint8_t room[static UUID_CHARS]);
-/* The MISP event of which the object was an attribute. */
+/* Returns the UUID of the MISP event from whose attribute the object was made, copied into `room`; empty if there is none. */
 struct bytes property_event(struct bytes text, uint8_t room[static UUID_CHARS]);
-/* Like property_event, for a withdrawn object, whose text the engine has replaced by its type, id and event. */
+/* Returns the UUID of the MISP event that a withdrawn object came from, like property_event. The engine has reduced such an
+   object's text to its type, id and event. */
 struct bytes property_withdrawn_event(struct bytes text, uint8_t room[static UUID_CHARS]);
 
 /* The time at this path (jsonpick.h), in UTC or with an offset; 0: there is none. */

@@ -26,7 +26,8 @@ struct walking {
     references_visit *visit;
     void *context;
     size_t depth, list_depth; /* the current nesting depth, and that of the open list of references (0: none is open) */
-    bool next, creator;       /* the last key's value is a reference or a list of them; that key names a creator */
+    /* next: the value of the last JSON key is a reference or a list of references; creator: that key ends in _by_ref */
+    bool next, creator;
 };
 
 static void on_open(void *context, bool object) {

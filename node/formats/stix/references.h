@@ -7,14 +7,16 @@
 #include "node/formats/text/uuid.h"
 
 #define REFERENCES_MAX         65536 /* limit on the references of one object; even an object of the largest size has fewer */
-#define REFERENCES_INDEXED_MAX 10000 /* the most references of one object that are indexed */
+#define REFERENCES_INDEXED_MAX 10000 /* the most references of one object that are entered in the store's index */
 
-/* Prefix for the UUID of a MISP event. Objects made from the event's attributes refer to this id, although no object has it. */
+/* Prefix that turns a MISP event's UUID into a STIX-like id. No object has this id, but objects made from the event's attributes
+   are indexed as referring to it, so that they can be found by their event. */
 #define REFERENCES_EVENT "x-misp-event--"
 /* Prefix of the id that stands for a host. Objects with a URL on that host refer to it, so that they can be found by the host. */
 #define REFERENCES_HOST       "x-url-host--"
 #define REFERENCES_HOST_BYTES (sizeof REFERENCES_HOST + UUID_CHARS)
-/* Returns the id for a host name or an address in text form, written into `out`. */
+/* Builds the id under which objects with a URL on this host (a name, or an address as text) are indexed. The result is a view into
+   `out`. */
 struct bytes references_host(char out[static REFERENCES_HOST_BYTES], struct bytes host);
 
 /* One reference of an object. A publishing command sends the engine a list of these after the object (CONTROL_ITEM_REFERS).
@@ -27,10 +29,15 @@ SCHEMA_FOR(reference);
 
 /* Where in an object an id appears. */
 enum reference_kind {
-    REFERENCE_PROPERTY, /* in a property whose name ends in _ref or _refs, at any depth, other than a marking or a creator */
-    REFERENCE_CREATOR,  /* in a property whose name ends in _by_ref: who made or changed the object */
-    REFERENCE_HOST,     /* not in the text: the id that stands for the host of one of its URLs */
-    REFERENCE_OTHER     /* anywhere else: the object's own id, a marking, a custom property, a key */
+    /* the id appears in a property whose name ends in _ref or _refs, at any depth, and which names neither a marking nor a
+       creator */
+    REFERENCE_PROPERTY,
+    REFERENCE_CREATOR, /* in a property whose name ends in _by_ref: who made or changed the object */
+    /* a derived id that stands for the host of one of the object's URLs; it does not occur in the object's text */
+    REFERENCE_HOST,
+    /* the id appears in the object, but not as a reference to another object or to a creator: it is the object's own id, a marking,
+       in a custom property, or a JSON key */
+    REFERENCE_OTHER
 };
 
 /* Called for each id that is found. `id` is valid only during the call. */

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/stix/restated.h"
 
 #include "node/formats/markings/markrefs.h"
@@ -7,14 +7,16 @@
 #include <string.h>
 #include <strings.h>
 
-/* Timestamps that a conversion sets to its own time when it knows no better; they then equal `created`. */
+/* The keys of timestamps that a conversion to STIX sets to the time of the conversion if the source gives none; they then equal
+   `created`. */
 static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\"last_observed\""};
 #define MOMENTS (sizeof moments / sizeof *moments)
 
-/* Members that a MISP export writes for each event, and members that change with any part of an event. Texts converted from an
-   event (misp_put.c) have these keys nowhere else. */
+/* JSON members that are ignored when two texts converted from a MISP event are compared: those that a MISP export writes for every
+   event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else. */
 static const struct {
-    const char *key, *value; /* a member's key, and its value as JSON; null: any value */
+    /* the key and the value, as JSON, of a member that is ignored when two objects are compared; a null value matches any value */
+    const char *key, *value;
 } passing[] = {
     {"\"modified\"", NULL}, {"\"timestamp\"", NULL},          {"\"orgc\"", NULL},        {"\"orgc_uuid\"", NULL},
     {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""},
@@ -56,7 +58,7 @@ static bool passes(struct bytes text, struct bytes created, size_t key, size_t c
     return false;
 }
 
-/* True for a label that is a marking, such as "tlp:green" (with its quotes). */
+/* True if the JSON string from `at` to `end`, with its quotes, is an entry of `labels` that is a marking, such as "tlp:green". */
 static bool is_marking(struct bytes text, size_t at, size_t end) {
     for (at++; at < end && text.data[at] == ' ';) at++;
     const char *label = (const char *)text.data + at;
@@ -77,7 +79,8 @@ static size_t labels_put(struct buf *out, struct bytes text, size_t at, bool *an
     return at < text.size ? at + 1 : at;
 }
 
-/* After a member was left out, drops the comma before it, or the one after it if it was the first member. */
+/* Keeps the JSON valid after a member of `text` was not copied to `out`: drops the comma before the member, or the one after it if
+   it was the first. Returns the offset at which copying goes on. */
 static size_t comma_drop(struct buf *out, struct bytes text, size_t at) {
     if (out->size > 0 && out->data[out->size - 1] == ',')
         out->size--;
@@ -86,7 +89,8 @@ static size_t comma_drop(struct buf *out, struct bytes text, size_t at) {
     return at;
 }
 
-/* Appends a text that was made from a MISP event, without its volatile members (see `passing`). */
+/* Appends an object's text that was made from a MISP event, without the members that change although the object does not, such as
+   timestamps (listed in `passing`). */
 static void lasting_put(struct buf *out, struct bytes text) {
     static const char labels[] = "\"labels\":[";
     struct bytes created = created_of(text);
@@ -129,7 +133,8 @@ static void plain_put(struct buf *out, struct bytes text, bool converted) {
 
 void restated_plain(struct buf *out, struct bytes text) { plain_put(out, text, true); }
 
-/* If `at` is inside a member's string value, at most a timestamp's length from its start, returns the member's key. */
+/* Returns the key, with its quotes, of the JSON member whose string value contains offset `at`. Empty if `at` is not within a
+   timestamp's length of the start of such a value. */
 static struct bytes key_before(struct bytes text, size_t at) {
     size_t quote = at, end;
     while (quote > 0 && at - quote < 32 && text.data[quote - 1] != '"') quote--;
@@ -139,8 +144,8 @@ static struct bytes key_before(struct bytes text, size_t at) {
     return quote > 0 ? bytes_of(text.data + quote - 1, end - quote + 1) : bytes_of(text.data, 0);
 }
 
-/* Fast path: almost all equal texts differ only in their creation time: `created`, `modified`, and the timestamps copied from
-   them. */
+/* Fast path for comparing two versions' texts: true if they differ only in `created`, `modified`, and the timestamps copied from
+   these. Almost all texts with equal content differ only so. */
 static bool same_but_moments(struct bytes a, struct bytes b) {
     struct bytes created_a = bytes_of(NULL, 0), created_b = created_a;
     if (a.size != b.size) return false;

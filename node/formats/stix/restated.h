@@ -6,8 +6,8 @@
 
 #include "crypto/bytes.h"
 
-/* For a new version of the object in `before`: copies the original `created` into the text, and `valid_from` if that is the
-   creation time. */
+/* Makes `text`, a new version of the object whose earlier text is `before`, keep the original creation time: overwrites its
+   `created`, and its `valid_from` if that is the creation time. */
 void restated_begin(uint8_t *text, size_t size, struct bytes before);
 
 /* True if two minified texts with the same id have the same content. `converted`: they were converted here from another format.

@@ -18,7 +18,7 @@ struct stix {
     struct arena arena;
     struct markings markings;
 
-    /* The current object. */
+    /* The STIX object that is being read. */
     struct stixobject object;
     struct item item;
     struct marks marks;
@@ -29,22 +29,27 @@ struct stix {
     /* objects that wait for a marking-definition, or for a container (such as a report) that refers to them */
     struct deferred_objects aside;
     struct container_labels holders; /* the containers (reports, groupings ...) read so far */
-    int containers;                  /* whether the input can have containers such as reports; -1: the callback was not asked yet */
-    bool holders_wait;               /* some of the deferred objects are themselves containers */
-    bool last;                       /* the input has ended: anything still missing stays unknown */
+    /* whether the input can have containers such as reports; -1: the `containers` callback of the options was not asked yet */
+    int containers;
+    /* some of the objects that wait for the end of the input are themselves containers, such as reports */
+    bool holders_wait;
+    /* the input has ended, so a marking-definition that has not arrived is now an unknown marking */
+    bool last;
 };
 
 /* stixlabel.c: stores the meaning of a marking-definition of this stream for the objects that refer to it. */
 enum err stixlabel_learn(struct stix *stix) MUST_USE;
 
-/* Collects all markings of the object into the item: its TLP label and its encoded marks. *complete is false if a
-   marking-definition has not arrived yet. */
+/* Collects all markings of the STIX object into its item: the TLP label and the encoded marks. *complete is false if the object
+   refers to a marking-definition that has not yet appeared in the input. */
 enum err stixlabel_collect(struct stix *stix, bool *complete) MUST_USE;
 
-/* After stixlabel_collect, for an object that contains others: records that its label applies to them. */
+/* For a container, such as a report: records that its label applies to the objects that it refers to. Call it after
+   stixlabel_collect. */
 enum err stixlabel_hold(struct stix *stix) MUST_USE;
 
-/* For a refused object: its label still applies to the objects that it holds. A malformed marking counts as unknown. */
+/* For a container, such as a report, that was refused: records that its label still applies to the objects that it refers to. A
+   malformed marking is treated as an unknown marking. */
 enum err stixlabel_hold_refused(struct stix *stix) MUST_USE;
 
 /* True if the object has no label of its own, and so inherits that of the reports and other containers that refer to it. */

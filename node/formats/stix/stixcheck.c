@@ -70,8 +70,8 @@ struct stixcheck {
     struct buf names; /* the object's property names, each between zero bytes */
     char property[NAME_BYTES_MAX + 1];
     unsigned depth;
-    bool fresh; /* a list or object was just opened and is still empty */
-    bool known; /* the type is one of the standard's */
+    bool fresh; /* a JSON list or object was just opened and has no element yet */
+    bool known; /* the object's type is one that the STIX standard defines */
     uint64_t valid[SHAPES];
 };
 
@@ -184,8 +184,9 @@ static const struct demand *demand_of(struct bytes type) {
     return NULL;
 }
 
-/* No check depends on an object's strings, so all objects of one type and shape are equally valid. Most objects of a bundle share a
-   few shapes. */
+/* Returns the key for caching a valid result: a hash of the object's type and `shape`, the hash of its JSON structure. No check
+   depends on an object's strings, so objects of one type and structure are equally valid. Most objects of a bundle share a few
+   structures. */
 static uint64_t shape_of(const struct item *item, uint64_t shape) {
     for (size_t i = 0; i < item->type.size; i++) shape = (shape ^ item->type.data[i]) * 0x100000001b3u;
     return shape ^ shape >> 32;

@@ -9,7 +9,7 @@
 #define STIXCHECK_REASON_BYTES 200
 
 struct stixcheck;
-struct stixcheck *stixcheck_new(void); /* null if out of memory */
+struct stixcheck *stixcheck_new(void); /* creates a checker; null if out of memory */
 void stixcheck_free(struct stixcheck *check);
 
 /* True if the object is valid STIX; otherwise `reason` names the faulty property. `shape`: the text's jsonwalk_shape, under which a

@@ -9,7 +9,8 @@ enum err stixlabel_learn(struct stix *stix) {
     if (result == STIXMARKS_NO_MEMORY) return ERR_MEMORY;
     const struct marking_said said = {&definition.marks, definition.tlp, definition.title, result == STIXMARKS_GOOD};
     enum err err = markings_add(&stix->markings, object->values[STIX_ID].text, &said);
-    return err == ERR_LIMIT ? OK : err; /* a definition beyond the limit stays unknown, like a missing one */
+    /* too many marking-definitions is no error: this one is not stored, and objects that refer to it have an unknown marking */
+    return err == ERR_LIMIT ? OK : err;
 }
 
 static void marks_add(struct stix *stix, const struct marks *more) { unknown_markings_merge(&stix->marks, more); }
@@ -18,7 +19,8 @@ static void unknown_add(struct stix *stix, struct bytes name, struct bytes id) {
     unknown_markings_add(&stix->unclear, name, id, &stix->marks, &stix->item.tlp);
 }
 
-/* Records the selector of the part whose marking determines the whole object's label. */
+/* A STIX granular marking covers only the part of an object that its selector names, but here it labels the whole object. Records
+   that selector in the object's marks. */
 static void selector_set(struct stix *stix, struct bytes selector) {
     struct marks part = {.selector = selector};
     if (selector.size == 0 || selector.size > MARKS_TEXT_BYTES_MAX) part.selector = bytes_of_text("of a granular marking");
@@ -110,7 +112,8 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     if (object->tlp_granular > tlp_stricter(object->tlp_object, stix->options->tlp)) selector_set(stix, object->tlp_selector);
     bool definition = bytes_equal_text(object->values[STIX_TYPE].text, "marking-definition");
     enum err err = object->extended && !definition ? extension_add(stix) : OK;
-    /* A marking-definition may have given the object a label. */
+    /* Check again that the object has no label, since a marking-definition may have given it one. Only then does it inherit its
+       containers' labels. */
     if (held && stixlabel_missing(stix)) inherited_label_add(stix);
     return err == OK ? marks_put(stix) : err;
 }
@@ -128,7 +131,8 @@ enum err stixlabel_hold(struct stix *stix) {
     enum err err = OK;
     if (stix->object.refs.size == 0) return OK;
     if (stix->item.marks.size > 0) {
-        /* Gradings, selectors and the recipients of sightings are not inherited. */
+        /* The objects in a container, such as a report, inherit its marks, except three: its Admiralty grades, the selector of its
+           granular marking, and the mark that says who receives sightings. */
         struct marks marks = stix->marks;
         marks.grade_count = 0;
         marks.sightings = 0;

@@ -8,7 +8,9 @@
 
 #define SHOWN_BYTES_MAX 200 /* size limit for showing an unknown "key: value" */
 #define KEY_BYTES_MAX   64
-#define EVIDENCE        0x80 /* flag for keys that hold observed data (is_evidence); cached together with the enum scheme_name */
+/* flag for JSON keys whose content is observed data and never a marking (is_evidence); cached in one byte with the key's enum
+   scheme_name */
+#define EVIDENCE 0x80
 
 /* True for header fields, document metadata and the like. They are observed data, not markings, whatever their names are. */
 static bool is_evidence(struct bytes key) {
@@ -21,7 +23,8 @@ static bool is_evidence(struct bytes key) {
 
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign) {
     struct stixnaming *naming = &object->naming;
-    if (naming->depth > 0) return; /* inside a classification property, nested keys are ignored */
+    /* ignore the keys of JSON objects that are nested inside a property that states a classification, such as "tlp" */
+    if (naming->depth > 0) return;
     int kind = foreign ? EVIDENCE : memo_find(&object->names, key);
     if (kind < 0) {
         kind = is_evidence(key) ? EVIDENCE : (int)scheme_name_of(key);
@@ -38,7 +41,8 @@ static void labelled(struct stixobject *object) {
     object->label_marks = (struct marks){0};
 }
 
-/* Reports an unknown marking: a tag by itself, any other value with its name ("x_acme_pap: pink"). */
+/* Records that a property holds an unknown marking. A tag is recorded as it is; any other value together with its property's name
+   ("x_acme_pap: pink"). */
 static void not_understood(struct stixobject *object, struct bytes value) {
     char text[SHOWN_BYTES_MAX];
     struct bytes key = object->naming.key;
@@ -107,7 +111,9 @@ void stixnaming_close(struct stixobject *object) {
 void stixnaming_label(struct stixobject *object, struct bytes label) {
     if (memo_find(&object->free_labels, label) >= 0) return;
     labelled(object);
-    if (conditions_tag_is(label)) label = stixobject_hold(object, label); /* the marks point into the label, so keep a copy */
+    /* the marks read from a label with conditions of use point into the label's text, so use a copy that lasts as long as the
+       object */
+    if (conditions_tag_is(label)) label = stixobject_hold(object, label);
     enum scheme_said said = marklabel_read(label, &object->label_marks, &object->label_tlp);
     if (said == SCHEME_OTHER) memo_keep(&object->free_labels, label, 1);
     if (said == SCHEME_UNKNOWN && object->label_bad.size == 0) object->label_bad = stixobject_hold(object, label);

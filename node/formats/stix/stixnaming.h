@@ -5,16 +5,17 @@
 
 #include "node/formats/stix/stixobject.h"
 
-/* Handles the key of a property that has no meaning of its own here. `foreign`: the property's content describes evidence or is
-   read elsewhere. */
+/* Checks whether a JSON key that the STIX reader does not otherwise use names a classification. `foreign`: skip the property,
+   because its content is observed data or is read by other code. */
 void stixnaming_key(struct stixobject *object, struct bytes key, bool foreign);
-/* Handle a value, and the start and end of a container. Call the last two while object->depth is that of the container. */
+/* These three functions take the JSON walk's events: a string value, and the start and the end of an array or object. Call the last
+   two while object->depth is the depth of that array or object. */
 void stixnaming_string(struct stixobject *object, struct bytes value);
 void stixnaming_scalar(struct stixobject *object, enum jsonwalk_scalar scalar, struct bytes number);
 void stixnaming_open(struct stixobject *object, bool is_object);
 void stixnaming_close(struct stixobject *object);
 
-/* Interprets one of the object's labels. */
+/* Reads one entry of the object's `labels` property, and records the marking that it expresses, if any. */
 void stixnaming_label(struct stixobject *object, struct bytes label);
 
 #endif

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/table/blockfile.h"
 
 #include "gossip/codec/pack.h"
@@ -20,8 +20,9 @@ enum grammar { GRAMMAR_NONE, GRAMMAR_ZONE, GRAMMAR_NFTABLES, GRAMMAR_SURICATA };
 struct blockfile {
     const struct intake_options *options;
     enum grammar grammar;
-    struct buf line;         /* the incomplete line at the end of the last chunk */
-    char last[NAME_BYTES];   /* the previous line's name: a following "*.name" adds nothing */
+    struct buf line; /* the incomplete line at the end of the last chunk */
+    /* the name in the zone file's previous record; a record for "*." plus that name is skipped as a duplicate */
+    char last[NAME_BYTES];
     char origin[NAME_BYTES]; /* the zone's name, with a dot on each side */
     struct blockrule rule;
     struct intake_place place;
@@ -128,7 +129,7 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
     }
     size_t origin = strlen(file->origin);
     if (origin > 1 && name.size > origin + 1 && memcmp(name.data + name.size - origin, file->origin, origin) == 0)
-        name.size -= origin + 1; /* the name is fully qualified */
+        name.size -= origin + 1; /* the name is fully qualified, so cut off the zone's own name */
     if (target.size == 0) return refuse(file, "no CNAME record: a zone blocks by these");
     if (begins(target, "rpz-passthru")) return refuse(file, "the zone allows this name, so it is not an indicator");
     if (begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);
@@ -146,7 +147,8 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
 static enum err elements_read(struct blockfile *file, struct bytes line) {
     const uint8_t *open = memchr(line.data, '{', line.size), *close = memrchr(line.data, '}', line.size);
     enum err err = OK;
-    if (!begins(line, "add element ")) return OK; /* tables, sets and rules hold no values */
+    /* only "add element" lines hold values; skip the lines that define nftables tables, sets and rules */
+    if (!begins(line, "add element ")) return OK;
     if (!open || !close) return refuse(file, "the elements have no braces around them");
     for (const uint8_t *at = open + 1; err == OK && at < close;) {
         const uint8_t *comma = memchr(at, ',', (size_t)(close - at)), *end = comma ? comma : close;

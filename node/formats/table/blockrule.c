@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/table/blockrule.h"
 
 #include <stdlib.h>
@@ -34,11 +34,12 @@ static struct bytes content_read(struct buf *out, struct bytes text) {
     return bytes_of(text.data + i, text.size - i);
 }
 
-/* The values that a request is compared with. */
+/* The parts of an HTTP request that one Suricata rule matches. */
 struct request {
     /* the contents that the rule matches in http.host, http.host.raw, http.uri and http.uri.raw */
     struct buf host, header, path, sent;
-    /* The rule's upper bound on the Host header's length. It reveals the default port, and so the URL's scheme. */
+    /* The upper bound that the Suricata rule sets on the length of the Host header. It leaves room for the scheme's default port
+       after the host, so room for ":443" shows that the rule was made from an https URL. */
     size_t header_below;
 };
 
@@ -92,7 +93,8 @@ bool blockrule_read(struct blockrule *out, struct bytes line, bool *known) {
     if (!(end = find(rest, "\";"))) return false;
     const uint8_t *comma = memrchr(rest.data, ',', (size_t)(end - rest.data));
     if (comma) out->label = bytes_of(comma + 1, (size_t)(end - comma - 1));
-    rest = behind(rest, end, 1); /* the next character is the semicolon */
+    /* skip only the quote that closes the rule's msg, so that `rest` begins at the semicolon after it */
+    rest = behind(rest, end, 1);
     *known = begins(line, "alert tls ");
     if (begins(line, "alert ip $HOME_NET any -> ")) {
         const char *at = (const char *)line.data + strlen("alert ip $HOME_NET any -> ");

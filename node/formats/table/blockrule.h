@@ -10,8 +10,8 @@ struct blockrule {
     struct bytes label;        /* the last part of the rule's msg, such as "TLP:GREEN"; points into the line */
 };
 
-/* Parses one Suricata rule; false if `comity export` did not write it. A domain name has two rules; the one for TLS handshakes sets
-   *known and adds nothing. */
+/* Parses one Suricata rule; false if `comity export` did not write it. The export writes two rules for a domain name. The one for
+   TLS handshakes only repeats the name, so it sets *known and yields no value. */
 bool blockrule_read(struct blockrule *out, struct bytes line, bool *known) MUST_USE;
 
 #endif

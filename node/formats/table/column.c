@@ -23,7 +23,7 @@ struct column column_of_name(struct bytes name) {
     return (struct column){kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, kinds, false};
 }
 
-/* The words that an operator may use for columns, and their internal meanings. */
+/* The words by which an operator may say what a column holds, such as "sha256", and the meaning of each. */
 static const struct word {
     const char *word;
     enum column_use use;

@@ -9,7 +9,7 @@
 enum column_use {
     COLUMN_LEFT_OUT,
     COLUMN_VALUE,
-    COLUMN_TYPE,   /* the kind of the row's values */
+    COLUMN_TYPE,   /* the column says which kind of value each row has, such as "domain" */
     COLUMN_PREFIX, /* the prefix length or mask for the address in another column */
     COLUMN_END,    /* the last address of a range that starts in another column */
     COLUMN_MARKING,
@@ -20,14 +20,19 @@ enum column_use {
     COLUMN_TO_IDS,
     COLUMN_ACTION, /* what to do with the value, such as "Block" or "Allowed" */
     COLUMN_STATUS, /* whether the row still applies, such as "revoked" or "active" (rowstatus.h) */
-    COLUMN_ID,     /* the id of the object that had the value, as `comity export csv` writes it */
+    /* a column with the id of the STIX object from which the row's value was exported, as `comity export csv` writes it */
+    COLUMN_ID,
     COLUMN_USE_COUNT
 };
 
 struct column {
     enum column_use use;
-    unsigned kinds; /* the kinds of value that a COLUMN_VALUE may hold, as bits; with several, each value's form decides */
-    bool exact;     /* the whole name has this meaning; otherwise only some words do, and the cells must agree */
+    /* for a column of values (COLUMN_VALUE): the kinds that it may hold, as bits; if there are several, each cell's form decides
+       its kind */
+    unsigned kinds;
+    /* the column's meaning was recognised from its whole name; if false, only from some words of the name, and the meaning is
+       accepted only if the cells fit it */
+    bool exact;
 };
 
 /* Finds a column's meaning from its name, in any case and spelling. */

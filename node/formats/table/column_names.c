@@ -8,7 +8,7 @@ static const struct {
     enum column_use use;
     unsigned kinds;
     const char *names;
-    bool cells; /* the name counts only if the cells agree, because it has another meaning in some language */
+    bool cells; /* accept this column name only if the column's cells fit, because the name means something else in some language */
 } columns[] = {
     {COLUMN_VALUE, KINDS_ANY,
      "|value|values|indicator|indicators|indicator value|ioc|iocs|ioc value|observable|observables|observable value"
@@ -48,7 +48,9 @@ static const struct {
     {COLUMN_TO_IDS, 0, "|to ids|", false},
     {COLUMN_ACTION, 0, "|action|aktion|acción|accion|ação|azione|actie|", false},
     {COLUMN_MARKING, 0, "|meta desc|conditions of use|",
-     false}, /* Zeek's column in which `comity export` writes label and id; and the column of `comity export csv` */
+     /* "meta desc" is the column of Zeek files in which `comity export` writes label and id; "conditions of use" is a column of
+        `comity export csv` */
+     false},
     {COLUMN_ID, 0, "|id|", false},
 };
 

@@ -19,7 +19,7 @@ void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading,
     marks->columns[marks->count++] = (struct csvmarks_column){field, name, text, conditions, arena_copy(headings, heading)};
 }
 
-/* Records an unknown marking: a tag by itself, any other value with its column's name. */
+/* Records that a cell holds an unknown marking. A tag is recorded as it is; any other value together with its column's name. */
 static void unknown_add(const struct csvmarks_column *column, struct bytes value, struct arena *arena,
                         struct generate_source *source) {
     char text[SHOWN_BYTES_MAX];

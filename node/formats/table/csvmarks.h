@@ -24,7 +24,8 @@ struct csvmarks {
 void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading, enum scheme_name otherwise,
                      struct arena *headings);
 
-/* Adds the row's label, marks and unknown markings to the source, as views into `arena`. */
+/* Adds the row's label, marks and unknown markings to `source`, from which the row's indicators are generated. The texts are views
+   into `arena`. */
 void csvmarks_read(struct csvmarks *marks, const struct csvrow *row, struct arena *arena, struct generate_source *source);
 
 #endif

@@ -80,7 +80,8 @@ static bool among(struct bytes text, const char *const *words) {
     return false;
 }
 
-/* Reads the words of STIX 2.1's scale "None / Low / Med / High", also in other languages, as that scale's values. */
+/* Converts a confidence that is given as the word "low", "medium" or "high", also in other languages, to its number on STIX 2.1's
+   scale "None / Low / Med / High": 15, 50 or 85. False for any other text. */
 static bool confidence_word(struct bytes text, int *out) {
     static const char *const low[] = {"low",   "niedrig", "gering", "faible", "bajo", "baja",
                                       "baixo", "baixa",   "basso",  "bassa",  "laag", NULL},
@@ -188,7 +189,8 @@ static void remark_read(struct bytes text, struct generate_source *source) {
     size_t size = 0;
     if (text.size < 4 || strncasecmp((const char *)text.data, "tlp:", 4) != 0) return;
     while (size < text.size && text.data[size] != 0 && !strchr(" ,;.", text.data[size])) size++;
-    (void)!scheme_tag(bytes_of(text.data, size), &marks, &source->tlp); /* text that turns out not to be a label changes nothing */
+    /* the result is ignored: if the remark's first word is not a label after all, the row's label stays as it is */
+    (void)!scheme_tag(bytes_of(text.data, size), &marks, &source->tlp);
 }
 
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) {
@@ -227,7 +229,8 @@ static bool range_read(struct csvsource *reader, struct bytes cell, struct csvso
     return count > 0;
 }
 
-/* An IPv4-mapped address is declared as IPv6, but is really IPv4. A fingerprint that says what it is may stand among hashes. */
+/* True if a column of these `kinds` accepts the value. An IPv4-mapped address is accepted as IPv6, as written, and as IPv4, which
+   it really is. A value that is recognisably a TLS fingerprint is accepted in a column of hashes. */
 static bool accepted(unsigned kinds, const struct reading *reading) {
     if (reading->print != TLSPRINT_NONE) return (kinds & KINDS_HASH) != 0;
     return (kinds_accepted(kinds) & (KINDS_OF(reading->value.kind) | KINDS_OF(reading->written.kind))) != 0;
@@ -239,7 +242,8 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
     const size_t count = reading_several(list, READING_NETWORKS_MAX - out->count, READING_PUBLISH, cell, &reader->arena);
     for (size_t i = 0; i < count; i++) {
         if (!accepted(kinds, &list[i])) return false;
-        /* Values of mixed kinds, such as a hash and its file's name, are not a list. Only addresses or hashes may be mixed. */
+        /* Refuse a cell that mixes kinds, such as a hash and its file's name. Only different kinds of hash, or IPv4 and IPv6 in a
+           column of addresses, may share a cell. */
         const unsigned both = KINDS_OF(list[i].value.kind) | KINDS_OF(list[0].value.kind);
         if (single(both) == OBSERVABLE_TEXT && (both & ~KINDS_HASH) && (kinds & KINDS_ADDRESS) != kinds) return false;
     }
@@ -247,7 +251,7 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
     return count > 0;
 }
 
-/* The values of a cell that holds some of these kinds: one, unless it is a range or an enumeration. */
+/* Reads a cell whose values must be of these `kinds`. A cell gives one value, unless it is an address range or a list. */
 static bool value_read(struct csvsource *reader, size_t field, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
     if (out->count == READING_NETWORKS_MAX) return refuse(reader, field, cell, "more values than one cell may have");
     struct reading *reading = &out->list[out->count];
@@ -275,7 +279,8 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
     return refuse(reader, field, cell, reason);
 }
 
-/* Like kindwords_type, with a cache: a table has few types and many rows. */
+/* Finds the kinds of value that a cell of the type column names, like kindwords_type but with a cache: a table has few types and
+   many rows. */
 static enum kindwords_said type_read(struct csvsource *reader, struct bytes type, unsigned *kinds) {
     struct csvsource_type *known = &reader->types[(type.size + type.data[0] + type.data[type.size - 1]) % CSVSOURCE_TYPES];
     if (type.size > sizeof known->text) return kindwords_type(type, kinds);
@@ -306,8 +311,8 @@ static int digit(uint8_t c) {
     return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
 }
 
-/* Converts Zeek's Intel::URL to a URL. Zeek writes a request with its escapes undone, and \x20 for a byte that its file cannot
-   hold. */
+/* Converts a value of Zeek's type Intel::URL to a URL. Zeek writes the URL with its percent escapes decoded, and an escape such as
+   \x20 for a byte that its file cannot hold. */
 static struct bytes zeek_url(struct csvsource *reader, struct bytes cell) {
     uint8_t *out = arena_take(&reader->arena, 3 * cell.size);
     size_t size = 0;

@@ -11,14 +11,14 @@
 
 #define CSVSOURCE_REASON_BYTES 256
 
-/* A column of values. */
+/* A table column that holds indicator values. */
 struct csvsource_column {
     size_t field;
     unsigned kinds;
     bool typed; /* the row's type column says which kind of value this column's cell holds */
 };
 
-/* A cache of the types seen so far, with their meanings. */
+/* The size of a cache of the texts seen in a table's type column, with the kinds of value that they name. */
 #define CSVSOURCE_TYPES 16
 struct csvsource_type {
     char text[32];
@@ -28,10 +28,10 @@ struct csvsource_type {
 };
 
 struct csvsource {
-    const struct intake_options *options; /* the intake's options; like the table, not owned */
+    const struct intake_options *options; /* the options of this import; neither they nor the table are owned by this struct */
     const struct table *table;
     int fields[COLUMN_USE_COUNT]; /* for each enum column_use, the index of the field that has it, or -1 */
-    int tlp;                      /* the field whose cells have to be TLP labels, or -1 */
+    int tlp;                      /* the index of the column whose cells have to be TLP labels, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
     struct csvsource_status {
@@ -42,7 +42,9 @@ struct csvsource {
     enum prose_heading section; /* what the heading above the table announced */
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
-    bool windows;       /* the row was not UTF-8: non-ASCII letters are a guess, so no value may contain one */
+    /* the row was not UTF-8 and was read as Windows-1252; its non-ASCII letters are a guess, so a value that contains one is
+       refused */
+    bool windows;
     struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };
@@ -66,11 +68,12 @@ struct csvsource_values {
 enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
                                      struct csvsource_values *out) MUST_USE;
 
-/* Is this value, of the column `index`, only the host of a URL in another column of the row, or the domain above that host?
-   Blocking it would block everybody else on a shared site. A column that the operator chose is believed. */
+/* True if this value, from value column `index`, is only the host of a URL in another column of the row, or a parent domain of that
+   host. Blocking such a value would block everybody else on a shared site. Always false for a column that the operator chose. */
 bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value);
 
-/* True if a row without any value must be refused. That is not so if each kind of value has its own column. */
+/* True if a row without any value is an error in this table. That is so only if the table has just one column of values, which
+   accepts every kind; not if, for example, each kind has its own column. */
 bool csvsource_needs_value(const struct csvsource *reader);
 
 #endif

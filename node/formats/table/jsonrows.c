@@ -12,30 +12,35 @@
 
 #define SAMPLE_BYTES (64 * 1024) /* size of the sample of objects whose keys become the columns */
 
-/* One parsed object. */
+/* One parsed JSON object, which becomes a row of the table. */
 struct record {
     struct bytes keys[CSV_COLUMNS_MAX], values[CSV_COLUMNS_MAX];
     size_t count, depth;
     bool nested; /* the object has a nested object */
-    bool full;   /* it has more members than a table has columns */
+    bool full;   /* the JSON object has more members than the most columns that a table may have */
     struct arena arena;
 };
 
 struct jsonrows {
     const struct intake_options *options; /* the caller's options */
-    /* a copy of the options, whose callbacks map positions in the generated table back to the JSON objects */
+    /* a copy of the caller's options for reading the CSV table that is generated from the JSON objects; the copy's callbacks
+       translate positions in that table back to positions in the JSON input */
     struct intake_options own;
     struct json *json;
     struct jsonwalk *walk;
     struct csv *csv;
     struct record record;
-    struct buf waiting;     /* concatenated objects that wait until the columns are known */
-    struct buf sizes;       /* each waiting object's size, as size_t */
-    struct buf rows;        /* a struct row for each object in the table that may still be reported */
-    uint64_t next_line;     /* the next line of the generated table */
-    struct buf names, line; /* the keys, each followed by a zero byte; the row being built */
+    /* the first JSON objects of the input, concatenated; they wait here until the table's columns have been chosen from their
+       keys */
+    struct buf waiting;
+    struct buf sizes; /* the size, as a size_t, of each JSON object that is buffered until the table's columns are known */
+    /* a struct row for each recent JSON object, to map a line of the generated table back to the object's position in the input */
+    struct buf rows;
+    uint64_t next_line; /* line number that the next row gets in the CSV table that is generated from the JSON objects */
+    /* names: the JSON keys that are the table's columns, each followed by a zero byte; line: the CSV row being built */
+    struct buf names, line;
     size_t name_count;
-    bool begun; /* the columns are known */
+    bool begun; /* the table's columns have been chosen from the keys of the first JSON objects */
 };
 
 /* --- one object --- */
@@ -99,7 +104,8 @@ struct row {
     uint64_t line;
 };
 
-/* Maps a table position back to the input. Rows are reported soon after they are read, so the search starts at the last one. */
+/* Maps a position in the generated CSV table back to the position of its JSON object in the input. Callbacks ask about a row soon
+   after it was read, so the search starts at the newest row. */
 static struct intake_place place_back(const struct jsonrows *records, const struct intake_place *here) {
     struct intake_place place = *here;
     struct row row = {0};
@@ -173,7 +179,8 @@ static size_t name_find(const struct jsonrows *records, struct bytes key) {
     return at;
 }
 
-/* True if the record has an important key, such as its TLP, that the first records lacked. */
+/* True if this JSON object has an important key, such as a TLP label, for which the table has no column because the first objects
+   lacked it. */
 static bool key_late(const struct jsonrows *records) {
     const struct record *record = &records->record;
     for (size_t i = 0; i < record->count; i++) {
@@ -201,7 +208,8 @@ static enum err line_feed(struct jsonrows *records) {
     return records->line.failed ? ERR_MEMORY : csv_feed(records->csv, bytes_of_buf(&records->line));
 }
 
-/* Feeds the current record to the table as a row. A record with none of the columns, such as a feed's trailer, is a blank row. */
+/* Passes the current JSON object to the CSV reader as a row. An object with none of the columns' keys, such as a feed's trailer,
+   becomes a blank row. */
 static enum err row_feed(struct jsonrows *records, const struct intake_place *place) {
     const struct record *record = &records->record;
     const uint8_t *name = records->names.data;
@@ -212,7 +220,8 @@ static enum err row_feed(struct jsonrows *records, const struct intake_place *pl
             if (bytes_equal_text(record->keys[at], (const char *)name)) cell_put(&records->line, record->values[at]);
     }
     struct row row = {*place, records->next_line};
-    if (records->rows.size == ROWS_MAX * sizeof row) { /* full: drop the older half, which was reported long ago */
+    /* the list of rows' input positions is full: drop the older half, whose rows were processed long ago */
+    if (records->rows.size == ROWS_MAX * sizeof row) {
         records->rows.size /= 2;
         memcpy(records->rows.data, records->rows.data + records->rows.size, records->rows.size);
     }
@@ -376,7 +385,8 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     while (key < head.size && head.data[key] <= ' ') key++;
     *more = head.size - key < sizeof "\"objects\"";
     if (key < head.size && head.data[key] != '"') *more = false;
-    /* Nearly all STIX begins like this, so there is no need to wait for the object's end. */
+    /* Nearly all STIX has "type" or "objects" as its first key. Such input is not a table, so answer without waiting for the
+       object's end. */
     if (*more || head.data[key] != '"' || begins(head, key, "\"type\"") || begins(head, key, "\"objects\"")) return false;
     size_t size = object_size(bytes_of(head.data + at, head.size - at));
     *more = size == 0;

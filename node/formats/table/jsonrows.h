@@ -8,13 +8,15 @@
 
 struct jsonrows;
 
-/* Like csv_new, csv_feed and csv_finish. An object with nested objects is not a row, and is refused. */
+/* Create a reader of JSON rows, feed it chunks, and finish it, like csv_new, csv_feed and csv_finish. An object with nested objects
+   is not a row, and is refused. */
 struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t offset_first);
 void jsonrows_free(struct jsonrows *rows);
 enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk) MUST_USE;
 enum err jsonrows_finish(struct jsonrows *rows) MUST_USE;
 
-/* True if the input begins with such a row, and is neither STIX nor MISP. *more: the first object is incomplete. */
+/* True if the input begins with a flat JSON object that can be a table's row, and is neither STIX nor MISP. Sets *more if the first
+   object is incomplete. */
 bool jsonrows_likely(struct bytes head, bool *more);
 
 #endif

@@ -4,13 +4,13 @@
 
 #include <string.h>
 
-#define WORDS_BYTES 160 /* size limit of a name; anything longer is prose */
+#define WORDS_BYTES 160 /* size limit of a column's name or a type; a longer text is taken for prose */
 
 #define DOMAIN KINDS_OF(OBSERVABLE_DOMAIN)
 #define URL    KINDS_OF(OBSERVABLE_URL)
 #define EMAIL  KINDS_OF(OBSERVABLE_EMAIL)
 
-/* Words that stand for values of some kinds. */
+/* Words in column names and types, such as "ip", each with the kinds of value that it stands for. */
 static const struct noun {
     const char *word;
     unsigned kinds;
@@ -61,7 +61,7 @@ static const struct noun {
     {"hashes", KINDS_HASH},
     {"filehash", KINDS_HASH},
     {"checksum", KINDS_HASH},
-    /* German, French, Spanish, Portuguese, Italian, Dutch, Polish */
+    /* the nouns for kinds of value again, in German, French, Spanish, Portuguese, Italian, Dutch and Polish */
     {"domäne", DOMAIN},
     {"domänen", DOMAIN},
     {"domaine", DOMAIN},
@@ -116,7 +116,7 @@ static bool words_of(char words[static WORDS_BYTES], struct bytes name) {
     return words[0] != 0;
 }
 
-/* "MD5 hash" means MD5: a specific hash kind narrows the set. */
+/* Returns the union of two sets of kinds, except that a specific hash kind replaces "any hash": "MD5 hash" means only MD5. */
 static unsigned narrowed(unsigned kinds, unsigned more) {
     if ((kinds & KINDS_HASH) == KINDS_HASH && (more & KINDS_HASH)) return (kinds & ~KINDS_HASH) | more;
     if ((more & KINDS_HASH) == KINDS_HASH && (kinds & KINDS_HASH)) return kinds;
@@ -129,7 +129,8 @@ static size_t next(const char **word) {
     return strcspn(*word, " ");
 }
 
-/* The kind of a name that says nothing but a fingerprint: "ja3_md5", "SSL certificate SHA-1", unlike "certificate issuer". */
+/* If a column's name or a type names only a TLS fingerprint ("ja3_md5", "SSL certificate SHA-1"), returns that fingerprint's bit
+   for a set of kinds. Otherwise, as for "certificate issuer", returns 0. */
 static unsigned fingerprint_kind(struct bytes name, const char *words) {
     static const char *const fillers[] = {"hash", "hashes", "fingerprint", "fingerprints", "digest", "value",
                                           "s",    "client", "server",      "intel",        "c2",     NULL};
@@ -157,7 +158,7 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
     static const char *const threats[] = {"phishing", "malware", "botnet",  "c2",         "cc",      "ransomware", "trojan",
                                           "spam",     "scanner", "payload", "exploit",    "dropper", "loader",     "stealer",
                                           "rat",      "scam",    "fraud",   "suspicious", NULL};
-    /* Words that name a kind of value only if they are alone. */
+    /* Words that name a kind of value only if they are the whole name of a column or type. */
     static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS}, {"network", KINDS_ADDRESS},
                                         {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},    {"ioc", KINDS_ANY},
                                         {"indicator", KINDS_ANY}};
@@ -185,8 +186,8 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
 }
 
 unsigned kindwords_column(struct bytes name) {
-    /* Words that show that a column is about something else: a property of the value, the report that named it, or somebody other
-       than the attacker. */
+    /* Words in a column's name that show that the column holds no indicator values, but for example a property of the value, the
+       report that named it, or somebody other than the attacker. */
     static const char *const others[] = {
         "status",     "type",       "types",       "use",        "usage",        "purpose",     "count",       "counts",
         "number",     "total",      "port",        "ports",      "asn",          "country",     "city",        "region",
@@ -221,7 +222,8 @@ unsigned kindwords_column(struct bytes name) {
         if (among(word, size, places)) more = KINDS_PLACE;
         named = named || (size == 4 && memcmp(word, "name", 4) == 0);
         source = source || (size == 6 && memcmp(word, "source", 6) == 0);
-        /* "C2 IP" holds addresses, "C2 domain" names. */
+        /* A specific word narrows a general one such as "C2": the column "C2 IP" holds only addresses, and "C2 domain" only domain
+           names. */
         if (kinds == KINDS_PLACE && more && (more & ~KINDS_PLACE) == 0) kinds = 0;
         if (more != KINDS_PLACE || kinds == 0) kinds = narrowed(kinds, more);
     }

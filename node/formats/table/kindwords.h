@@ -13,7 +13,7 @@
 #define KINDS_PLACE (KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN) | KINDS_OF(OBSERVABLE_URL))
 #define KINDS_ANY   (KINDS_PLACE | KINDS_OF(OBSERVABLE_EMAIL) | KINDS_HASH)
 
-/* The bit for a fingerprint. A name stands for one of them, or for other kinds. */
+/* The bit for an enum tlsprint in a set of kinds. A set has either one such fingerprint bit, or bits of observable kinds. */
 #define KINDS_PRINT(print) (1u << (OBSERVABLE_KIND_COUNT + (print)))
 static inline enum tlsprint kinds_print(unsigned kinds) {
     return kinds >> OBSERVABLE_KIND_COUNT ? (enum tlsprint)__builtin_ctz(kinds >> OBSERVABLE_KIND_COUNT) : TLSPRINT_NONE;
@@ -31,7 +31,8 @@ enum kindwords_said {
     KINDWORDS_THREAT /* a sort of threat ("phishing", "botnet_cc"), which says nothing of the value's form */
 };
 
-/* Derives the kind of a value from the type given next to it. Every word counts: "email subject" is not an e-mail address. */
+/* Works out which kinds of value a type name such as "domain" stands for, as a table gives it next to a value. Every word of the
+   name counts: "email subject" is not an e-mail address. */
 enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) MUST_USE;
 
 /* Derives the kinds of a column's cells from its name; 0: no values. Unknown words are ignored ("Distribution URL Observed"), and

@@ -11,13 +11,14 @@ struct markdown {
     const struct intake_options *options;
     struct csv *csv;
     struct buf line;           /* the line being read */
-    struct intake_place place; /* of that line */
+    struct intake_place place; /* the position in the input of the line being read */
     uint64_t line_bytes;
-    struct buf before; /* outside a table, the line before: it is a header if a rule follows */
+    /* the previous line, kept while outside a table: it is a table's header if a line such as "|---|---|" follows */
+    struct buf before;
     struct intake_place before_place;
-    struct buf row; /* a row as CSV */
-    bool inside;    /* in a table */
-    enum err error; /* sticky */
+    struct buf row; /* the current row of the Markdown table, converted to CSV */
+    bool inside;    /* the reader is inside a Markdown table */
+    enum err error; /* the first error; once set, it stays */
 };
 
 static bool has_bar(struct bytes line) { return line.size > 0 && memchr(line.data, '|', line.size); }
@@ -27,7 +28,7 @@ static struct bytes bared(struct bytes line) {
     return blanks_off(line);
 }
 
-/* The line below a header: "|---|:--:|". */
+/* True for the line below a Markdown table's header, such as "|---|:--:|". */
 static bool is_rule(struct bytes line) {
     for (size_t i = 0; i < line.size; i++)
         if (!memchr("|-:+ \t", line.data[i], 6)) return false;
@@ -69,12 +70,14 @@ void markdown_free(struct markdown *markdown) {
     free(markdown);
 }
 
-/* ERR_SYNTAX is about one table, and was reported. */
+/* Records an error of the CSV reader, except ERR_SYNTAX: that concerns only one table and was already reported, so reading goes
+   on. */
 static void result_note(struct markdown *markdown, enum err err) {
     if (err != OK && err != ERR_SYNTAX) markdown->error = err;
 }
 
-/* Hands the line on with its cells in quotes. The bars at its ends are optional, and "\|" is a bar inside a cell. */
+/* Passes a Markdown table row to the CSV reader, with its cells in quotes. The bars at the row's ends are optional, and "\|" is a
+   bar inside a cell. */
 static void row_feed(struct markdown *markdown, struct bytes line) {
     struct buf *row = &markdown->row;
     buf_clear(row);
@@ -96,7 +99,8 @@ static void refuse(const struct markdown *markdown, const struct intake_place *p
     markdown->options->refuse(markdown->options->context, place, NULL, reason);
 }
 
-/* The line before turned out to be no header. */
+/* Handles the previous line of the Markdown text once it is known not to be a table's header. Passes it to the CSV reader as a
+   comment, which may give a classification. Refuses it if it contains an indicator value, since only tables are imported. */
 static void before_pass(struct markdown *markdown) {
     const struct bytes line = bytes_of_buf(&markdown->before);
     if (line.size == 0) return;
@@ -120,7 +124,8 @@ static void line_read(struct markdown *markdown, struct bytes line) {
         /* Markdown demands a header, so a table without one has its first values there. */
         csv_next_table(markdown->csv, markdown->before_place, !prose_valued(bytes_of_buf(&markdown->before)));
         row_feed(markdown, bytes_of_buf(&markdown->before));
-        row_feed(markdown, bytes_of(NULL, 0)); /* an empty row for the rule keeps the line numbers true */
+        /* feed an empty row in place of the "|---|" line, so that the CSV reader's line numbers stay right */
+        row_feed(markdown, bytes_of(NULL, 0));
         buf_clear(&markdown->before);
     } else {
         table_end(markdown);

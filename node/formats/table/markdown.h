@@ -1,5 +1,6 @@
-/* markdown: the tables of a Markdown text (GitHub Flavored Markdown, 4.10) in; generated indicators out. Each table is read by its
-   own header, as csv.h reads one. Other lines may classify what follows them; one that holds a value is refused. Pure. */
+/* markdown: generates indicators from the tables of a Markdown text (GitHub Flavored Markdown, 4.10). Each table is read by its own
+   header, as csv.h reads a CSV table. A line outside the tables may give a classification for what follows; such a line is refused
+   if it holds a value. Pure. */
 #ifndef NODE_MARKDOWN_H
 #define NODE_MARKDOWN_H
 
@@ -7,14 +8,16 @@
 
 struct markdown;
 
-/* Does the text have such a table, and most of its values in tables? */
+/* True if the text has a Markdown table, and most of its values are in tables. */
 bool markdown_likely(struct bytes head);
 
-/* `options` is borrowed for the reader's life; `offset_first` as in json_new. Null without memory. */
+/* Creates a reader of Markdown tables; null if out of memory. `options` must outlive the reader. `offset_first` is the offset in
+   the input of the first byte that is fed. */
 struct markdown *markdown_new(const struct intake_options *options, uint64_t offset_first);
 void markdown_free(struct markdown *markdown);
 
-/* As intake_feed and intake_finish. A table without a column for values is refused by itself. */
+/* Feed the reader a chunk, and end the input, like intake_feed and intake_finish. A table without a column of values is refused,
+   and the other tables are still read. */
 enum err markdown_feed(struct markdown *markdown, struct bytes chunk) MUST_USE;
 enum err markdown_finish(struct markdown *markdown) MUST_USE;
 

@@ -6,7 +6,7 @@
 #define SLOTS_FIRST 1024
 
 struct repeats_slot {
-    uint64_t id; /* part of the value's id; 0: a free slot */
+    uint64_t id; /* 8 bytes of the value's STIX id; 0: a free slot */
     uint64_t text;
 };
 
@@ -20,7 +20,8 @@ static uint64_t mix(uint64_t hash, uint64_t word) {
     return hash ^ hash >> 29;
 }
 
-/* Hashes eight bytes at a time. The input's author gains nothing from a collision, because the first text counts in any case. */
+/* A fast, non-cryptographic hash of the details that a row gives for its value, to tell whether a repeated value has other details.
+   The input's author gains nothing from a collision, because only a value's first occurrence is kept in any case. */
 static uint64_t hash_of(struct bytes text) {
     uint64_t hash = text.size, word;
     size_t at = 0;

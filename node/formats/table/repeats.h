@@ -1,5 +1,5 @@
-/* repeats: detects whether a value has appeared in this input before, and with the same details. A node keeps only the first
-   version. Pure. */
+/* repeats: detects whether a value has already appeared in the list or table being imported, and if so, whether with the same
+   details. A node keeps only the value's first occurrence. Pure. */
 #ifndef NODE_REPEATS_H
 #define NODE_REPEATS_H
 

@@ -6,12 +6,12 @@
 
 #define WORDS_BYTES 32
 
-/* Words that mark a row as not an indicator in any column; normalised by fold(), and separated by bars. */
+/* Words that, in any column, show that their row is not an indicator. They are normalised by fold(), and separated by bars. */
 static const char certain[] =
     "|revoked|benign|inactive|false positive|falsepositive|whitelisted|allowlisted|retracted|withdrawn|not malicious|"
     "non malicious|not for detection|do not block|known good|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
-/* Words that mark a row as not an indicator only in a column such as "status". "Offline" is not one: feeds still mean such a server
-   to be blocked. */
+/* Words that mark a table's row as not being an indicator, but only if they stand in a column such as "status". "Offline" is not
+   among them: feeds still want an offline server blocked. */
 static const char likely[] =
     "|clean|harmless|legitimate|legit|safe|good|fp|expired|deprecated|deleted|removed|disabled|retired|rejected|not active|"
     "allowed|harmlos|gutartig|abgelaufen|bénin|benigno|";
@@ -51,7 +51,8 @@ static bool is_cross(struct bytes cell) {
 
 bool rowstatus_objects(enum rowstatus column, struct bytes cell) {
     char words[WORDS_BYTES];
-    /* fast path: nearly every cell ends here */
+    /* fast path for nearly every cell: in an ordinary column, a cell of this size or first byte cannot be a word such as
+       "revoked" */
     if (column == ROWSTATUS_NONE && (cell.size < 6 || cell.size > 20 || cell.data[0] < 'A')) return false;
     if ((column == ROWSTATUS_FOR || column == ROWSTATUS_AGAINST) && is_cross(cell)) return column == ROWSTATUS_FOR;
     if (!fold(words, sizeof words, cell, false)) return column == ROWSTATUS_AGAINST;

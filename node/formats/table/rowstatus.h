@@ -7,10 +7,13 @@
 
 /* How a column's cells can mark their row as not an indicator. */
 enum rowstatus {
-    ROWSTATUS_NONE,    /* an ordinary column: only unambiguous words such as "revoked" exclude the row */
-    ROWSTATUS_WORDS,   /* a column such as "status" or "verdict": more words exclude the row */
-    ROWSTATUS_AGAINST, /* a column such as "revoked": any cell but "no" excludes the row, even a date */
-    ROWSTATUS_FOR      /* a column such as "active": the cell "no" excludes the row */
+    ROWSTATUS_NONE, /* an ordinary column: only unambiguous words such as "revoked" exclude the row */
+    /* a column such as "status" or "verdict": ambiguous words also exclude the row, besides clear ones such as "revoked" */
+    ROWSTATUS_WORDS,
+    /* the column has a name such as "revoked": any cell in it other than "no", even a date, marks its row as not being an
+       indicator */
+    ROWSTATUS_AGAINST,
+    ROWSTATUS_FOR /* a column such as "active": the cell "no" excludes the row */
 };
 
 /* Classifies a column by its name, which must be normalised by fold(). */

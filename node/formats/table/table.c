@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define SAMPLE_ROWS 400
-#define NAMES_ROWS  40 /* the most rows of titles and prose above the first values */
+#define NAMES_ROWS  40 /* the most rows (titles, prose, the header) that may precede a table's first row of values */
 
 /* --- the delimiter --- */
 
@@ -25,12 +25,12 @@ static size_t separator_line(struct bytes text, char *delimiter) {
     return newline ? (size_t)(newline - text.data) + 1 : text.size;
 }
 
-/* The result of splitting the sample at one candidate delimiter. */
+/* The result of splitting the table's first rows at one candidate delimiter. */
 struct split {
     char delimiter;
-    size_t fields;  /* the most common field count */
-    unsigned share; /* percentage of rows with that count */
-    bool named;     /* a header row names a column of values */
+    size_t fields;  /* the number of fields that most rows have when they are split at this delimiter */
+    unsigned share; /* percentage of rows that have the most common number of fields */
+    bool named;     /* when the rows are split at this delimiter, a header row has a column name that announces indicator values */
 };
 
 /* A field's name in IntelMQ or the Elastic Common Schema, which may also be a valid domain: "source.network", "host.name". */
@@ -45,7 +45,8 @@ static bool field_path(struct bytes cell) {
     return true;
 }
 
-/* Does this cell name its column, judging by the cell below it? */
+/* True if `cell` is a known column name and the cell below it looks like that column's data, which suggests that `cell` is in a
+   header row. */
 static bool names_cell_below(struct bytes cell, struct bytes below, struct tablecells *cells) {
     const struct column column = column_of_name(cell);
     const enum observable_kind kind = tablecells_kind(cells, cell), kind_below = tablecells_kind(cells, below);
@@ -56,8 +57,8 @@ static bool names_cell_below(struct bytes cell, struct bytes below, struct table
     return says_more && kind == OBSERVABLE_TEXT && below.size > 0 && column_of_name(below).use != column.use;
 }
 
-/* Is the walk's row a header, although some of its cells could be domains? It is if all those cells are field names, or if the next
-   row has the kind of value that one of its cells names. */
+/* True if the current row is a header, although some of its cells look like domains: either all such cells are field names like
+   "source.ip", or one cell names the kind of value that the cell below it holds. */
 static bool names_despite_domains(const struct tablerows *walk, struct tablecells *cells) {
     const struct csvrow *row = &walk->row;
     struct tablerows below;
@@ -74,7 +75,8 @@ static bool names_despite_domains(const struct tablerows *walk, struct tablecell
     return followed && (paths || announced);
 }
 
-/* True if the cells may be column names. *known: how many are known names. `walk` is at the row; null: no row follows. */
+/* True if the row's cells may be column names. *known gets how many of them are known names. `walk` is the iterator that stands at
+   this row, for looking at the next one; null: no row follows. */
 static bool names_row(const struct csvrow *row, const struct tablerows *walk, struct tablecells *cells, unsigned *known,
                       bool *values) {
     bool domains = false;
@@ -86,7 +88,8 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
         domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
-        /* a word such as "active" is as often a cell as a column name */
+        /* count the cell if it is a known column name; a status word such as "active" does not count, because it is as often data
+           as a column name */
         *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS;
         *values = *values || column.use == COLUMN_VALUE;
     }
@@ -123,7 +126,8 @@ static struct split split_find(struct bytes text, bool last, struct tablecells *
     struct split best = {.delimiter = ',', .fields = 1};
     for (size_t i = 0; i < sizeof delimiters - 1; i++) {
         struct split split = split_by(text, last, delimiters[i], cells);
-        /* A list may have a delimiter in a few lines, so most rows must agree. */
+        /* Accept a delimiter only if it gives a known header, or if most rows have the same number of fields: a plain list may
+           contain the character in a few lines. */
         if (split.fields > 1 && (split.named || split.share > 50) && better(&split, &best)) best = split;
     }
     return best;
@@ -140,7 +144,7 @@ static void names_take(struct table *table, const struct csvrow *row, uint64_t l
     }
 }
 
-/* A comment may name the columns of the rows after it. */
+/* Takes the column names from the comment line before the rows, if it has them, as in "# id,url". True if it does. */
 static bool names_in_comment(struct table *table, const struct tablerows *walk, size_t fields, struct tablecells *cells,
                              struct arena *arena) {
     struct csvrow row;
@@ -191,7 +195,8 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
     }
     if (most > 0) return;
     bool commented = names_in_comment(table, walk, fields, cells, arena);
-    if (!commented && table->names_line > 0 && data) return; /* keep the header already found, although its names are unknown */
+    /* no comment names the columns, so keep the header row found earlier, although none of its names is a known one */
+    if (!commented && table->names_line > 0 && data) return;
     table->first_at = walk->start;
     table->first_line = walk->start_line;
     if (!commented) {
@@ -208,7 +213,7 @@ static bool fail(struct table *table, uint64_t line, const char *reason) {
     return false;
 }
 
-/* Begins the walk, and finds the delimiter and the names. */
+/* Starts the row iterator `walk` on the input's first rows, and finds the table's delimiter and column names. */
 static void layout_find(struct table *table, struct tablerows *walk, struct table_sample sample, struct tablecells *cells,
                         struct arena *arena) {
     if (sample.named) {
@@ -243,7 +248,8 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
     return good;
 }
 
-/* A list with some lines of code has delimiters only in those lines: most of its values stand alone. */
+/* True if most values of the text are alone on their lines. The text is then a list, not a table, even if some lines of code in it
+   contain the delimiter. */
 static bool values_stand_alone(struct bytes text, bool last, char delimiter) {
     struct tablecells *cells = tablecells_new();
     struct tablerows walk;
@@ -266,7 +272,7 @@ bool table_likely(struct bytes text, bool last) {
     bool likely = false;
     if (!table) return false;
     bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
-    /* An ambiguous table counts too: the table's reader reports the ambiguity. */
+    /* Treat the text as a table even if its columns are ambiguous, so that the table's reader reports the ambiguity. */
     if (table->count > 1) likely = learned ? tablecells_evident_table(table) : table->unclear;
     likely = likely && !values_stand_alone(text, last, table->delimiter);
     arena_free(&arena);

@@ -10,14 +10,15 @@
 #define TABLE_SAMPLE_BYTES (64 * 1024)
 #define TABLE_REASON_BYTES 256
 
-/* The evidence that determined a column's meaning. */
+/* What determined a column's meaning: its name, its cells, or the operator's choice. */
 enum table_by { TABLE_BY_NAME, TABLE_BY_CELLS, TABLE_BY_OPERATOR };
 
 struct table_column {
     struct bytes name; /* the column's name in the header; empty: it has none. Valid as long as the arena */
     struct column column;
     enum table_by by;
-    unsigned filled;   /* number of non-empty cells in the sample */
+    /* number of this column's non-empty cells in the first rows, which are sampled to guess what the column holds */
+    unsigned filled;
     unsigned fitting;  /* number of sampled cells that are values of the column's kinds; the confidence is fitting / filled */
     const char *doubt; /* why the column is skipped although it has values; null: it is not skipped */
     uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
@@ -28,8 +29,8 @@ struct table {
     uint64_t names_line;   /* the header's line, from 1; 0: there is no header */
     size_t first_at;       /* offset of the first row of values */
     uint64_t first_line;   /* line number of the first row of values, from 1 */
-    enum date_order dates; /* the order used for ambiguous dates */
-    bool texts;            /* the columns that hold no values have text, not just numbers */
+    enum date_order dates; /* whether day or month comes first in ambiguous dates such as 01/02/2031 */
+    bool texts;            /* the columns other than those of indicator values contain text, not just numbers */
     size_t count;
     struct table_column columns[CSV_COLUMNS_MAX];
     bool unclear;        /* an ambiguous table: the operator must say how to read it */
@@ -37,7 +38,7 @@ struct table {
     char reason[TABLE_REASON_BYTES];
 };
 
-/* The beginning of an input. */
+/* The first bytes of an input, from which a table's layout is learned. */
 struct table_sample {
     struct bytes text;
     bool last;  /* the sample is the whole input */

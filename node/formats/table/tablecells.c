@@ -14,22 +14,27 @@
 
 /* Statistics of one column's cells. */
 struct seen {
-    unsigned filled, kinds[OBSERVABLE_KIND_COUNT]; /* JA3 and JA4 fingerprints count as MD5 */
+    /* number of non-empty cells, and of cells with each kind of value; JA3 and JA4 fingerprints are counted as MD5 */
+    unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
     unsigned numbers, dates;
-    uint64_t latest_ms;      /* the latest date among the cells */
-    unsigned blanks;         /* number of cells with several words */
-    unsigned types, threats; /* cells that name a kind of value, supported or not; cells that name a sort of threat */
-    unsigned kinded;         /* number of cells that name a kind of value that can be published */
-    unsigned ids;            /* cells that are STIX ids */
-    unsigned labels;         /* cells that are full TLP or PAP labels */
-    unsigned alone;          /* rows in which no other value column was filled */
-    unsigned orders[3];      /* for each enum date_order, the number of dates that prove it */
+    uint64_t latest_ms; /* the latest date among the cells */
+    unsigned blanks;    /* number of cells with several words */
+    /* types: number of cells that name a kind of value, supported or not; threats: number of cells that name a sort of threat, such
+       as "phishing" */
+    unsigned types, threats;
+    unsigned kinded; /* number of cells that name a kind of value that can be published */
+    unsigned ids;    /* number of cells that are STIX ids */
+    unsigned labels; /* number of cells that are full TLP or PAP labels, such as "TLP:RED" */
+    /* number of rows in which this column was filled while all other columns of indicator values were empty */
+    unsigned alone;
+    /* for each enum date_order (day first, month first), the number of dates that can be read only in that order */
+    unsigned orders[3];
 };
 
 struct tablecells {
     struct arena arena;
     struct seen columns[CSV_COLUMNS_MAX];
-    struct reading readings[READING_NETWORKS_MAX]; /* of one cell */
+    struct reading readings[READING_NETWORKS_MAX]; /* scratch space for the values parsed from one cell */
 };
 
 struct tablecells *tablecells_new(void) {
@@ -47,8 +52,8 @@ enum observable_kind tablecells_kind(struct tablecells *cells, struct bytes cell
     arena_reset(&cells->arena);
     if (reading_value(readings, OBSERVABLE_TEXT, READING_PUBLISH, cell, &cells->arena, &reason) == OK)
         return readings->value.kind == OBSERVABLE_TEXT ? OBSERVABLE_MD5 : readings->value.kind;
-    /* A cell with several e-mail addresses or hashes has the kind of its first one. Hosts may be the cells of a row that was
-       split at the wrong delimiter. */
+    /* A cell with several e-mail addresses or hashes has the kind of its first one. A cell with several hosts gets no kind, because
+       it may be a whole row that was split at the wrong delimiter. */
     const size_t count = reading_several(readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena);
     unsigned kinds = 0;
     for (size_t i = 0; i < count; i++) kinds |= KINDS_OF(readings[i].value.kind);
@@ -85,7 +90,7 @@ static void cell_add(struct tablecells *cells, struct seen *seen, enum column_us
     unsigned kinds;
     seen->filled++;
     enum observable_kind kind = tablecells_kind(cells, cell);
-    /* Below a name that announces values, a cell may also have several hosts. */
+    /* If the column's name says that it holds values, accept a cell with several values of any kind, hosts included. */
     if (kind == OBSERVABLE_TEXT && use == COLUMN_VALUE &&
         reading_several(cells->readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena) > 0)
         kind = cells->readings->value.kind;
@@ -157,7 +162,8 @@ static void leave_out(struct table_column *column, const char *doubt) {
     column->doubt = doubt;
 }
 
-/* True if the operator's choice means this column: by its number ("2") or its name, ignoring case. */
+/* True if `name`, as the operator typed it to choose a column, means this column: by its number ("2") or by its name, ignoring
+   case. */
 static bool chosen(const struct table_column *column, size_t index, struct bytes name) {
     char a[160], b[160], number[24];
     snprintf(number, sizeof number, "%zu", index + 1);
@@ -191,7 +197,8 @@ static bool free_to_judge(const struct table_column *column, enum column_use use
     return column->by != TABLE_BY_OPERATOR && column->column.use == use;
 }
 
-/* Finds the type column. In some tables the column "indicator" holds the kind of the value next to it. */
+/* Finds the table's type column, which says what kind of value each row has. It may be named like a column of values: in some
+   tables the column "indicator" holds the kind of the value next to it. */
 static void types_settle(struct judging *judging) {
     struct table *table = judging->table;
     size_t best = SIZE_MAX;
@@ -204,7 +211,8 @@ static void types_settle(struct judging *judging) {
             column->column = (struct column){COLUMN_TYPE, 0, true};
         if (column->column.use != COLUMN_TYPE) continue;
         unsigned weight = column->by == TABLE_BY_OPERATOR ? UINT32_MAX : seen->types + 1;
-        /* A column with many words but no kind of value is the type of something else. */
+        /* Ignore a "type" column in which no cell names a kind of value, if it has more than two cells or names threats: it gives
+           the type of something else. */
         if (column->by != TABLE_BY_OPERATOR && seen->types == 0 && (seen->filled > 2 || seen->threats > 0)) {
             leave_out(column, NULL);
         } else if (weight > most) {
@@ -225,7 +233,9 @@ static bool begins(struct bytes name, const char *const *words) {
     return false;
 }
 
-/* If several columns could hold the values, uses those whose name and cells both say so; otherwise the table is ambiguous. */
+/* Chooses the table's column of values among columns with a generic name, such as "indicator", that implies no kind of value.
+   Prefers a column whose whole name is a known one, and whose cells really are values. Fails as ambiguous if two such columns
+   remain, or if the table has values in both a source and a destination column. */
 static bool generics_settle(struct judging *judging) {
     static const char *const sources[] = {"src", "source", NULL}, *const destinations[] = {"dst", "dest", NULL};
     struct table *table = judging->table;
@@ -256,13 +266,14 @@ static bool generics_settle(struct judging *judging) {
     return true;
 }
 
-/* A column whose name only contains a word for a kind is accepted if its cells agree. */
+/* Decides whether the columns whose names suggest indicator values really hold such values. If only one word of a column's name
+   suggests it, the column is used only if enough of its cells are values of that kind. */
 static void named_settle(struct judging *judging) {
     static const char *const contacts[] = {"email", "e mail", "emails", NULL};
     struct table *table = judging->table;
     bool network = false;
     size_t values = 0, prints = 0;
-    unsigned others = 0; /* rows whose type says that they hold something else, such as a mutex */
+    unsigned others = 0; /* number of rows whose type cell names an unsupported kind of value, such as a mutex */
     for (size_t i = 0; i < table->count; i++) {
         if (table->columns[i].column.use == COLUMN_TYPE)
             others = judging->cells->columns[i].filled - judging->cells->columns[i].kinded;
@@ -288,7 +299,8 @@ static void named_settle(struct judging *judging) {
     }
 }
 
-/* With only the cells to go by, uses the first column of hosts or URLs, and the first of each kind of hash. */
+/* If no column's name says that it holds values, chooses by the cells: the first column of hosts or URLs, and the first column of
+   each kind of hash. */
 static void cells_settle(struct judging *judging) {
     struct table *table = judging->table;
     unsigned taken = 0;
@@ -334,7 +346,8 @@ static void labels_settle(struct judging *judging) {
     }
 }
 
-/* Checks the column meanings of which a table may have only one. */
+/* Checks that no two columns have a meaning that only one may have. A second column of descriptions, labels or ids is ignored;
+   other duplicates are an error. */
 static bool singles_settle(struct judging *judging) {
     struct table *table = judging->table;
     size_t seen[COLUMN_USE_COUNT];
@@ -372,8 +385,8 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
     }
 }
 
-/* "http://a.example/x,5": a URL may contain the delimiter. The cells after the URLs prove that the input is a table only if they
-   could not be the end of a URL. */
+/* True if the input could be either a list of URLs that contain the delimiter ("http://a.example/x,5") or a table with a column of
+   URLs. It is clearly a table only if the cells after the URLs could not be the end of a URL. */
 static bool delimiter_unclear(const struct judging *judging, const struct column_choices *choices) {
     struct table *table = judging->table;
     size_t url = 0, numbers = 0;
@@ -395,8 +408,8 @@ static bool delimiter_unclear(const struct judging *judging, const struct column
     return true;
 }
 
-/* Fails because no column holds values, by name or cells. A column in which half of the cells are values still shows that the input
-   is a table. */
+/* Writes the error that no column of values was found, by name or by cells. If at least half of some column's cells are values,
+   marks the input as an ambiguous table, for which the operator must choose the columns. */
 static bool fail_none(struct judging *judging) {
     struct table *table = judging->table;
     table->fault_line = table->names_line ? table->names_line : table->first_line;

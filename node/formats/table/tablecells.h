@@ -6,7 +6,7 @@
 
 struct tablecells;
 
-struct tablecells *tablecells_new(void); /* null if out of memory */
+struct tablecells *tablecells_new(void); /* creates empty statistics of a table's cells; null if out of memory */
 void tablecells_free(struct tablecells *cells);
 
 /* The kind of value that a cell holds; OBSERVABLE_TEXT: none. */

@@ -7,10 +7,10 @@
 struct tablerows {
     struct csvrow row; /* the current row */
     struct bytes text;
-    bool last;       /* the text reaches to the end of the input */
+    bool last;       /* the text being split into rows extends to the end of the input: no further text will follow */
     size_t at, next; /* offsets of the current row and of the next */
     uint64_t line;   /* line number of the current row, from 1 */
-    size_t start;    /* offset of the first row */
+    size_t start;    /* byte offset of the table's first row in the text */
     uint64_t start_line;
     struct bytes names; /* the last comment without its comment sign, kept because it may name the columns */
     uint64_t names_line;
@@ -20,7 +20,7 @@ void tablerows_begin(struct tablerows *rows, struct bytes text, bool last, char 
 void tablerows_end(struct tablerows *rows);
 bool tablerows_next(struct tablerows *rows);
 
-/* Continues at an offset where a row begins. */
+/* Moves the iterator to the row that begins at offset `at` and has this line number. */
 void tablerows_from(struct tablerows *rows, size_t at, uint64_t line);
 
 /* True if a comment begins here. A semicolon starts a comment only at the very start of a line. */

@@ -22,7 +22,8 @@ static bool formula_like(struct bytes text) {
 
 enum { QUOTED = 1, DOUBLED = 2 };
 
-/* The quoting that each byte in a field requires. Some programs also split at semicolons. */
+/* For each byte value, the quoting that a CSV field with that byte needs. Semicolons need quotes too, because some programs split
+   at them. */
 static const uint8_t asks[256] = {
     [0 ... ' ' - 1] = QUOTED,
     [','] = QUOTED,

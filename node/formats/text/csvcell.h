@@ -1,5 +1,5 @@
-/* csvcell: one field of a CSV file (RFC 4180) that people open in a spreadsheet: a text that it would take for a formula gets an
-   apostrophe in front, which spreadsheets take as the mark of a text and csvcell_unguard takes away again. Pure. */
+/* csvcell: writes one field of a CSV file (RFC 4180) that people open in a spreadsheet. A text that the spreadsheet would take for
+   a formula gets a leading apostrophe, which marks it as text. csvcell_unguard removes that apostrophe again. Pure. */
 #ifndef NODE_CSVCELL_H
 #define NODE_CSVCELL_H
 
@@ -7,7 +7,8 @@
 
 /* Appends the field, quoted where that is needed. */
 void csvcell_put(struct buf *out, struct bytes text);
-/* Returns a view of the text that csvcell_put was given. `field` must already be unquoted. */
+/* Removes the apostrophe that csvcell_put adds before a text that looks like a formula, and returns a view of the original text.
+   `field` must already be unquoted. */
 struct bytes csvcell_unguard(struct bytes field);
 
 #endif

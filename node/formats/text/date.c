@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* timegm */
+#define _GNU_SOURCE /* makes the C library declare timegm */
 #include "node/formats/text/date.h"
 
 #include "node/formats/text/blanks.h"
@@ -96,7 +96,8 @@ static enum date_said numbered(struct reader *reader, enum date_order order, str
     *out = (struct day){parts[0], parts[1], parts[2]};
     if (digits[0] == 4 && digits[1] <= 2 && digits[2] <= 2) return DATE_GOOD;
     if (digits[0] > 2 || digits[1] > 2 || digits[2] == 3 || digits[2] == 1) return DATE_NONE;
-    if (separator == '-' && digits[2] == 2) return DATE_NONE; /* 26-02-17 is too ambiguous */
+    /* refuse a date with dashes and no four-digit year: 26-02-17 could begin with the year or the day */
+    if (separator == '-' && digits[2] == 2) return DATE_NONE;
     *out = (struct day){whole_year(parts[2], digits[2]), parts[1], parts[0]};
     if (separator == '.') return DATE_GOOD;
     if (parts[0] > 12 || parts[1] > 12) *proved = order = parts[0] > 12 ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
@@ -157,7 +158,7 @@ static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long
     return hour < 24 && minute < 60 && second <= 60 && zone(reader, east);
 }
 
-/* Seconds or milliseconds since 1970, as ten or thirteen digits; a spreadsheet may have added a ".0". */
+/* Parses a Unix time: seconds or milliseconds since 1970, as ten or thirteen digits. A spreadsheet may have added a ".0". */
 static bool epoch(struct bytes text, uint64_t *out_ms) {
     size_t size = 0;
     uint64_t value = 0;
@@ -165,7 +166,7 @@ static bool epoch(struct bytes text, uint64_t *out_ms) {
     for (size_t i = size; i < text.size; i++)
         if (text.data[i] != (i == size ? '.' : '0')) return false;
     *out_ms = size == 10 ? value * 1000 : value;
-    if (*out_ms == 0) *out_ms = 1; /* 0 would mean "no time" to the caller */
+    if (*out_ms == 0) *out_ms = 1; /* turn time 0 into 1 ms, because the caller takes 0 for "no time" */
     return size == 10 || size == 13;
 }
 

@@ -9,8 +9,9 @@
 enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST };
 
 enum date_said {
-    DATE_NONE,   /* the text is not a date */
-    DATE_GOOD,   /* *out_ms has the time: never 0, and 1 for times before 1970 */
+    DATE_NONE, /* the text is not a date */
+    /* the text is a valid date, and *out_ms holds it in ms since 1970; that is never 0, and a date before 1970 gives 1 */
+    DATE_GOOD,
     DATE_UNCLEAR /* ambiguous: the order of day and month is not known */
 };
 
@@ -18,7 +19,7 @@ enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order o
 /* Like date_parse, for an end date: a date without a time means the end of that day. */
 enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
 
-/* The order that this text proves: "31/01/2031" has the day first. */
+/* Returns the order of day and month, if this date can be read in only one way: "31/01/2031" has the day first. */
 enum date_order date_order_of(struct bytes text);
 
 #endif

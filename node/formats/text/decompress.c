@@ -120,7 +120,7 @@ static enum err xz_step(lzma_stream *xz, struct step *step) {
 }
 
 static enum err bzip2_step(bz_stream *bzip2, struct step *step) {
-    bzip2->next_in = (char *)(uintptr_t)step->in; /* the library only reads it */
+    bzip2->next_in = (char *)(uintptr_t)step->in; /* the cast drops const, which is safe: bzip2 only reads its input */
     bzip2->avail_in = (unsigned)step->in_left;
     bzip2->next_out = (char *)step->out;
     bzip2->avail_out = (unsigned)step->out_left;
@@ -135,7 +135,7 @@ static enum err bzip2_step(bz_stream *bzip2, struct step *step) {
 enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) {
     *written = 0;
     if (!stream->open) {
-        /* skip zero padding */
+        /* skip zero bytes that pad the input between or after compressed streams */
         while (packed->size > 0 && packed->data[0] == 0) *packed = bytes_of(packed->data + 1, packed->size - 1);
         if (packed->size == 0) return OK;
         stream->open = part_begin(stream);

@@ -1,4 +1,5 @@
-/* decompress: gzip, zstd, xz and bzip2 as one stream, piece by piece. Several packed parts may follow each other. Pure. */
+/* decompress: decompresses gzip, zstd, xz and bzip2 input chunk by chunk. Several concatenated compressed streams are read as one.
+   Pure. */
 #ifndef NODE_DECOMPRESS_H
 #define NODE_DECOMPRESS_H
 
@@ -13,10 +14,10 @@ const char *decompress_format(struct bytes head);
 
 /* Creates a decompressor for the format that `head` begins with. Null if out of memory. */
 struct decompress *decompress_new(struct bytes head);
-void decompress_free(struct decompress *stream); /* accepts null */
+void decompress_free(struct decompress *stream); /* frees the decompressor; accepts null */
 
-/* Takes bytes off the front of *packed and writes at most `room` bytes. If it does neither, it needs more input. ERR_CORRUPT;
-   ERR_MEMORY, also if the data asks for more than a fair share. */
+/* Decompresses: takes bytes off the front of *packed, and writes at most `room` bytes to `out`. If it does neither, it needs more
+   input. Fails with ERR_CORRUPT, or with ERR_MEMORY, also if the data needs more memory than the decoder's limit. */
 enum err decompress_step(struct decompress *stream, struct bytes *packed, uint8_t *out, size_t room, size_t *written) MUST_USE;
 
 /* True if the compressed input may end here; false means that it was truncated. */

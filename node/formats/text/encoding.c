@@ -16,7 +16,8 @@ bool encoding_find(struct encoding *encoding, struct bytes head) {
     if (at[0] == 0xfe && at[1] == 0xff) encoding->form = ENCODING_UTF16_BIG;
     if (encoding->form != ENCODING_PLAIN || (at[0] && at[1])) return true;
     if (head.size < 4) return false;
-    /* Text has no zero bytes, but in UTF-16 every other byte of ASCII characters is zero. */
+    /* The input has no byte order mark, so recognise UTF-16 by its zero bytes: UTF-8 text has none, but in UTF-16 every other byte
+       of ASCII characters is zero. */
     if (at[0] && at[2] && !at[3]) encoding->form = ENCODING_UTF16_LITTLE;
     if (at[1] && at[3] && !at[2]) encoding->form = ENCODING_UTF16_BIG;
     return true;
@@ -24,7 +25,7 @@ bool encoding_find(struct encoding *encoding, struct bytes head) {
 
 void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last) {
     const uint8_t *carriage = text.size > 0 ? memchr(text.data, '\r', text.size) : NULL;
-    /* a carriage return at the very end may still get its line feed */
+    /* a carriage return that is the last byte so far proves nothing, because a line feed may follow in the next chunk */
     bool followed = carriage && (last || carriage + 1 < text.data + text.size);
     encoding->carriage = followed && !memchr(text.data, '\n', text.size);
 }
@@ -51,7 +52,8 @@ static uint32_t unit_at(const struct encoding *encoding, const uint8_t *at) {
     return encoding->form == ENCODING_UTF16_LITTLE ? at[0] | (uint32_t)at[1] << 8 : at[1] | (uint32_t)at[0] << 8;
 }
 
-/* Decodes one character from `left` bytes, and returns its size; 0 if it is incomplete. */
+/* Decodes one UTF-16 character from the `left` bytes at `at`, and appends it to encoding->text as UTF-8. Returns the number of
+   bytes read; 0 if the character is incomplete. */
 static size_t character_take(struct encoding *encoding, const uint8_t *at, size_t left) {
     if (left < 2) return 0;
     uint32_t first = unit_at(encoding, at);
@@ -73,7 +75,8 @@ static void utf16_read(struct encoding *encoding, struct bytes piece) {
     while (encoding->kept_size > 0 && at < piece.size) {
         memcpy(joined, encoding->kept, encoding->kept_size);
         joined[encoding->kept_size++] = piece.data[at++];
-        /* Half a surrogate pair shows only with the character after it, so one byte can complete two characters. */
+        /* An unpaired UTF-16 surrogate is recognised only once the character after it is complete, so one more byte can yield two
+           characters. */
         size_t used = 0;
         while ((taken = character_take(encoding, joined + used, encoding->kept_size - used)) > 0) used += taken;
         encoding->kept_size -= used;

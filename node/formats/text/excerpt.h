@@ -4,7 +4,8 @@
 
 #include "crypto/bytes.h"
 
-#define EXCERPT_BYTES(most) ((most) + 4) /* size of `out` for at most this many bytes of text */
+/* the buffer size that excerpt() needs for at most `most` bytes of text, with "..." and the terminating zero */
+#define EXCERPT_BYTES(most) ((most) + 4)
 
 /* Copies at most `most` bytes of the text to `out` for a message, and returns `out`. Invalid UTF-8 and control characters become
    question marks. */

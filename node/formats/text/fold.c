@@ -13,7 +13,8 @@ static size_t mark_size(struct bytes text, size_t at) {
 
 static bool letter(uint8_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c >= 0x80; }
 
-/* Lower-cases ASCII capitals, and the second byte of those from U+00C0 to U+00DE. */
+/* Returns the byte `c` of a UTF-8 text in lower case. Handles ASCII capitals, and the second byte of the capitals U+00C0 to U+00DE,
+   which it recognises by the preceding byte `before`. */
 static uint8_t lower(uint8_t before, uint8_t c) {
     if (c >= 'A' && c <= 'Z') return c | 0x20;
     return before == 0xc3 && c >= 0x80 && c <= 0x9e && c != 0x97 ? c + 0x20 : c;

@@ -4,11 +4,12 @@
 
 #define EXCERPT_BYTES 150
 
-#define WORD_BYTES 96 /* size limit of a word before its key is made; longer ones are truncated */
+/* size limit of a word that is converted to its spelling-independent search key; a longer word is truncated */
+#define WORD_BYTES 96
 
 /* --- letters: their plain Latin equivalents --- */
 
-/* Transliterations of U+00C0 to U+017F. */
+/* Plain ASCII spellings of the Latin letters U+00C0 to U+017F. */
 static const char *const latin[] = {
     "a", "a", "a", "a", "a", "a", "a", "c", "e", "e", "e", "e", "i", "i", "i", "i", "d", "n", "o", "o", "o", "o", "o", "",
     "o", "u", "u", "u", "u", "y", "t", "s", "a", "a", "a", "a", "a", "a", "a", "c", "e", "e", "e", "e", "i", "i", "i", "i",
@@ -19,18 +20,19 @@ static const char *const latin[] = {
     "o", "o", "o", "o", "r", "r", "r", "r", "r", "r", "s", "s", "s", "s", "s", "s", "s", "s", "t", "t", "t", "t", "t", "t",
     "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "u", "w", "w", "y", "y", "y", "z", "z", "z", "z", "z", "z", "s"};
 
-/* Transliterations of the lower-case letters from U+0430 (capitals are 32 lower), then of those from U+0450. */
+/* Latin spellings of the lower-case Cyrillic letters from U+0430 on (a capital's code point is 32 lower), then of those from U+0450
+   on. */
 static const char *const cyrillic[] = {"a", "b", "v", "g", "d", "e", "zh", "z",  "i",  "i",  "k", "l",  "m", "n", "o",  "p",
                                        "r", "s", "t", "u", "f", "h", "ts", "ch", "sh", "sh", "",  "i",  "",  "e", "iu", "ia",
                                        "e", "e", "d", "g", "e", "z", "i",  "i",  "i",  "l",  "n", "ch", "k", "i", "u",  "dz"};
 
-/* Transliterations from U+03B1 on. */
+/* Latin spellings of the Greek letters from U+03B1 on. */
 static const char *const greek[] = {"a", "v", "g", "d", "e", "z", "i", "th", "i",  "k", "l", "m", "n", "x", "o",
                                     "p", "r", "s", "s", "t", "u", "f", "h",  "ps", "o", "i", "u", "o", "u", "o"};
 
 #define COUNT(table) (sizeof(table) / sizeof *(table))
 
-/* A letter's transliteration; null if it is not a letter of these scripts, "" if the letter is dropped. */
+/* Returns the ASCII spelling of a Latin, Greek or Cyrillic letter; "" if the letter is dropped; null for any other character. */
 static const char *plain(uint32_t letter) {
     if (letter >= 0xc0 && letter < 0xc0 + COUNT(latin)) return latin[letter - 0xc0];
     if (letter >= 0x410 && letter < 0x430) letter += 32;
@@ -84,7 +86,8 @@ static uint32_t next(struct bytes *text) {
     return letter;
 }
 
-/* The next word in plain Latin letters and digits; its length, 0 at the end. */
+/* Takes the next word off *text, and writes it to `word` in plain Latin letters and digits. Returns its length; 0 at the text's
+   end. */
 static size_t word_next(struct bytes *text, char word[static WORD_BYTES]) {
     size_t size = 0;
     while (text->size > 0) {
@@ -122,7 +125,7 @@ static size_t key_of(char key[static PERSON_KEY_BYTES], const char *word, size_t
         }
         for (; *to; to++)
             if (length == 0 || key[length - 1] != *to || (*to >= '0' && *to <= '9'))
-                key[length++] = *to; /* a doubled letter counts once */
+                key[length++] = *to; /* a doubled letter is written to the search key only once, so that "Anna" matches "Ana" */
         at += taken;
     }
     key[length] = 0;
@@ -145,11 +148,14 @@ static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
 
 #define LETTER(letter) (1u << ((letter) - 'a'))
 #define DIGIT          (1u << 26)
-#define SPECIAL        (1u << 27) /* flag for a byte that may be part of a word, but must be decoded first */
+/* flag for a byte that may belong to a word, but whose letter is known only after decoding: a backslash, an apostrophe or a
+   non-ASCII byte */
+#define SPECIAL (1u << 27)
 
 #define BOTH(letter, bits) [(letter)] = (bits), [(letter) - 'a' + 'A'] = (bits)
 
-/* For each ASCII character, the letters that it may contribute to a word's key. 0: it separates words. */
+/* For each ASCII character, a bit set of the letters that it may become in a word's spelling-independent search key. 0: the
+   character separates words. */
 static const uint32_t GIVES[128] = {
     BOTH('a', LETTER('a')), BOTH('b', LETTER('b')), BOTH('c', LETTER('k')), BOTH('d', LETTER('d')),
     BOTH('e', LETTER('e')), BOTH('f', LETTER('f')), BOTH('g', LETTER('g')), BOTH('h', LETTER('h')),
@@ -170,12 +176,12 @@ static uint32_t letters_of(const char *key) {
     return letters;
 }
 
-/* A key that some word of the text must have. */
+/* One word of the name that is searched for, as its spelling-independent key. Some word of the text must match it. */
 struct wanted {
     const char *key;
     size_t size;
     uint32_t letters;
-    bool exact; /* numbers and short words allow no typing error */
+    bool exact; /* the word must match without a typing error, because it is a number or is short */
 };
 
 static struct wanted wanted_of(const char *key) {
@@ -184,7 +190,8 @@ static struct wanted wanted_of(const char *key) {
     return wanted;
 }
 
-/* A quick filter on a word's set of letters: one typing error can remove at most one. */
+/* A quick test whether a word with this set of `letters` can match the wanted word. It may lack at most one of the wanted letters,
+   since only one typing error is allowed. */
 static bool may_be(const struct wanted *wanted, uint32_t letters) {
     const uint32_t missing = wanted->letters & ~letters;
     return missing == 0 || (!wanted->exact && (missing & (missing - 1)) == 0);
@@ -198,7 +205,8 @@ static bool word_is(const struct wanted *wanted, const char *word, size_t size) 
     return !wanted->exact && length > 3 && nearly(key, length, wanted->key, wanted->size);
 }
 
-/* Finds the word in the text. Returns its position or one shortly before; null if it is absent. */
+/* Finds one word of the wanted name in the text, in any spelling. Returns the match's position, or one shortly before it; null if
+   the word is absent. */
 static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
     const uint8_t *at = text.data, *const end = text.data + text.size;
     char word[WORD_BYTES];
@@ -218,7 +226,8 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
             at++; /* skip the word separator */
             if (size < 3 || !may_be(wanted, letters)) continue;
             if (size > WORD_BYTES) size = WORD_BYTES;
-            for (size_t i = 0; i < size; i++) word[i] = (char)(first[i] | 0x20); /* digits already have this bit set */
+            /* setting bit 0x20 makes a letter lower case, and leaves a digit unchanged */
+            for (size_t i = 0; i < size; i++) word[i] = (char)(first[i] | 0x20);
         }
         if (word_is(wanted, word, size)) return first;
     }
@@ -227,7 +236,8 @@ static const uint8_t *word_in(const struct wanted *wanted, struct bytes text) {
 
 /* --- parsing a name --- */
 
-/* Sorts the rarest word first, because it rules out most texts. */
+/* Estimates how rare a word is, as its number of different letters. The rarest word of a name is searched for first, because it
+   rules out most texts. */
 static unsigned weight(const char *key) {
     unsigned weight = 0;
     for (uint32_t letters = letters_of(key) & (DIGIT - 1); letters; letters &= letters - 1) weight++;

@@ -18,8 +18,8 @@ struct person {
    ignored. */
 bool person_parse(struct person *out, struct bytes name);
 
-/* Does the text contain all the words? JSON escapes (\u00fc) are decoded. Any character other than a letter or digit separates
-   words. */
+/* True if the text contains all words of the person's name. JSON escapes (\u00fc) are decoded. Any character other than a letter or
+   digit separates words. */
 bool person_in(const struct person *person, struct bytes text);
 
 /* True if the text contains the value itself as a whole word, ignoring case. */

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/text/unescape.h"
 
 #include <unistr.h>
@@ -11,7 +11,7 @@
 struct escape {
     size_t size;
     uint32_t character; /* the code point that the escape stands for; 0: it is dropped */
-    bool byte;          /* `character` is one byte of UTF-8 */
+    bool byte;          /* `character` is not a code point but one raw byte of a UTF-8 sequence */
 };
 
 static struct bytes from(struct bytes text, size_t at) { return bytes_of(text.data + at, text.size - at); }
@@ -86,15 +86,16 @@ static struct escape entity(struct bytes text) {
     return number(&code, text, first, size - 1 - first, first == 3 ? 16 : 10) ? character(size, code) : (struct escape){0};
 }
 
-/* Parses a length such as "(12)" in Windows' DNS log. Returns its size in bytes, and the number in *length. */
+/* Parses a label length such as "(12)" in a name of Windows' DNS log. Returns the size of that text in bytes, and the number in
+   *length. */
 static size_t label_mark(struct bytes text, uint32_t *length) {
     for (size_t digits = 1; digits <= 2 && starts(text, "("); digits++)
         if (number(length, text, 1, digits, 10) && starts(from(text, 1 + digits), ")")) return digits + 2;
     return 0;
 }
 
-/* Recognises a length in a DNS name written as (4)name(3)org(0): one that fits its label and is followed by another length, or the
-   final (0). */
+/* Some logs write DNS names with the length of each label in place of the dots: (4)name(3)org(0). Recognises such a length at `at`:
+   either one that fits its label and is followed by another length, or the final (0). */
 static struct escape dns_label(struct bytes line, size_t at) {
     uint32_t length = 0, next;
     const size_t size = label_mark(from(line, at), &length);
@@ -106,7 +107,8 @@ static struct escape dns_label(struct bytes line, size_t at) {
     return character(size, inside ? '.' : ' ');
 }
 
-/* UTF-16 that was appended to a log in another encoding has a zero byte after each letter. */
+/* Decides whether to drop the zero byte at `at`. It is dropped if every other byte around it is zero, as in UTF-16 text that was
+   appended to a log in another encoding. */
 static struct escape zero(struct bytes line, size_t at) {
     bool alone = at > 0 && at + 1 < line.size && line.data[at - 1] && line.data[at + 1];
     bool alternating = (at >= 2 && !line.data[at - 2]) || (at + 2 < line.size && !line.data[at + 2]);
@@ -124,7 +126,8 @@ static struct escape escape_at(struct bytes line, size_t at, bool backslashes) {
     case 0: return zero(line, at);
     case '#': return number(&code, rest, 1, 3, 8) && code < ' ' ? character(4, code) : (struct escape){0};
     case '[':
-        if (starts(rest, "[**]")) return character(4, ' '); /* between the fields of Suricata's http.log */
+        /* "[**]" separates the fields of Suricata's http.log, so it becomes a space */
+        if (starts(rest, "[**]")) return character(4, ' ');
         return starts(rest, "[.]") || starts(rest, "[:]") || starts(rest, "[@]") ? character(3, rest.data[1]) : (struct escape){0};
     default: return (struct escape){0};
     }
@@ -134,7 +137,7 @@ static struct escape escape_at(struct bytes line, size_t at, bool backslashes) {
 
 enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
     bool any = false, path = false, typical = false;
-    if (line.size == 0) line = bytes_of_text(""); /* its data may be null */
+    if (line.size == 0) line = bytes_of_text(""); /* an empty line's data pointer may be null, so replace it with a valid one */
     for (const uint8_t *at, *next = line.data, *end = next + line.size;
          next < end && (at = memchr(next, '\\', (size_t)(end - next)));) {
         const struct escape escape = backslash(bytes_of(at, (size_t)(end - at)));
@@ -146,7 +149,9 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
                   starts(bytes_of(at, (size_t)(end - at)), "\\r\\n");
         next = at + (escape.size > 0 ? escape.size : 1);
     }
-    if (any && inner && !typical) typical = memmem(line.data, line.size, "\"{\"", 3) != NULL; /* JSON in a string of JSON */
+    /* a brace between two quotes shows that the line had JSON nested in a JSON string, so the backslashes left after undoing one
+       layer of escapes are escapes too */
+    if (any && inner && !typical) typical = memmem(line.data, line.size, "\"{\"", 3) != NULL;
     return !any ? UNESCAPE_NONE : path || (inner && !typical) ? UNESCAPE_GUESS : UNESCAPE_SURE;
 }
 
@@ -198,8 +203,9 @@ static const uint8_t *parameter_find(struct bytes text, uint8_t *mark) {
     return wrapped ? wrapped : at < end ? at : NULL;
 }
 
-/* Finds where to start decoding around an escape. A query parameter's value is decoded whole. In a URL that is not a parameter,
-   only one path segment is, because decoding all its escapes would make a different URL. */
+/* Returns where to start decoding the text around a percent escape: at the start of the query parameter's value that contains it.
+   If the escape is in the path of a URL that is not such a value, only its path segment is decoded, because decoding all escapes
+   would make a different URL. */
 static const uint8_t *parameter_start(struct bytes text, const uint8_t *escape) {
     const uint8_t *start = escape, *segment = NULL;
     for (; start > text.data && !parts_parameters(start[-1]); start--)

@@ -1,4 +1,5 @@
-/* unescape: undoes what programs do to a text when they write it into a log or a page. One call undoes one layer. Pure. */
+/* unescape: undoes the escaping that programs apply to a text when they write it into a log or a web page. One call undoes one
+   layer of escaping. Pure. */
 #ifndef NODE_UNESCAPE_H
 #define NODE_UNESCAPE_H
 

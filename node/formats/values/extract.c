@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/extract.h"
 
 #include "node/formats/text/fold.h"
@@ -16,7 +16,8 @@
 
 #define NEAR_BYTES (4 * ITEM_VALUE_BYTES_MAX) /* size limit of a word in which values are looked for, before refanging */
 #define CELL_BYTES 32                         /* size limit of a cell that names a kind of value */
-#define GAP_BYTES  8                          /* the most punctuation or blanks between a value and what qualifies it */
+/* the most bytes of punctuation or blanks that are skipped next to a value when looking at its context */
+#define GAP_BYTES 8
 
 static bool is_blank(uint8_t byte) { return byte <= ' '; }
 
@@ -28,7 +29,8 @@ static bool ends_before(struct bytes text, size_t at) {
     if (text.data[at - 1] != '\n')
         return at > 1 && is_blank(text.data[at]) && strchr(".!?", text.data[at - 1]) && text.data[at - 1] != 0;
     while (at < text.size && (text.data[at] == ' ' || text.data[at] == '\t')) at++;
-    /* a non-ASCII byte may begin a bullet character */
+    /* the sentence ends at the line break if the next line is empty or begins with a bullet; any non-ASCII byte is taken for the
+       start of a bullet character */
     return at == text.size || strchr("\n\r*-", text.data[at]) || text.data[at] >= 0x80;
 }
 
@@ -101,7 +103,7 @@ static struct bytes url_cut(const struct valuescan_token *token, uint8_t delimit
 
 /* --- values --- */
 
-/* A value's first occurrence. */
+/* The first occurrence of a value in the report. */
 struct first {
     enum observable_kind kind;
     enum extract_aside aside;
@@ -109,36 +111,42 @@ struct first {
     size_t start, end;           /* the value's position in the report's text */
 };
 
-/* flags of a value; FIRM: it appears at least once outside references and code */
+/* Flags for a value found in a report: it was seen; it was defanged; it stood alone on a line (LISTED); it appears at least once
+   outside the report's references and code snippets (FIRM). */
 enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT };
 
-/* The position relative to a heading such as "JA3 fingerprints". */
+/* Whether the current line of the report is under a heading such as "JA3 fingerprints": no; yes, before the first fingerprint; yes,
+   within their list. */
 enum fingerprints { FINGERPRINTS_NONE, FINGERPRINTS_ANNOUNCED, FINGERPRINTS_LISTED };
 
 struct extracting {
     struct bytes text;
-    struct bytes word, plain; /* the current word, as written and refanged */
+    struct bytes word, plain; /* the current word of the report: as written, and with its defanging undone */
     struct buf bare;          /* the current word without backslashes */
     struct buf unescaped;
-    const uint8_t *covered; /* end of the last value in `plain`; nothing inside that value is reported separately */
+    const uint8_t *covered; /* end of the last value found in the current word; nothing inside that value is reported separately */
     bool alone;             /* the word is alone on its line, apart from a bullet */
     bool leads;             /* the word is the first of its line, apart from a bullet */
-    bool hashed;            /* the line begins with a hash */
+    bool hashed;            /* the current line begins with a hash value, such as an MD5 */
     struct bytes line;
-    struct bytes path; /* in `plain`: the last path that began with a slash */
-    uint8_t delimiter; /* of the table that the line belongs to; 0: none */
+    struct bytes path; /* the last path beginning with a slash that was found in the current word */
+    uint8_t delimiter; /* the delimiter of the table that the current line belongs to; 0: the line is in no table */
     enum fingerprints fingerprints;
-    enum tlsprint announced; /* by that heading */
-    struct valueset prints;  /* the values that are called fingerprints somewhere, with their enum tlsprint in place of a kind */
+    enum tlsprint announced; /* the kind of fingerprint that the last heading, such as "JA3 fingerprints", announced */
+    /* the values that the report calls TLS fingerprints anywhere in its text; in this set, each value's kind encodes its type of
+       fingerprint (enum tlsprint) */
+    struct valueset prints;
     enum prose_heading section;
     struct valueset marks[MARK_COUNT];
-    bool defangs[OBSERVABLE_KIND_COUNT]; /* for each kind_group: the text defangs some values of that kind */
+    /* for each group of kinds (kind_group): the report defangs at least one value of that group */
+    bool defangs[OBSERVABLE_KIND_COUNT];
     struct buf firsts, values;
-    struct arena words, arena; /* for the current word, and for one value */
+    struct arena words, arena; /* temporary memory: `words` for the current word, `arena` for one value */
     bool failed;
 };
 
-/* Authors who defang names do the same to URLs and e-mail addresses, but often not to IP addresses. */
+/* Groups the kinds of value that authors defang alike. Authors who defang domain names do the same to URLs and e-mail addresses,
+   but often not to IP addresses. */
 static enum observable_kind kind_group(enum observable_kind kind) {
     return kind == OBSERVABLE_URL || kind == OBSERVABLE_EMAIL ? OBSERVABLE_DOMAIN : kind;
 }
@@ -151,12 +159,13 @@ static bool is_defanged(struct extracting *extracting, struct bytes text) {
     const size_t at = (size_t)(text.data - extracting->plain.data), size = extracting->bare.size;
     const size_t from = at > NEAR_BYTES && at < size ? at - NEAR_BYTES : 0,
                  reach = size - from < 3 * NEAR_BYTES ? size - from : 3 * NEAR_BYTES;
-    /* compare only up to an '&', which may have been written as "&amp;" */
+    /* search the original word only for the value's part before any '&', because the report may have written that as "&amp;" */
     const uint8_t *query = memchr(text.data, '&', text.size);
     return !memmem(extracting->bare.data + from, reach, text.data, query ? (size_t)(query - text.data) : text.size);
 }
 
-/* True if it looks like code or a file name: "WScript.Shell", "os.open(", "C:\x\a.zip", "$env.name", "setup.py". */
+/* True if this apparent domain name is more likely code or a file name: "WScript.Shell", "os.open(", "C:\x\a.zip", "$env.name",
+   "setup.py". */
 static bool like_code(const struct extracting *extracting, struct bytes name) {
     const uint8_t before = name.data > extracting->plain.data ? name.data[-1] : 0;
     const uint8_t behind = end_of(name) < end_of(extracting->plain) ? *end_of(name) : 0;
@@ -167,7 +176,8 @@ static bool like_code(const struct extracting *extracting, struct bytes name) {
     return capital || path || before == '$' || among(behind, "(=") || prose_file_name(name) || extracting->section == PROSE_FILES;
 }
 
-/* The byte `offset` bytes from `at`, which is in the current word. Beyond the word, the line is read; beyond the line, it is 0. */
+/* Returns the byte at distance `offset` from `at`, which points into the current word. Outside the word, the byte is taken from the
+   line; outside the line, the result is 0. */
 static uint8_t byte_near(const struct extracting *extracting, const uint8_t *at, ptrdiff_t offset) {
     const struct bytes plain = extracting->plain, word = extracting->word, line = extracting->line;
     ptrdiff_t index = at - plain.data + offset;
@@ -176,13 +186,15 @@ static uint8_t byte_near(const struct extracting *extracting, const uint8_t *at,
     return index >= 0 && index < (ptrdiff_t)line.size ? line.data[index] : 0;
 }
 
-/* The first offset, from `offset` on in the direction `step`, whose byte is not one of `marks`. */
+/* Skips bytes that are among `marks`, at most GAP_BYTES of them, starting at `offset` from `at` and moving in the direction `step`.
+   Returns the offset at which it stopped. */
 static ptrdiff_t marks_skip(const struct extracting *extracting, const uint8_t *at, ptrdiff_t offset, int step, const char *marks) {
     for (int i = 0; i < GAP_BYTES && among(byte_near(extracting, at, offset), marks); i++) offset += step;
     return offset;
 }
 
-/* Does a string literal end next to `at`, in the direction `step`, and is it concatenated with another: "w.tr"&"av"? */
+/* True if a string literal ends next to `at`, in the direction `step`, and is concatenated with another literal, as in the script
+   code "w.tr"&"av". */
 static bool joint_beside(const struct extracting *extracting, const uint8_t *at, int step) {
     ptrdiff_t offset = marks_skip(extracting, at, step, step, ".-_:?");
     if (!among(byte_near(extracting, at, offset), "\"'")) return false;
@@ -191,14 +203,15 @@ static bool joint_beside(const struct extracting *extracting, const uint8_t *at,
     return among(byte_near(extracting, at, marks_skip(extracting, at, offset + step, step, " ()")), "\"'");
 }
 
-/* True if the text is only a piece of a longer string that code puts together. */
+/* True if this apparent value is only a fragment of a longer string that script code in the report builds by concatenation, as in
+   "w.tr"&"av". */
 static bool is_piece(const struct extracting *extracting, struct bytes text, bool scheme) {
     const bool begins = scheme && strncasecmp((const char *)text.data, "http", 4) == 0;
     return (!begins && joint_beside(extracting, text.data, -1)) || joint_beside(extracting, end_of(text) - 1, 1);
 }
 
-/* True if this address names a folder, as versions do: C:\app\1.0.0.0\x.exe, /opt/app/1.0.0.0/x. A server's name has more
-   backslashes before it than after it, or follows a prefix for network paths. */
+/* True if this apparent IP address is a version number that names a folder: C:\app\1.0.0.0\x.exe, /opt/app/1.0.0.0/x. False for a
+   server in a network path, which has more backslashes before it than after it, or follows a prefix such as UNC. */
 static bool is_folder(const struct extracting *extracting, struct bytes address) {
     char key[VALUESCAN_KEY_BYTES];
     const ptrdiff_t before = -1 - marks_skip(extracting, address.data, -1, -1, "\\"),
@@ -212,8 +225,8 @@ static bool is_folder(const struct extracting *extracting, struct bytes address)
     return !key[0] || !fold_find("unc mup lanmanredirector webdavredirector tcp udp ip4", key);
 }
 
-/* True if the text is where a Markdown link leads: "[here](text)", "[1]: text". A link that shows its own target counts in a
-   sentence, but not at the start of a line, where an editor made it from an entry of a list. */
+/* True if the text is the target of a Markdown link: "[here](text)", "[1]: text". A link that displays its own target is treated as
+   a link only inside a sentence. At the start of a line it is a listed indicator that an editor program turned into a link. */
 static bool is_link(const struct extracting *extracting, struct bytes text) {
     const size_t front = (size_t)(text.data - extracting->plain.data), back = (size_t)(end_of(extracting->plain) - end_of(text));
     if (back > 2 && memcmp(end_of(text), "](", 2) == 0) {
@@ -229,7 +242,8 @@ static bool is_link(const struct extracting *extracting, struct bytes text) {
     return byte_near(extracting, text.data, opening) == '(' && !(shown && extracting->leads);
 }
 
-/* What the label before this hash, the cell after it or the heading above it says that it is, if not a file's. */
+/* Returns which kind of fingerprint this hash is, according to the label before it, the cell after it or the heading above it.
+   TLSPRINT_NONE if none of them names a fingerprint. */
 static enum tlsprint fingerprint_of(const struct extracting *extracting, struct bytes hash) {
     uint8_t label[2 * CELL_BYTES];
     size_t size = 0;
@@ -244,15 +258,17 @@ static enum tlsprint fingerprint_of(const struct extracting *extracting, struct 
         label[size] = byte_near(extracting, end_of(hash), at++);
         if (label[size] == 0 || among(label[size], ",;|\t)")) break;
     }
-    /* If digits follow that cell, it is their label. */
+    /* If another hash follows the next cell, as in "HASH, JA3, HASH", a label in that cell belongs to the second hash and not to
+       this one. So count the hexadecimal digits there. */
     size_t digits = 0;
     at = marks_skip(extracting, end_of(hash), at, 1, " \"`");
     while (digits < GAP_BYTES && isxdigit(byte_near(extracting, end_of(hash), at++))) digits++;
     return size < CELL_BYTES && digits < GAP_BYTES ? prose_fingerprint(bytes_of(label, size)) : TLSPRINT_NONE;
 }
 
-/* The delimiter that ends a URL's cell: the one before it, that of its table, or a comma between a URL that begins the line and the
-   first word of a description. 0: there is none. */
+/* Returns the character that ends this URL, if the URL is a cell in a row: the comma or semicolon that precedes the URL; else the
+   delimiter of the current table; else a comma, if the URL begins the line and a comma joins it to a description. 0: there is
+   none. */
 static uint8_t delimiter_of(const struct extracting *extracting, struct bytes url) {
     const uint8_t before = byte_near(extracting, url.data, -1);
     if (among(before, ",;")) return before;
@@ -277,7 +293,8 @@ static bool marked(const struct extracting *extracting, enum mark which, struct 
 static void value_note(struct extracting *extracting, struct observable value, bool defanged, enum extract_aside aside,
                        struct bytes text) {
     if (!marked(extracting, SEEN, value)) {
-        /* This offset is slightly off after refanging, but still lies in the right sentence. */
+        /* The value's offset in the report. It is slightly off if defanging was undone in this word, but good enough to find the
+           sentence around the value. */
         const size_t start = (size_t)(extracting->word.data - extracting->text.data) + (size_t)(text.data - extracting->plain.data);
         const struct first first = {value.kind, aside, extracting->values.size, value.value.size, start, start + text.size};
         buf_put_raw(&extracting->firsts, &first, sizeof first);
@@ -292,7 +309,8 @@ static void value_note(struct extracting *extracting, struct observable value, b
 
 static void fingerprint_note(struct extracting *extracting, const struct reading *reading, enum tlsprint print) {
     if (!tlsprint_fits(print, reading->value)) print = reading->print != TLSPRINT_NONE ? reading->print : TLSPRINT_OTHER;
-    /* After the kinds of addresses and URLs, which a set treats apart. */
+    /* A valueset stores pairs of kind and value, so encode the fingerprint's type as a kind. The offset OBSERVABLE_EMAIL keeps it
+       clear of the kinds of addresses and URLs, which a valueset handles specially. */
     const struct observable entry = {(enum observable_kind)(OBSERVABLE_EMAIL + print), reading->value.value};
     extracting->failed |= !valueset_add(&extracting->prints, entry);
 }
@@ -303,7 +321,8 @@ static enum tlsprint fingerprint_noted(const struct extracting *extracting, stru
     return TLSPRINT_NONE;
 }
 
-/* The characters that may be the token's value. */
+/* Returns the part of the scanned text to parse as the token's value: a URL is trimmed, and an IPv6 network gets its prefix
+   length. */
 static struct bytes token_text(const struct extracting *extracting, const struct valuescan_token *token) {
     struct bytes text = token->text;
     const uint8_t *end = end_of(text), *limit = end_of(extracting->plain);
@@ -315,11 +334,13 @@ static struct bytes token_text(const struct extracting *extracting, const struct
     return address_ipv6(network, with_length) && memcmp(network, token->value.value.data, 16) == 0 ? with_length : text;
 }
 
-/* True if a valid value that is not defanged is probably meant as a value. */
+/* True if a valid address or other observable that the text has not defanged is probably meant as one, and is not a version number
+   or a piece of code. */
 static bool plausible(const struct extracting *extracting, const struct valuescan_token *token) {
     if (token->unsure) return false;
     if (token->kind != VALUESCAN_ADDRESS) return true;
-    if (token->value.kind == OBSERVABLE_IPV6) return token->value.value.data[0] >> 5 == 1; /* in 2000::/3, unlike "add::face" */
+    /* only addresses in 2000::/3 (global unicast) are plausible; this rules out code such as "add::face" */
+    if (token->value.kind == OBSERVABLE_IPV6) return token->value.value.data[0] >> 5 == 1;
     struct valuescan_token in_text = *token;
     if (token->text.data != extracting->plain.data) return !valuescan_version(extracting->plain, token);
     in_text.text.data = extracting->word.data;
@@ -336,13 +357,14 @@ static void token_take(void *context, const struct valuescan_token *token) {
     const bool url = token->kind == VALUESCAN_URL, scheme = url && token->host.data != text.data;
     const uint8_t *at = token->kind == VALUESCAN_EMAIL ? memrchr(text.data, '@', text.size) : NULL;
     const struct bytes host = at ? bytes_of(at + 1, (size_t)(end_of(text) - at) - 1) : url ? token->host : text;
-    /* not an e-mail address, as in "name.example (at) noon" */
+    /* no known domain follows the @, so this is not an e-mail address; an example is "name.example (at) noon" */
     if (at && !(memchr(host.data, '.', host.size) && reading_top_known(host))) {
         if (memchr(extracting->word.data, ' ', extracting->word.size))
             valuescan_text(bytes_of(text.data, (size_t)(at - text.data)), token_take, context);
         return;
     }
-    if (scheme) extracting->covered = end_of(text); /* even if it is not a valid value, its host is not reported separately */
+    /* the host of a URL with a scheme is never reported separately, even if the URL turns out to be invalid */
+    if (scheme) extracting->covered = end_of(text);
     if (scheme && !memchr(host.data, '.', host.size) && !memchr(host.data, ':', host.size)) return;
     arena_reset(&extracting->arena);
     if (reading_value(&reading, OBSERVABLE_TEXT, READING_PUBLISH, text, &extracting->arena, &reason) != OK) return;
@@ -398,8 +420,8 @@ static void word_look(struct extracting *extracting, struct bytes word) {
     if (!extracting->failed) broken_email_look(extracting);
 }
 
-/* Notes what the line just read says about the next ones. A table ends at an empty line, and a list of fingerprints at the first
-   line that is not one. */
+/* Carries the context of the line just read over to the next lines: whether they are in a table or in a list of fingerprints. A
+   table ends at an empty line, and such a list at the first line that is not a fingerprint. */
 static void line_remember(struct extracting *extracting) {
     const struct bytes line = extracting->line;
     bool worded = false;
@@ -519,7 +541,8 @@ static size_t tag_skip(struct bytes page, size_t at, struct buf *out) {
     const uint8_t *close = memchr(rest.data, '>', rest.size);
     if (!close) return page.size;
     struct bytes tag = bytes_of(rest.data, (size_t)(close - rest.data));
-    if (named(tag, "sup")) buf_put_u8(out, ' '); /* a footnote's number is no part of the value in front of it */
+    /* put a space before a superscript, so that a footnote's number does not join the value before it */
+    if (named(tag, "sup")) buf_put_u8(out, ' ');
     if (!is_inline(tag)) buf_put_u8(out, '\n');
     for (size_t i = 0; i < sizeof silent / sizeof *silent; i++) {
         if (!named(tag, silent[i])) continue;

@@ -6,12 +6,14 @@
 
 #define EXTRACT_SENTENCE_BYTES 400
 
-/* Reasons why a value may not be an indicator. */
+/* Reasons why a value found in a report is set aside as probably not an indicator. */
 enum extract_aside {
     EXTRACT_INDICATOR,
-    EXTRACT_PLAIN,       /* not defanged, unlike others of its kind: probably a source, victim or vendor */
-    EXTRACT_CITED,       /* it appears only in the references section, or as a Markdown link */
-    EXTRACT_CODE,        /* it appears only as a file name, a folder, an identifier or a piece of a concatenated string */
+    /* the value is not defanged although the report defangs others of its kind: it is probably a source, victim or vendor */
+    EXTRACT_PLAIN,
+    EXTRACT_CITED, /* the value appears only in the report's references section, or as a Markdown link */
+    /* the value appears only as a file name, a folder, an identifier in code, or a piece of a concatenated string */
+    EXTRACT_CODE,
     EXTRACT_FINGERPRINT, /* labelled as a certificate's thumbprint or serial number, a JA3 or the like: not a file hash */
     EXTRACT_BROKEN,      /* an e-mail address on a line of its own whose top-level domain does not exist */
     EXTRACT_ASIDE_COUNT
@@ -19,9 +21,9 @@ enum extract_aside {
 
 struct extract_value {
     struct observable value;
-    bool defanged; /* it is defanged somewhere in the text (refang.h) */
+    bool defanged; /* the value is defanged somewhere in the report (refang.h) */
     enum extract_aside aside;
-    enum tlsprint print; /* with EXTRACT_FINGERPRINT: what it is */
+    enum tlsprint print; /* if the value was set aside as EXTRACT_FINGERPRINT: which kind of fingerprint it is */
     /* the sentence around the value's first occurrence, on one line and at most EXTRACT_SENTENCE_BYTES long */
     struct bytes sentence;
 };

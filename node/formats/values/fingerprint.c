@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memrchr */
+#define _GNU_SOURCE /* makes the C library declare memrchr */
 #include "node/formats/values/fingerprint.h"
 
 #include "node/formats/values/address.h"
@@ -7,7 +7,9 @@
 #include <sodium.h>
 #include <string.h>
 
-#define IPV4_SHIFT 31 /* position of an IPv4 address in a fingerprint; it leaves the top bit to distinguish addresses from hashes */
+/* an IPv4 address is shifted left by this many bits in its 64-bit fingerprint; the top bit stays free to distinguish addresses from
+   hashes */
+#define IPV4_SHIFT 31
 
 static uint64_t hashed(const uint8_t *key, enum observable_kind kind, struct bytes value) {
     uint8_t text[1 + ITEM_VALUE_BYTES_MAX], hash[crypto_shorthash_BYTES];

@@ -1,6 +1,6 @@
-/* fingerprint: an observed value as a 64-bit number that only the holder of the day's key can compute. IPv4 addresses keep their
-   order below FINGERPRINT_HASHED, so that networks can be queried; everything else is hashed. The lowest byte is zero, and free for
-   a count. Pure. */
+/* fingerprint: turns a value seen in a log into a 64-bit number that only the holder of that day's key can compute. The numbers of
+   IPv4 addresses are below FINGERPRINT_HASHED and keep the addresses' order, so that a network is a range; all other values are
+   hashed. The lowest byte is zero, so that a count can be stored there. Pure. */
 #ifndef NODE_FINGERPRINT_H
 #define NODE_FINGERPRINT_H
 
@@ -15,8 +15,8 @@
 size_t fingerprints_of(uint64_t out[static FINGERPRINTS_MAX], const uint8_t key[static FINGERPRINT_KEY_BYTES],
                        struct observable value);
 
-/* The range of fingerprints for a queried value, from `first` to `last`. False if such values are not remembered: texts, and IPv6
-   networks other than /48 and /64. */
+/* The range of fingerprints, from `first` to `last`, to look up for a queried value; a network covers many. The function that
+   computes it returns false for values that are not remembered from logs: texts, and IPv6 networks other than /48 and /64. */
 struct fingerprint_range {
     uint64_t first, last;
 };

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/logscan.h"
 
 #include "node/formats/text/unescape.h"
@@ -39,7 +39,8 @@ bool logline_sought(const struct logline *line, struct observable value, enum lo
     return true;
 }
 
-/* Passes a value to the `met` callback, except in a guessed unescaping of the line, which would count the line's values twice. */
+/* Passes a value of a log line to the caller's `met` callback, which gets every value, whether or not it is an indicator. Does
+   nothing while the line is scanned a second time with doubtful escapes undone, because its values would then be counted twice. */
 static void meet(const struct logline *line, struct observable value) {
     if (line->scan->met && !line->guessed) line->scan->met(line->scan->context, value);
 }
@@ -52,7 +53,8 @@ static bool normal(const struct logline *line, struct observable *out, enum obse
 
 /* --- names --- */
 
-/* Reports a word if it is a name rather than a file or a version: its last label has only letters, or is internationalised. */
+/* Passes a word of the log line to the callback for observed values if the word looks like a domain name rather than a file name or
+   a version number: its last label has only letters, or is internationalised. */
 static void name_meet(const struct logline *line, struct bytes name) {
     uint8_t lowered[NAME_BYTES_MAX];
     const uint8_t *dot = memrchr(name.data, '.', name.size);
@@ -84,7 +86,8 @@ static void names_look(const struct logline *line, struct bytes name) {
     }
 }
 
-/* "9.113.0.203.in-addr.arpa" and the 32 digits before "ip6.arpa" are an address, from its end (RFC 1035 3.5, RFC 3596 2.5). */
+/* Looks up the IP address that a reverse DNS name spells backwards: "9.113.0.203.in-addr.arpa", or 32 digits before "ip6.arpa" (RFC
+   1035 3.5, RFC 3596 2.5). */
 static void reverse_look(const struct logline *line, struct bytes name) {
     uint8_t bytes[ADDRESS_IPV6_BYTES] = {0}, digits[32];
     const char *end = (const char *)name.data + name.size;
@@ -107,7 +110,8 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
     struct bytes name = token->text;
     struct observable value;
     for (size_t i = 0; i < name.size; i++) all |= name.data[i];
-    if (all & 0x80) { /* a non-ASCII name: the set stores it in Punycode */
+    /* the domain name has non-ASCII characters: convert it to Punycode, the form in which the values searched for are kept */
+    if (all & 0x80) {
         if (!normal(line, &value, OBSERVABLE_DOMAIN, name)) return;
         memcpy(ascii, value.value.data, value.value.size);
         name = bytes_of(ascii, value.value.size);
@@ -120,7 +124,8 @@ static void name_look(struct logline *line, const struct valuescan_token *token)
 
 /* --- all kinds --- */
 
-/* An address at the start of a decoded parameter has its label in the text around it: "Chrome/128.0.0.0%20Safari". */
+/* True if this apparent IP address is a version number. If it begins a decoded URL parameter, the product name is looked for in the
+   undecoded text around that parameter: "Chrome/128.0.0.0%20Safari". */
 static bool is_version(const struct logline *line, const struct valuescan_token *token) {
     if (token->text.data != line->text.data || line->outer.size == 0) return valuescan_version(line->text, token);
     struct valuescan_token written = *token;
@@ -129,7 +134,7 @@ static bool is_version(const struct logline *line, const struct valuescan_token 
 }
 
 static void address_look(struct logline *line, const struct valuescan_token *token) {
-    /* the address already matched in its first interpretation */
+    /* skip the alternative reading of an IPv6 address (last group as a port) if its first reading already matched */
     if (token->unsure && line->address_held && token->value.kind == OBSERVABLE_IPV6) return;
     line->address_held = valueset_has_address(line->scan->set, token->value);
     if ((line->address_held || line->scan->met) && is_version(line, token)) return;
@@ -138,7 +143,8 @@ static void address_look(struct logline *line, const struct valuescan_token *tok
     logurl_host(line, token->text);
 }
 
-/* A JA3 has the form of an MD5, and is indexed as text. */
+/* Looks up a hash from a log line among the indicators. An MD5 is also looked up as text, because a JA3 fingerprint looks the same
+   and is indexed as text. */
 static void hash_look(const struct logline *line, struct observable hash) {
     char digits[2 * VALUESCAN_HASH_BYTES + 1];
     meet(line, hash);
@@ -182,8 +188,9 @@ static void inner_look(struct logline line, size_t depth, bool guessed, struct b
                depth + 1);
 }
 
-/* Scans one layer of a line. Escapes that are certain are undone before anything is looked for. A URL's own escapes are part of it,
-   so its parameters are read both ways; and so are backslashes that may be those of a Windows path. */
+/* Scans a log line, and recurses for each further layer of escaping. Escapes that are certain are undone before anything is looked
+   for. Two things are scanned both decoded and as they are: a URL's parameters, because its escapes are part of the URL, and
+   backslashes that may belong to a Windows path. */
 static void layer_look(struct logline line, size_t depth) {
     struct buf *inner = depth < LOGSCAN_LAYERS ? &line.scan->layers[depth] : NULL;
     const enum unescape_backslashes backslashes = unescape_backslashes(line.text, depth > 0);

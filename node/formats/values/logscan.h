@@ -7,16 +7,18 @@
 #include "node/formats/text/arena.h"
 #include "node/formats/values/valueset.h"
 
-#define LOGSCAN_LAYERS 5 /* the most nested layers of escapes */
+#define LOGSCAN_LAYERS 5 /* the most layers of escaping that are undone in a log line, where escaped text has been escaped again */
 
-/* Reasons why a line may only possibly contain a value. */
+/* Reasons why a match between a log line and an indicator's value is uncertain. */
 enum logscan_doubt {
     LOGSCAN_SURE,
     LOGSCAN_NO_QUERY, /* the log shows the URL without its query */
     LOGSCAN_OTHER_QUERY,
-    LOGSCAN_NO_PATH,   /* the log shows only the host of an encrypted request */
-    LOGSCAN_AMBIGUOUS, /* the characters can also be read in another way */
-    LOGSCAN_REVERSE    /* somebody asked DNS for the name of the address */
+    LOGSCAN_NO_PATH, /* the log shows only the host of an encrypted request */
+    /* the match is uncertain because the matching text in the log line could also mean something other than the indicator's
+       value */
+    LOGSCAN_AMBIGUOUS,
+    LOGSCAN_REVERSE /* the address appears only as a reverse DNS name, such as 9.113.0.203.in-addr.arpa */
 };
 /* Return the keyword of a reason for doubting a match, such as "no-query", and the sentence that explains it. */
 const char *logscan_doubt_name(enum logscan_doubt doubt);

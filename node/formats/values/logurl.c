@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/logurl.h"
 
 #include "node/formats/values/observable.h"
@@ -8,9 +8,11 @@
 #include <ctype.h>
 #include <stdio.h>
 
-#define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX) /* the most bytes examined: each byte of a stored URL may be escaped */
-#define CUTS_MAX      12                         /* the most possible end positions that are tried for one URL */
-#define HOSTS_MAX     64                         /* the most hosts that are considered in one log record */
+/* the most bytes of a log line that are examined as one URL: three times a stored URL's limit, because each byte may be escaped as
+   %XX */
+#define URL_BYTES_MAX (3 * ITEM_VALUE_BYTES_MAX)
+#define CUTS_MAX      12 /* the most possible end positions that are tried for one URL */
+#define HOSTS_MAX     64 /* the most hosts that are considered in one log record */
 #define PATHS_MAX     16
 #define PORTS_MAX     16
 
@@ -31,7 +33,8 @@ static struct bytes until(struct bytes text, const char *marks) {
 
 static bool ends_sentence(struct bytes url) { return url.size > 8 && among(url.data[url.size - 1], ".,;:!?)]}|_*"); }
 
-/* True if the set may have a URL with this host. `kind` is VALUESET_URL_HOST or VALUESET_URL_PORT. */
+/* True if the set of indicator values may have a URL with this host. `kind` is VALUESET_URL_HOST for any URL, or VALUESET_URL_PORT
+   for a URL with a port. */
 static bool host_held(struct logline *line, unsigned kind, struct bytes host) {
     const struct valueset *set = line->scan->set;
     uint64_t hash = valueset_begin(set);
@@ -41,8 +44,8 @@ static bool host_held(struct logline *line, unsigned kind, struct bytes host) {
         hash = valueset_byte(hash, host.data[i] >= 'A' && host.data[i] <= 'Z' ? host.data[i] | 0x20 : host.data[i]);
         all |= host.data[i] == ':' ? 0x80 : host.data[i];
     }
-    /* International names and IPv6 addresses have several spellings, so they always pass here; the URL's normal form decides
-       later. */
+    /* Return true for all international names and IPv6 addresses, because they have several spellings; the whole URL is compared
+       later in its normal form. */
     return (all & 0x80) || valueset_has_hash(set, valueset_end(hash, kind));
 }
 
@@ -51,8 +54,8 @@ static bool normal(struct logline *line, struct observable *out, struct bytes ur
     return observable_normalise(out, OBSERVABLE_URL, url, &line->scan->arena, &reason) == OK && out->kind == OBSERVABLE_URL;
 }
 
-/* RFC 3986 allows these bytes only escaped, yet some clients send them as they are. Returns the URL with all of them escaped, or
-   with none; empty if that changes nothing. */
+/* Respells a URL's bytes that RFC 3986 allows only as escapes, but that some clients send raw. Returns the URL with all such bytes
+   escaped (if `escaped`), or with none; empty if that changes nothing. */
 static struct bytes respelled(struct logline *line, struct bytes url, bool escaped) {
     static const char marks[] = "|{}^";
     uint8_t *out = arena_take(&line->scan->arena, 3 * url.size + 1), byte;
@@ -92,11 +95,13 @@ static void beginning_tell(struct logline *line, enum valueset_beginning which, 
     for (size_t i = 0; i < count; i++) logline_tell(line, (struct observable){OBSERVABLE_URL, found[i]}, doubt);
 }
 
-/* True if the byte `mark` may end a field or bracket that the byte `before` began; `before` is 0 if nothing precedes the field. */
+/* Helps to find where a URL ends in a log line: true if the byte `mark` can close a field or bracket that was opened by `before`,
+   the byte that precedes the URL (0: none). */
 static bool closes(uint8_t before, uint8_t mark) { return before == 0 || before == mark || before == '=' || among(mark, "|)]}&"); }
 
-/* Looks up a URL with a scheme, whose end is uncertain: `url` may include text that follows it. `before` is the byte before it in
-   the line. True if the set has it. */
+/* Looks up a URL with a scheme among the indicators' URLs, and returns true if it is found. The URL's end in the log line is
+   uncertain, so `url` may include text that follows it, and shorter forms are tried too. `before` is the byte before the URL in the
+   line. */
 static bool url_look(struct logline *line, struct bytes url, uint8_t before, enum logscan_doubt doubt) {
     struct bytes whole = url;
     bool held = url_tell(line, whole, doubt);
@@ -106,7 +111,8 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
     }
     for (size_t i = 8, cuts = 0; i < whole.size && cuts < CUTS_MAX; i++) {
         if (!among(url.data[i], "?,;|&)]}'")) continue;
-        const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0; /* as Proofpoint wraps URLs */
+        /* Proofpoint's link rewriting ends the original URL with "__;" */
+        const bool wrapped = url.data[i] == ';' && memcmp(url.data + i - 2, "__", 2) == 0;
         const bool sure = url.data[i] == '?' || wrapped || closes(before, url.data[i]);
         held |= url_tell(line, bytes_of(url.data, wrapped ? i - 2 : i), sure ? doubt : LOGSCAN_AMBIGUOUS);
         cuts++;
@@ -187,7 +193,7 @@ void logurl_host(struct logline *line, struct bytes host) {
     if (behind < end && *behind == ']') behind++;
     colon_path_look(line, host, bytes_of(behind, (size_t)(end - behind)));
     const struct bytes port = behind < end && *behind == ':' ? digits_at(behind + 1, end) : bytes_of(NULL, 0);
-    /* The method may be in a different field than the host and its port. */
+    /* Look for the HTTP method CONNECT within 256 bytes of the host, because a log may have the method in another field. */
     const size_t near = (size_t)(host.data - line->text.data) < 256 ? (size_t)(host.data - line->text.data) : 256;
     const size_t after = (size_t)(end - behind) < 256 ? (size_t)(end - behind) : 256;
     bool connect = strcmp(key, "connect") == 0 || (port.size > 0 && !isdigit(host.data[host.size - 1]));
@@ -199,7 +205,8 @@ void logurl_host(struct logline *line, struct bytes host) {
 
 /* --- host and path in separate fields --- */
 
-/* What a field's key says about the host in it. */
+/* What the name (key) of a log field says about the host in that field. NO_KEY: the field has no name. REQUESTED: it is the host
+   that was requested. OTHER_KEY: the name does not tell. UNRELATED: the host is not the request's target. */
 enum role { NO_KEY, REQUESTED, OTHER_KEY, UNRELATED };
 
 struct record {
@@ -213,7 +220,7 @@ struct record {
     } hosts[HOSTS_MAX];
     struct bytes paths[PATHS_MAX];
     size_t host_count, path_count;
-    bool keyed; /* some field's key identifies its value as the requested host */
+    bool keyed; /* some field of the log record has a key, such as "host", that identifies its value as the requested host */
 };
 
 static bool key_has(const char *key, const char *const *words) {
@@ -227,7 +234,9 @@ static enum role role_of(struct bytes text, const uint8_t *at) {
     static const char *const requested[] = {"host", "domain", "authority", "server_name", NULL};
     char key[VALUESCAN_KEY_BYTES];
     if (!valuescan_key(key, text, at)) return NO_KEY;
-    if (strstr(key, "original")) return OTHER_KEY; /* url.original is the request */
+    /* do not treat a key such as url.original as unrelated to the request because it contains "origin": that field holds the
+       request itself */
+    if (strstr(key, "original")) return OTHER_KEY;
     return key_has(key, unrelated) ? UNRELATED : key_has(key, requested) ? REQUESTED : OTHER_KEY;
 }
 
@@ -245,9 +254,9 @@ static void field_add(void *context, const struct valuescan_token *token) {
     record->keyed |= role == REQUESTED;
 }
 
-/* True if this host belongs to the path by its position. In a log without keys, a request's host is the last name in front of its
-   path. If there is none, it is an address in front of it (but not the client, which begins a web server's line), or the first name
-   behind it. */
+/* True if, judging by position, this host and this path are parts of one request in a log without keys. The request's host is the
+   last name before the path. If there is none, it is an address before the path (but not the client's, which begins a web server's
+   line), or the first name after the path. */
 static bool placed_for(const struct record *record, const struct host *host, struct bytes path) {
     const struct host *before = NULL, *behind = NULL;
     for (const struct host *other = record->hosts; other < record->hosts + record->host_count; other++) {
@@ -282,7 +291,10 @@ static void request_look(const struct record *record, const struct host *host, s
     enum logscan_doubt doubt = LOGSCAN_SURE;
     if (record->keyed && host->role != REQUESTED) {
         if (host->role == NO_KEY || !host->name) return;
-        doubt = LOGSCAN_AMBIGUOUS; /* "host" may also be the machine that wrote the line */
+        /* This name is in another field of the log line than the one taken for the requested host. But that field's key, such as
+           "host", could also mean the machine that wrote the log. So build a URL from this name and the path too, and report a
+           match as doubtful. */
+        doubt = LOGSCAN_AMBIGUOUS;
     }
     if (host->role == NO_KEY && !placed_for(record, host, path)) return;
     size_t count = 1 + (host_held(line, VALUESET_URL_PORT, host->text) ? ports_find(ports + 1, record->text) : 0);

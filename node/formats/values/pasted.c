@@ -30,7 +30,8 @@ static void sentences_read(struct pasting *pasting, struct bytes text) {
     pasting->out->words = true;
 }
 
-/* False: the line is more than values and separators. */
+/* Adds the values of a line that is one value, an address range, or several values with separators. False if the line has anything
+   else. */
 static bool enumeration_read(struct pasting *pasting, struct bytes line) {
     struct observable networks[READING_NETWORKS_MAX];
     const char *reason;
@@ -48,7 +49,8 @@ static bool enumeration_read(struct pasting *pasting, struct bytes line) {
     return count > 0;
 }
 
-/* In a column, a word without any value in it is one too: a mutex, a file's name, an account. */
+/* Adds the values of one pasted line. If the pasted text is a column, a single word of no known kind is also taken as a value, such
+   as a mutex, a file name or an account. */
 static void line_read(struct pasting *pasting, struct bytes line, bool column) {
     arena_reset(&pasting->arena);
     line = reading_plain(line, &pasting->arena);
@@ -61,12 +63,14 @@ static void line_read(struct pasting *pasting, struct bytes line, bool column) {
         sentences_read(pasting, line);
 }
 
-/* Most texts are one value, which needs no further memory. A URL may have commas, and other URLs behind them. */
+/* True if the whole pasted text is one value: the common case, which needs no further memory. False for a URL or e-mail address
+   with a separator such as a comma in it, because another value may follow that separator. */
 static bool is_single(struct bytes text, struct arena *arena) {
     struct reading readings[2];
     const char *reason;
     if (reading_value(readings, OBSERVABLE_TEXT, READING_SEARCH, text, arena, &reason) != OK) return false;
-    if (readings->value.kind == OBSERVABLE_DOMAIN) return !isdigit(text.data[text.size - 1]); /* "192.0.2.8-9" is a range */
+    /* an apparent domain that ends in a digit, such as "192.0.2.8-9", may be an address range, which is not a single value */
+    if (readings->value.kind == OBSERVABLE_DOMAIN) return !isdigit(text.data[text.size - 1]);
     if (readings->value.kind != OBSERVABLE_URL && readings->value.kind != OBSERVABLE_EMAIL) return true;
     return !memchr(text.data, ',', text.size) && !memchr(text.data, ';', text.size) && !memchr(text.data, '|', text.size);
 }

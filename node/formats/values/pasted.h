@@ -5,12 +5,14 @@
 #include "crypto/bytes.h"
 
 struct pasted {
-    struct buf values; /* each with a zero byte behind it, in the order of the text, and each once */
-    size_t count;      /* 0: the text is one value, or has none, and is looked up as it is */
-    bool words;        /* the text also has words that are no values */
+    struct buf values; /* the values to look up, each followed by a zero byte, in the order of the text and without duplicates */
+    /* number of values; 0 if the pasted text is itself one value or contains none, and is then looked up as it is */
+    size_t count;
+    bool words; /* the pasted text also has words that are not values */
 };
 
-/* Fills `out`, which is zeros or was filled before. Release it with buf_free(&out->values). */
+/* Finds the values to look up in a pasted text. `out` must be zeroed, or hold the result of an earlier call. Release it with
+   buf_free(&out->values). */
 enum err pasted_read(struct pasted *out, struct bytes text) MUST_USE;
 
 #endif

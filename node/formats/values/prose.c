@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memrchr */
+#define _GNU_SOURCE /* makes the C library declare memrchr */
 #include "node/formats/values/prose.h"
 
 #include "node/formats/text/fold.h"
@@ -18,8 +18,8 @@
 struct line {
     struct bytes text;
     bool valued; /* something in the line may be a value */
-    bool known;  /* and it is no name with an unknown top-level domain */
-    bool entry;  /* a value begins the line, or one of its cells */
+    bool known;  /* something in the line may be an indicator value, not counting domain names whose top-level domain is unknown */
+    bool entry;  /* an indicator value stands at the start of the line, or at the start of one of its table cells */
 };
 
 static void token_note(void *context, const struct valuescan_token *token) {
@@ -63,7 +63,7 @@ bool prose_mostly(struct bytes text) {
         const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
         size = newline ? (size_t)(newline - text.data) - at : text.size - at;
         const struct bytes line = bytes_of(text.data + at, size);
-        /* Indented lines are details of the entry above them. */
+        /* Skip comments, and indented lines, which are details of the list entry above them: neither counts as prose. */
         if (size < 2 || strchr("#;!/\t", line.data[0]) || memcmp(line.data, "  ", 2) == 0) continue;
         const size_t count = words_count(line);
         const bool sentence = count >= SENTENCE_WORDS_MIN && !line_of(line).entry;
@@ -119,7 +119,8 @@ enum prose_heading prose_heading(struct bytes line) {
     return marked ? PROSE_OTHER : PROSE_NO_HEADING;
 }
 
-/* The label's last words decide: "JA3 fingerprint", "certificate serial". */
+/* Returns the kind of fingerprint that a label's last three words name ("JA3 fingerprint", "certificate serial"); TLSPRINT_OTHER if
+   they name no specific one. */
 static enum tlsprint fingerprint_named(const char *folded) {
     const char *start = folded + strlen(folded);
     for (size_t words = 0; start > folded && words < 3;) words += *--start == ' ';
@@ -139,7 +140,7 @@ enum tlsprint prose_fingerprint(struct bytes label) {
         start--;
     if (start == label.size || !fold(folded, sizeof folded, bytes_of(label.data + start, label.size - start), false))
         return TLSPRINT_NONE;
-    /* "Samples signed with this certificate:" announces files. */
+    /* A label such as "Samples signed with this certificate:" introduces hashes of files, not fingerprints of certificates. */
     if (fold_find(folded, "file fingerprint") ||
         (fold_find(folded, "signed") && !fold_find(folded, "thumbprint") && !fold_find(folded, "serial")))
         return TLSPRINT_NONE;

@@ -5,10 +5,10 @@
 
 #include "node/formats/values/tlsprint.h"
 
-/* Is most of this text sentences, and not values with their notes? Comments do not count. */
+/* True if most of the text is sentences, as in a report, rather than a list of values with notes. Comment lines are ignored. */
 bool prose_mostly(struct bytes text);
 
-/* Has the line something that can be published, perhaps defanged? */
+/* True if the line contains a value that can be published, even a defanged one. */
 bool prose_valued(struct bytes line);
 
 enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_HARMLESS, PROSE_OTHER };
@@ -16,7 +16,8 @@ enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_HARM
 /* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);
 
-/* If this text ends in a label for digits that only look like a file hash ("Thumbprint:", "JA3 hash"), what they are. */
+/* If the text ends in a label that introduces a fingerprint rather than a file hash ("Thumbprint:", "JA3 hash"), returns the kind
+   of fingerprint; otherwise TLSPRINT_NONE. */
 enum tlsprint prose_fingerprint(struct bytes label);
 
 /* The same for the title of a list or table: "# JA3", "SSL Certificate Blacklist (SHA1 Fingerprints)". */
@@ -31,7 +32,7 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
 /* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */
 uint8_t prose_table_header(struct bytes line);
 
-/* Is this valid domain as likely a file's name ("invoice.zip", "setup.py")? */
+/* True if this valid domain name could as well be a file's name ("invoice.zip", "setup.py"). */
 bool prose_file_name(struct bytes name);
 
 #endif

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/reading.h"
 
 #include "node/formats/values/address.h"
@@ -37,7 +37,8 @@ static bool top_special(const char *top) {
     return false;
 }
 
-/* Some top-level domains, such as za, are listed only with a second label (co.za). */
+/* True if the name ends in a top-level domain that exists. The public suffix list has some of them, such as za, only with a second
+   label (co.za). */
 bool reading_top_known(struct bytes name) {
     char text[NAME_BYTES_MAX + 1];
     if (name.size > NAME_BYTES_MAX) return false;
@@ -128,7 +129,8 @@ static enum err take(struct reading *out, const struct look *look, enum observab
     return err;
 }
 
-/* "192.0.2.7/24" is ambiguous: one machine with its netmask, or a network of 256 addresses. */
+/* Parses an IP address or network. For publishing, refuses a network with host bits set: "192.0.2.7/24" could mean one machine with
+   its netmask, or all 256 addresses. */
 static enum err network_take(struct reading *out, const struct look *look, enum observable_kind kind, struct bytes text) {
     uint8_t whole[ADDRESS_IPV6_BYTES];
     enum err err = take(out, look, kind, text);
@@ -181,7 +183,7 @@ static enum err email_take(struct reading *out, const struct look *look, struct 
                                 "table with the columns value and type");
 }
 
-/* An address, a network or a name, with or without a port; with a path it is a URL. */
+/* Parses an IP address, a network or a domain name, with or without a port. If a path follows, the text is parsed as a URL. */
 static enum err host_take(struct reading *out, const struct look *look, struct bytes text) {
     struct bytes host = port_take(text, &out->port), front = host;
     const uint8_t *slash = has(host, '/') ? memchr(host.data, '/', host.size) : NULL;
@@ -191,9 +193,9 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     if (slash) front.size = (size_t)(slash - host.data);
     bool number = ends_in_number(front), digits = slash != NULL;
     for (size_t i = front.size + 1; i < host.size; i++) digits = digits && digit(host.data[i]);
-    /* "192.0.2.0/24x" is a mistyped network, not a page. */
+    /* Treat "192.0.2.0/24x" as a mistyped network, not as a URL with the path "/24x". */
     digits = digits || (slash && host.size - front.size <= 4 && digit(slash[1]));
-    /* Nor is "192.0.2.0/24,198.51.100.0/24" one. */
+    /* Do not take a list of networks such as "192.0.2.0/24,198.51.100.0/24" for a URL with a path. */
     const size_t behind = host.size - front.size, length = behind > 2 && digit(slash[2]) ? 2 : 1;
     digits = digits || (behind > length + 2 && digit(slash[1]) && memchr(",;|", slash[1 + length], 3));
     /* Nor is "192.0.2.0/255.255.255.0", which reading_networks reads. */
@@ -280,7 +282,8 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
     *out = (struct reading){0};
     text = observable_refang(reading_labelled(unquoted(reading_plain(text, arena)), &print), arena);
     const enum observable_kind hash = valuescan_hash(room, text).kind;
-    /* Only certificates' fingerprints are written with colons. */
+    /* A hash written with colons, such as "4f:09:...", is taken for a certificate's fingerprint, because file hashes are not
+       written that way. */
     if (print == TLSPRINT_NONE && hash != OBSERVABLE_TEXT && has(text, ':')) print = TLSPRINT_CERTIFICATE;
     if (print != TLSPRINT_NONE || tlsprint_ja4(text)) return fingerprint_take(out, &look, print, text);
     if (text.size == 0 || text.size > OBSERVABLE_TEXT_BYTES_MAX) return take(out, &look, OBSERVABLE_TEXT, text);
@@ -300,12 +303,13 @@ enum err reading_value(struct reading *out, enum observable_kind kind, enum read
 
 /* --- blanks --- */
 
-/* The size of a non-ASCII space at the front of `text`; 0: there is none. *wide: it has a width. */
+/* Returns the size of a non-ASCII space at the start of `text`; 0: there is none. *wide is false for a zero-width space. */
 static size_t odd_blank(struct bytes text, bool *wide) {
     const uint8_t *at = text.data;
     *wide = false;
     if (text.size >= 2 && at[0] == 0xc2 &&
-        (at[1] == 0xa0 || at[1] == 0xad || at[1] == 0x85)) { /* no-break space, soft hyphen, next line */
+        /* the UTF-8 encodings of U+00A0 (no-break space), U+00AD (soft hyphen) and U+0085 (next line) */
+        (at[1] == 0xa0 || at[1] == 0xad || at[1] == 0x85)) {
         *wide = at[1] != 0xad;
         return 2;
     }

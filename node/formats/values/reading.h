@@ -1,24 +1,28 @@
-/* reading: what a value is: its kind, its normal form, and extras such as a port. Either all of it is understood, or it is refused
-   with the reason. Where a text has more than one value, valuescan.h says where each begins and ends. Pure, apart from libpsl's
-   list of top-level domains. */
+/* reading: parses a text as one value: its kind, its normal form, and extras such as a port. Either the whole text is understood,
+   or it is refused with the reason. If a text has more than one value, valuescan.h says where each begins and ends. Pure, apart
+   from libpsl's list of top-level domains. */
 #ifndef NODE_READING_H
 #define NODE_READING_H
 
 #include "node/formats/values/observable.h"
 #include "node/formats/values/tlsprint.h"
 
-#define READING_NETWORKS_MAX 254 /* the most that one range of IPv6 addresses can need */
+#define READING_NETWORKS_MAX 254 /* the most networks (CIDR blocks) needed to cover one range of IPv6 addresses */
 
 enum reading_purpose {
-    READING_PUBLISH, /* refuses what probably means something else: a network with host bits, a name that ends like a file's */
-    READING_SEARCH   /* takes the likeliest meaning: a miss does no harm */
+    /* strict parsing, for publishing: refuses a text that probably means something else, such as a network with host bits set, or a
+       domain that looks like a file name */
+    READING_PUBLISH,
+    READING_SEARCH /* lenient parsing, for searches: takes the likeliest meaning, because a wrong guess only finds nothing */
 };
 
 struct reading {
-    struct observable value;   /* in normal form */
-    struct observable written; /* the value in version 1 of the normal form, which older nodes use (observable.h) */
-    struct bytes port;         /* the port after an address or a name; empty: none */
-    enum tlsprint print;       /* the value is this fingerprint, and no hash of a file */
+    struct observable value; /* the parsed value in normal form */
+    /* the same value, normalised by the earlier rules (version 1) that older nodes still use (observable.h) */
+    struct observable written;
+    struct bytes port; /* the port after an address or a name; empty: none */
+    /* the kind of TLS fingerprint that the value is; TLSPRINT_NONE for other values, such as a file's hash */
+    enum tlsprint print;
 };
 
 /* Parses one value. `kind`: the kind that the input declares; OBSERVABLE_TEXT: none, so the value's form decides. Addresses, names

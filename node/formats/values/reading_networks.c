@@ -1,5 +1,5 @@
 /* Parses address ranges, netmasks and wildcards; implements reading_networks of reading.h. */
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/address.h"
 #include "node/formats/values/reading.h"
 
@@ -16,7 +16,7 @@ static struct bytes trimmed(struct bytes text) {
     return text;
 }
 
-/* One address without a prefix length; returns its size in bytes, 0: none. */
+/* Parses one IP address without a prefix length into `out`. Returns its size in bytes, 4 or 16; 0: the text is no such address. */
 static size_t address_read(uint8_t out[static 16], struct bytes text) {
     uint8_t address[ADDRESS_IPV6_BYTES];
     text = trimmed(text);

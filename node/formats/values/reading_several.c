@@ -1,24 +1,27 @@
 /* Finds the values of a cell or line that holds several; implements reading_several of reading.h. */
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/reading.h"
 #include "node/formats/values/valuescan.h"
 
 #include <ctype.h>
 
-#define SCHEME_BYTES_MAX 10 /* "https://" after a separator, perhaps in quotes */
+/* how many bytes from a separator on are searched for the "://" of the next URL; enough for "https://" with a quote */
+#define SCHEME_BYTES_MAX 10
 
 struct several {
     struct reading *out;
     size_t count, room;
     enum reading_purpose purpose;
     struct arena *arena;
-    const uint8_t *done, *end; /* all before `done` is values and separators */
-    bool other;                /* the text has something else */
+    /* done: the text up to here was read, and has only values and separators; end: the end of the text */
+    const uint8_t *done, *end;
+    bool other; /* the text has something other than values and separators, so it is not a list of values */
 };
 
 static bool among(uint8_t byte, const char *marks) { return byte && strchr(marks, byte); }
 
-/* Blanks, punctuation of enumerations (also the ideographic and full-width commas), and the line break of a Markdown cell. */
+/* Skips the separators between values: blanks, punctuation of lists (also ideographic and full-width commas), and the line break of
+   a Markdown cell. */
 static const uint8_t *separators_skip(const uint8_t *at, const uint8_t *end) {
     static const char *const longer[] = {"\u3001", "\uff0c", "\uff1b", "<br>", "<br/>", "<br />", "**", "mailto:"};
     while (at < end) {
@@ -58,7 +61,7 @@ static const uint8_t *url_end(const struct several *several, const struct values
     return at;
 }
 
-/* A port or a prefix length belongs to the value before it. */
+/* Returns the end of the value that this token begins, including a port or prefix length that follows it. */
 static const uint8_t *value_end(const struct several *several, const struct valuescan_token *token) {
     const uint8_t *end = token->text.data + token->text.size, *limit = several->end;
     if (token->kind == VALUESCAN_URL) return url_end(several, token);
@@ -77,7 +80,8 @@ static void token_take(void *context, const struct valuescan_token *token) {
         start -= start == token->text.data;
         for (end += 2; end < several->end && isdigit(*end);) end++;
     }
-    /* What stands between the separators and the token, such as "sha256:" or "*.", must be part of the value. */
+    /* Parse the value that the scanner found, together with any prefix after the preceding separator, such as "sha256:" or "*.". If
+       that does not parse, the whole text is not a list of values. */
     several->other = several->count == several->room || (several->count > 0 && start == several->done) ||
                      reading_value(&several->out[several->count++], OBSERVABLE_TEXT, several->purpose,
                                    bytes_of(start, (size_t)(end - start)), several->arena, &reason) != OK;

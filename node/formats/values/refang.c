@@ -4,7 +4,7 @@
 
 static const struct fang {
     const char *from, *to;
-    bool blanks; /* spaces may surround this form */
+    bool blanks; /* this defanged spelling may have spaces around it, as in "evil [dot] example" */
 } fangs[] = {
     {"[.]", ".", true},   {"(.)", ".", true},    {"{.}", ".", true},      {"[dot]", ".", true}, {"(dot)", ".", true},
     {"{dot}", ".", true}, {"[@]", "@", true},    {"(@)", "@", true},      {"[at]", "@", true},  {"(at)", "@", true},
@@ -51,7 +51,8 @@ static bool mark_at(struct bytes text, size_t at) {
            (memcmp(text.data + at + 1, "//", 2) == 0 || memcmp(text.data + at + 1, "\\\\", 2) == 0);
 }
 
-/* Backslashes stand for slashes only behind a web scheme: "C:\\\\Users" is a path in a string of code. */
+/* True if the word ends in a URL scheme, perhaps defanged. Only after a scheme do backslashes stand for slashes: "C:\\\\Users" is a
+   path in a string of code. */
 static bool scheme_ends(struct bytes word) {
     char scheme[6];
     for (size_t size = 3; size <= word.size && size <= 9; size++)
@@ -90,14 +91,16 @@ static bool fanged(struct bytes text) {
     static const uint8_t signs[256] = {['['] = 1, ['('] = 1, ['{'] = 1, ['\\'] = 1, [']'] = 1};
     for (size_t i = 0; i < text.size; i++)
         if (signs[text.data[i]]) return true;
-    /* Accept defanged schemes such as hxxp:, but not the many names that merely begin with an h. */
+    /* Detect defanged URL schemes such as "hxxp:". Require a colon near the start, so that the many domain names that merely begin
+       with an h are not taken for one. */
     if (text.size < 7 || lower(text.data[0]) == 't' || memchr(text.data, ':', text.size < 8 ? text.size : 8) == NULL) return false;
     return !starts(text, "http") && (lower(text.data[0]) == 'h' || lower(text.data[0]) == 'f' || starts(text, "meow:"));
 }
 
 struct bytes observable_refang(struct bytes text, struct arena *arena) {
     if (!fanged(text)) return text;
-    uint8_t *out = arena_take(arena, text.size); /* every defanged form is longer than its original */
+    /* the text's size is enough for the result, because undoing defanging never makes a text longer */
+    uint8_t *out = arena_take(arena, text.size);
     if (out == NULL) return text;
     size_t size = 0, i = 0;
     while (i < text.size) {

@@ -8,7 +8,8 @@
    [:] [::] [://] [/] [@] [at] (at); http:\\name\path. Returns `text` itself where there is nothing to undo. */
 struct bytes observable_refang(struct bytes text, struct arena *arena);
 
-/* For "evil [dot] example": the size of such a marker at the front of `text`, with the spaces around it; 0: there is none. */
+/* If `text` begins with a defanged separator that may have spaces around it, such as " [dot] " in "evil [dot] example", returns its
+   size including those spaces; otherwise 0. */
 size_t observable_spaced_fang_size(struct bytes text);
 
 #endif

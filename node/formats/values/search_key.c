@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/search_key.h"
 
 #include <string.h>
@@ -25,7 +25,8 @@ static struct bytes hive_cut(struct bytes text, uint8_t *room) {
     for (size_t i = 0; text.size > 5 && text.data[4] == '_' && i < sizeof hives / sizeof *hives; i++) {
         size_t full = strlen(hives[i].full), usual = strlen(hives[i].usual);
         if (text.size < full || memcmp(text.data, hives[i].full, full) != 0) continue;
-        size_t rest = text.size - full + 1; /* size of the key from its first backslash on */
+        /* size of the Windows registry key without its hive (such as HKEY_USERS), from the first backslash on */
+        size_t rest = text.size - full + 1;
         memmove(room + usual, text.data + full - 1, rest);
         memcpy(room, hives[i].usual, usual);
         return bytes_of(room, usual + rest);

@@ -10,11 +10,12 @@
    `room`. */
 struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 
-/* True if `asked` matches `held`, literally or by its search key. */
+/* True if the value searched for (`asked`) matches the stored value (`held`), either literally or in the simplified form used for
+   searches (such as lower case; see search_key_of). */
 bool search_key_matches(struct observable held, struct observable asked);
 
-/* The form under which values count as the same for labels and erasures. URLs are not reduced: two that a client sends alike may
-   belong to two people. */
+/* Returns the form in which two values are compared to decide whether a label or an erasure for one applies to the other. It is the
+   search key, except that URLs keep their user and fragment: two URLs that differ only there may belong to two people. */
 struct observable search_key_for_identity(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 bool search_key_equal(struct observable a, struct observable b);
 

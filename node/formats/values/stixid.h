@@ -4,8 +4,10 @@
 
 #include "crypto/bytes.h"
 
-struct bytes stixid_type(struct bytes id); /* "indicator"; empty if this is not a STIX id */
-struct bytes stixid_uuid(struct bytes id); /* its last 36 characters; empty if this is not a STIX id */
+/* returns the type part of a STIX id, such as "indicator"; empty if this is not a STIX id */
+struct bytes stixid_type(struct bytes id);
+/* returns the UUID part of a STIX id, its last 36 characters; empty if this is not a STIX id */
+struct bytes stixid_uuid(struct bytes id);
 
 /* True for a name-based UUID (versions 3 and 5 of RFC 4122), which anybody who knows the name can compute. */
 bool stixid_named(struct bytes id);

@@ -4,7 +4,7 @@
 
 #include <ctype.h>
 
-#define NAME_BYTES 160 /* anything longer is prose */
+#define NAME_BYTES 160 /* size limit of a name that may denote a fingerprint; a longer text is taken for prose */
 
 static bool begins(const char *word, const char *start) { return strncmp(word, start, strlen(start)) == 0; }
 
@@ -29,7 +29,7 @@ enum tlsprint tlsprint_named(struct bytes name) {
     if (fold_find(words, "ja3 s")) return TLSPRINT_JA3S;
     for (char *word = strtok_r(words, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
         const enum tlsprint named = word_named(word);
-        /* "TLS JA3" is a JA3. */
+        /* A specific word overrides one that suggests a certificate: "TLS JA3" names a JA3 fingerprint. */
         if (named != TLSPRINT_NONE && (print == TLSPRINT_NONE || print == TLSPRINT_CERTIFICATE)) print = named;
         part = part || fold_find("serial serials serialnumber key spki client", word);
     }
@@ -47,8 +47,8 @@ static bool hexadecimal(const uint8_t *at, size_t size) {
     return true;
 }
 
-/* FoxIO's definition: transport, version, whether there is a server name, two counts, two characters of ALPN, and two cut
-   hashes. */
+/* True if the text has the form of a JA4 fingerprint as FoxIO defines it: transport, TLS version, whether there is a server name,
+   two counts, two characters of ALPN, and two truncated hashes. */
 bool tlsprint_ja4(struct bytes text) {
     const uint8_t *at = text.data;
     if (text.size != TLSPRINT_JA4_CHARS || at[10] != '_' || at[23] != '_') return false;

@@ -13,20 +13,24 @@ enum tlsprint {
     TLSPRINT_JA3S,
     TLSPRINT_JA4,
     TLSPRINT_CERTIFICATE,
-    TLSPRINT_OTHER, /* no file's hash either, and nothing that a sensor compares: JARM, imphash, a certificate's serial number */
+    /* a value that looks like a file's hash but is not one, and that no sensor matches: JARM, imphash, a certificate's serial
+       number */
+    TLSPRINT_OTHER,
     TLSPRINT_COUNT
 };
 
-/* The fingerprint that a column's name, a type, a label or a step of a pattern's path speaks of: "ja3_md5", "SSL SHA-1". */
+/* Returns the kind of fingerprint that a name such as "ja3_md5" or "SSL SHA-1" denotes. The name may be that of a column, a type, a
+   label or a property in a STIX pattern. */
 enum tlsprint tlsprint_named(struct bytes name);
 
 /* The label that stands before such a value in lists ("ja3:..."); tlsprint_named reads it. */
 const char *tlsprint_label(enum tlsprint print);
 
-/* Has the text the form of a JA4, such as t13d1516h2_8daaf6152771_b186095e22b6? Nothing else has. */
+/* True if the text has the form of a JA4 fingerprint, such as t13d1516h2_8daaf6152771_b186095e22b6. No other kind of value has this
+   form. */
 bool tlsprint_ja4(struct bytes text);
 
-/* Can an indexed value be such a fingerprint? */
+/* True if `value`, as it is indexed, has the right kind and form to be a fingerprint of the type `print`. */
 bool tlsprint_fits(enum tlsprint print, struct observable value);
 
 #endif

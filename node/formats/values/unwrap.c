@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/unwrap.h"
 
 #include "node/formats/values/reading.h"
@@ -7,17 +7,21 @@
 #include <strings.h>
 
 #define PIECES_MAX      8
-#define PIECE_BYTES_MIN 8    /* minimum size of a wrapped hash's first piece */
-#define LABEL_REACH     300  /* a label such as "SHA-256" applies for this many bytes after it, or after the last hash below it */
-#define WRAP_WIDTH_MIN  40   /* a shorter line was not wrapped at a margin */
-#define LINE_BYTES_MAX  1024 /* a line longer than this was not wrapped at a margin */
+#define PIECE_BYTES_MIN 8 /* minimum size of the first fragment of a hash that is wrapped over several lines */
+/* a label such as "SHA-256" tells the length of hashes up to this many bytes after the label, or after the last wrapped hash under
+   it */
+#define LABEL_REACH    300
+#define WRAP_WIDTH_MIN 40   /* a line shorter than this is assumed not to have been wrapped at a page's margin */
+#define LINE_BYTES_MAX 1024 /* a line longer than this was not wrapped at a margin */
 
 struct unwrap {
     uint8_t *text;
     size_t size;
-    size_t line;     /* where the current line begins */
-    size_t digits;   /* the hash length that a label announced; 0: unknown */
-    size_t label_at; /* offset of the last label or hash that confirmed `digits` */
+    size_t line;   /* where the current line begins */
+    size_t digits; /* the number of hexadecimal digits of the hashes that a label such as "SHA-256" announced; 0: unknown */
+    /* offset of the last label such as "SHA-256", or of the last wrapped hash under it; the label applies for LABEL_REACH bytes
+       from here */
+    size_t label_at;
 };
 
 static bool hash_size(size_t digits) { return digits == 32 || digits == 40 || digits == 64 || digits == 128; }
@@ -42,7 +46,7 @@ static bool ends_line(const struct unwrap *unwrap, size_t at) {
 
 /* --- hashes --- */
 
-/* The hexadecimal digits at `at`, if they are a word of their own. */
+/* Returns the number of hexadecimal digits at offset `at`, if they are a word of their own; otherwise 0. */
 static size_t digits_at(const struct unwrap *unwrap, size_t at) {
     size_t end = at;
     if (at >= unwrap->size || (at > 0 && isalnum(unwrap->text[at - 1]))) return 0;
@@ -51,7 +55,8 @@ static size_t digits_at(const struct unwrap *unwrap, size_t at) {
     return dotted || (end < unwrap->size && isalnum(unwrap->text[end])) ? 0 : end - at;
 }
 
-/* A line that names one algorithm says how long the hashes in it and below it are. */
+/* If the current line names one hash algorithm, records its number of digits as the expected length of the hashes in and below that
+   line. */
 static void label_read(struct unwrap *unwrap) {
     static const struct {
         const char *name;
@@ -88,8 +93,9 @@ static bool decimal(const struct unwrap *unwrap, struct piece piece) {
     return true;
 }
 
-/* Returns how many line fragments, from the first on, form one wrapped hash; 1: it is not wrapped. Without a label, a piece that
-   could be a hash by itself is one, unless it is followed by digits that could be nothing else. */
+/* Returns how many runs of hexadecimal digits on consecutive lines, from the first on, form one wrapped hash; 1: the hash is not
+   wrapped. If no label such as "SHA-256" gives the length, a run that has a hash's length is taken as complete, unless the digits
+   on the next line can only be its continuation. */
 static size_t pieces_find(const struct unwrap *unwrap, struct piece pieces[static PIECES_MAX]) {
     const size_t wanted = pieces[0].at - unwrap->label_at <= LABEL_REACH ? unwrap->digits : 0, column = pieces[0].at - unwrap->line;
     const bool whole = hash_size(pieces[0].size);
@@ -98,19 +104,22 @@ static size_t pieces_find(const struct unwrap *unwrap, struct piece pieces[stati
     if (decimal(unwrap, pieces[0]) && wanted == 0) return 1;
     for (size_t count = 1; count < PIECES_MAX; count++) {
         const struct piece next = pieces[count] = piece_next(unwrap, pieces[count - 1], column);
-        /* Only the first line, behind a label, and the last one may be shorter than the column. */
+        /* The middle fragments of a wrapped hash must be equally long. Only the first, which may follow a label, and the last may
+           be shorter. */
         if (next.size == 0 || (count > 2 && pieces[count - 1].size != pieces[1].size)) break;
         if (wanted == 0 && whole && (hash_size(next.size) || next.size < PIECE_BYTES_MIN || decimal(unwrap, next))) break;
         total += next.size;
         if (total == wanted) return count + 1;
         if (wanted == 0 && hash_size(total) && next.size < pieces[count - 1].size) return count + 1;
-        /* Without a label, do not join fragments of equal size: they may be a list of short ids. */
+        /* If no label such as "SHA-256" gives the hash's length, do not join lines of digits that are equally long: they may be a
+           list of short ids. */
         if (wanted == 0 && hash_size(total) && next.size > pieces[count - 1].size && count == 1 && !hash_size(next.size)) best = 2;
     }
     return best;
 }
 
-/* Appends the digits at `at` and those that continue them, which are blanked where they stood. */
+/* Appends a run of hexadecimal digits and, if it is a wrapped hash, its fragments from the following lines. Those fragments are
+   overwritten with spaces in the input. */
 static void hash_put(struct unwrap *unwrap, struct buf *out, struct piece first) {
     struct piece pieces[PIECES_MAX] = {first};
     const size_t count = pieces_find(unwrap, pieces);
@@ -119,7 +128,8 @@ static void hash_put(struct unwrap *unwrap, struct buf *out, struct piece first)
         if (i > 0) memset(unwrap->text + pieces[i].at, ' ', pieces[i].size);
     }
     if (count > 1 && first.at - unwrap->label_at <= LABEL_REACH) unwrap->label_at = first.at;
-    /* such hashes fit on a line, so shorter ones are not fragments of them */
+    /* A label such as "SHA-256" announced the length of the hashes, and one of that length fitted on one line, so they are not
+       wrapped over lines. Forget the length, so that shorter hashes on consecutive lines are not joined by mistake. */
     if (count == 1 && first.size == unwrap->digits) unwrap->digits = 0;
 }
 
@@ -135,7 +145,8 @@ static bool begins(struct bytes word, const char *start) {
     return word.size >= strlen(start) && memcmp(word.data, start, strlen(start)) == 0;
 }
 
-/* Does a URL of its own begin here, with or without a scheme? */
+/* Does this word begin a new URL, with or without a scheme, rather than continue a URL that was wrapped at the end of the previous
+   line? */
 static bool url_begins(struct bytes word) {
     const uint8_t *slash = memchr(word.data, '/', word.size);
     const struct bytes host = bytes_of(word.data, slash ? (size_t)(slash - word.data) : word.size);

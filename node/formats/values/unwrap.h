@@ -4,7 +4,7 @@
 
 #include "crypto/bytes.h"
 
-/* Appends `text` with such values joined. `text` is modified. */
+/* Appends `text` to `out`, rejoining values that were broken across lines. `text` is modified. */
 void unwrap_text(struct buf *out, uint8_t *text, size_t size);
 
 #endif

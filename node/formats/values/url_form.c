@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem */
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/url_form.h"
 
 #include "node/formats/values/address.h"
@@ -6,7 +6,7 @@
 #include <string.h>
 
 struct parts {
-    struct bytes front; /* scheme, "://", user and password */
+    struct bytes front; /* the URL's part before the host: scheme, "://", user and password */
     struct bytes host;
     struct bytes port; /* the port with its colon; empty: none */
     struct bytes path;
@@ -59,7 +59,8 @@ static bool unreserved(int c) {
     return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '-' || c == '.' || c == '_' || c == '~';
 }
 
-/* If a '%' begins no escape, decoding others could turn it into one, so nothing is decoded then. */
+/* True if every '%' begins a valid escape. If not, the caller decodes nothing, because decoding other escapes could turn a stray
+   '%' into a new escape. */
 static bool escapes_sound(struct bytes text) {
     for (size_t i = 0; i < text.size; i++)
         if (text.data[i] == '%' && (text.size - i < 3 || digit(text.data[i + 1]) < 0 || digit(text.data[i + 2]) < 0)) return false;
@@ -72,7 +73,8 @@ static size_t escapes_put(uint8_t *out, struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         unsigned byte = text.data[i];
         if (byte == '%') {
-            /* escapes_sound() has checked that both are hexadecimal digits. */
+            /* Decode the escape %XX. escapes_sound() has already checked that both characters after the '%' are hexadecimal
+               digits. */
             byte = ((unsigned)digit(text.data[i + 1]) << 4 | (unsigned)digit(text.data[i + 2])) & 255;
             i += 2;
             if (unreserved((int)byte)) {
@@ -137,7 +139,7 @@ static size_t letters_beyond(struct bytes text) {
     return count;
 }
 
-/* True if the URL needs no change, which holds for almost all. */
+/* True if the URL is already in normal form, as almost all are. */
 static bool plain(const struct parts *parts) {
     bool port = parts->port.size == 1 || bytes_equal_text(parts->port, parts->usual_port);
     return !port && parts->path.size > 0 && parts->host.size > 0 && parts->host.data[0] != '[' &&

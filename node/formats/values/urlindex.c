@@ -10,7 +10,8 @@ void urlindex_free(struct urlindex *index) {
     *index = (struct urlindex){0};
 }
 
-/* Returns the slot for a new URL: a free one, or this hash's oldest if it already has the maximum number of URLs. */
+/* Returns the hash table's slot for a new URL with this prefix hash: a free slot or, if the maximum number of URLs have this hash
+   already, the slot of the oldest, which is then replaced. */
 static struct urlindex_place *place_for(const struct urlindex *index, uint64_t hash) {
     struct urlindex_place *oldest = NULL;
     size_t same = 0;

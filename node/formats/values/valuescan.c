@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/valuescan.h"
 
 #include "node/formats/text/fold.h"
@@ -10,7 +10,8 @@
 #include <unistr.h>
 
 #define AUTHORITY_BYTES_MAX 512
-#define FRONT_BYTES         64 /* how far before an address a version's label is looked for */
+/* how many bytes before an apparent IP address are searched for a word, such as "Chrome/", that shows it to be a version number */
+#define FRONT_BYTES 64
 
 /* Byte classes. A word is a run of bytes of any of these classes; all other bytes separate values. */
 enum class {
@@ -20,7 +21,7 @@ enum class {
     DOT = 8,
     COLON = 16,
     AT = 32,
-    DASH = 64,  /* hyphen and underscore */
+    DASH = 64,  /* byte class of '-' and '_' */
     PLUS = 128, /* '+', which belongs to a value only before the @ of an e-mail address */
     PERCENT = 256,
     HIGH = 512, /* bytes of non-ASCII UTF-8 characters */
@@ -35,7 +36,8 @@ static const uint16_t classes[256] = {
 
 struct scan {
     const uint8_t *start, *end;
-    const uint8_t *url_end; /* end of the last URL or path: URLs inside it end there too */
+    /* where the last URL or path found ends; a URL nested inside it, as in a redirect parameter, ends there too */
+    const uint8_t *url_end;
     valuescan_found *found;
     void *context;
 };
@@ -279,12 +281,15 @@ static void hashes_look(const struct scan *scan, struct bytes word) {
     while (word.size >= 32) {
         struct bytes part = part_take(&word, DOT | DASH | COLON | PLUS | AT | HIGH);
         if (part.size > 2 && part.data[0] == '0' && part.data[1] == 'x' && part.size != 42)
-            part = bytes_of(part.data + 2, part.size - 2); /* strip "0x", except from 42 characters, which are a wallet address */
+            /* strip the "0x" before a hash, unless the word has 42 characters: that is a cryptocurrency wallet's address, not a
+               hash */
+            part = bytes_of(part.data + 2, part.size - 2);
         (void)hash_tell(scan, part);
     }
 }
 
-/* A certificate's fingerprint with colons, perhaps after a label: "SHA1:4f:09:...". */
+/* Reports the word as a hash if it is pairs of hexadecimal digits with colons, perhaps after a label, as certificates' fingerprints
+   are written: "SHA1:4f:09:...". True if it was reported. */
 static bool pairs_look(const struct scan *scan, struct bytes word) {
     while (word.size > 0 && classes[word.data[word.size - 1]] == DOT) word.size--;
     while (word.size >= 47 && !(word.data[2] == ':' && word.data[5] == ':')) (void)part_take(&word, COLON);
@@ -412,7 +417,9 @@ bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, cons
         start--;
     for (const uint8_t *c = start; c < end; c++) out[c - start] = (char)(*c >= 'A' && *c <= 'Z' ? *c | 0x20 : *c);
     out[end - start] = 0;
-    return assigned && end > start && classes[end[-1]] != DIGIT; /* "sshd[7]: 192.0.2.1" and "12:00:01 > name" have no key */
+    /* the word is a key only if ':', '=' or '>' follows it and it does not end in a digit: "sshd[7]: 192.0.2.1" and "12:00:01 >
+       name" have no key */
+    return assigned && end > start && classes[end[-1]] != DIGIT;
 }
 
 /* True if a product name such as "Chrome/" precedes the slash (RFC 9110 10.1.5). Squid's HIER_DIRECT/, a protocol, an interface or

@@ -1,6 +1,6 @@
-/* valuescan: finds what may be a value in running text, with its place. It decides where values begin and end, for logs
-   (logscan.h), reports (extract.h), and lines and cells with several values (reading.h) alike. Whether a name or URL is valid is
-   left to the caller, who often needs not know. Escapes and defanging have been undone. Pure. */
+/* valuescan: finds possible values in running text, and their positions. It decides where values begin and end, for logs
+   (logscan.h), reports (extract.h), and lines and cells with several values (reading.h) alike. It does not check that a name or URL
+   is valid, because callers often do not need that. The caller must first undo escapes and defanging. Pure. */
 #ifndef NODE_VALUESCAN_H
 #define NODE_VALUESCAN_H
 
@@ -37,7 +37,8 @@ void valuescan_text(struct bytes text, valuescan_found *found, void *context);
 /* Reads the whole text as a hash, also with a colon after each pair of digits. If it is none, returns it as OBSERVABLE_TEXT. */
 struct observable valuescan_hash(uint8_t room[static VALUESCAN_HASH_BYTES], struct bytes text);
 
-/* The word in front of `at`, in lower case. Returns whether it is a key: a colon, an equals sign or a tag's end follows it. */
+/* Copies the word before `at` to `out`, in lower case. True if that word is a field's key, because a colon, an equals sign or a
+   tag's '>' follows it. */
 bool valuescan_key(char out[static VALUESCAN_KEY_BYTES], struct bytes text, const uint8_t *at);
 
 /* Do the words in front of this address make it a version number ("Chrome/131.0.0.0", "FileVersion: 10.0.1.2")? */

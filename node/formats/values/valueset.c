@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* memmem, memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/valueset.h"
 
 #include "node/formats/values/search_key.h"
@@ -15,7 +15,9 @@ static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes 
 }
 
 static bool tables_make(struct valueset *set, size_t places) {
-    size_t bits = places * 8; /* at most half of the slots are used */
+    /* size the bitmap that pre-filters lookups: eight bits for each slot of the hash table, which is sixteen for each value,
+       because at most half of the slots are used */
+    size_t bits = places * 8;
     set->places = calloc(places, sizeof *set->places);
     set->bits = calloc(bits / 64, sizeof *set->bits);
     set->mask = places - 1;

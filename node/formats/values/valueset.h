@@ -6,7 +6,8 @@
 #include "gossip/records/item.h"
 #include "node/formats/values/urlindex.h"
 
-/* Extra kinds after enum observable_kind: the host of a stored URL, as text; and the host of a URL with a port. */
+/* Two extra kinds of entry in a valueset, numbered after enum observable_kind: the host of a stored URL, as text; and the host of a
+   stored URL that has a port. */
 #define VALUESET_URL_HOST OBSERVABLE_KIND_COUNT
 #define VALUESET_URL_PORT (OBSERVABLE_KIND_COUNT + 1)
 
@@ -15,7 +16,8 @@ struct valueset {
     uint64_t *places; /* hash table of the values' hashes; 0: a free slot */
     size_t mask, count;
     uint64_t *
-        /* A bit filter with sixteen bits for each usable slot. It fits the processor's cache, and answers nearly all queries. */
+        /* A bitmap that is tested before the hash table, with sixteen bits for each value that the set can hold. It fits the
+           processor's cache, and rules out nearly all absent values. */
         bits;
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n is set if the set has an IPv4 (or IPv6) network with prefix length n */
@@ -23,21 +25,22 @@ struct valueset {
     struct urlindex urls;
 };
 
-bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* false: no memory */
+bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* initialises an empty set; false if out of memory */
 void valueset_free(struct valueset *set);
 /* Adds a value in normal form (node/formats/values/observable.h). False if out of memory. */
 bool valueset_add(struct valueset *set, struct observable value) MUST_USE;
-/* Like valueset_add, for matching logs: also adds the value's search key (search_key.h), and a URL for valueset_urls. */
+/* Adds a value like valueset_add, and what matching logs needs besides: the value's search key (search_key.h) and, for a URL, its
+   prefixes, by which valueset_urls finds it. */
 bool valueset_add_with_search_key(struct valueset *set, struct observable value) MUST_USE;
 
-/* A value is hashed from its end, so that a name and all its parent domains take one pass: begin, each byte from last to first,
-   end. */
+/* The multiplier of the set's hash. A value is hashed from its last byte to its first (valueset_begin, valueset_byte for each byte,
+   valueset_end), so that one pass gives the hashes of a name and all its parent domains. */
 #define VALUESET_FACTOR 0x9e3779b97f4a7c15ull
 static inline uint64_t valueset_begin(const struct valueset *set) { return set->seed; }
 static inline uint64_t valueset_byte(uint64_t hash, uint8_t byte) { return (hash ^ byte) * VALUESET_FACTOR; }
 static inline uint64_t valueset_end(uint64_t hash, unsigned kind) {
     hash = (hash ^ (hash >> 32) ^ kind) * VALUESET_FACTOR;
-    return (hash ^ (hash >> 29)) | 1; /* never 0, which marks a free slot */
+    return (hash ^ (hash >> 29)) | 1; /* set the lowest bit, so that the hash is never 0, which marks a free slot */
 }
 
 static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) {
@@ -52,8 +55,10 @@ static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) 
 struct bytes valueset_url_host(struct bytes url);
 
 enum valueset_beginning {
-    VALUESET_ORIGIN, /* the prefix "https://host:port/", for URLs whose path a proxy cannot see */
-    VALUESET_PATH    /* the URL up to its query, for URLs that have one */
+    /* look up stored URLs by their prefix "https://host:port/"; used for proxy logs, which cannot show the path of an encrypted
+       request */
+    VALUESET_ORIGIN,
+    VALUESET_PATH /* the prefix of a URL that ends before its query string; only for URLs that have a query string */
 };
 /* Finds some stored URLs with this prefix, in normal form. Returns their number. */
 size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, struct bytes beginning,

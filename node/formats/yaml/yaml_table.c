@@ -46,7 +46,8 @@ static struct duration_text duration_text(uint64_t ms) {
     return out;
 }
 
-/* Only units within the field's limits are accepted: a duration of at least an hour cannot be written in minutes. */
+/* Converts a number and a unit's name to a duration in milliseconds. Only units within the field's limits are accepted: a duration
+   that must be at least an hour cannot be written in minutes. */
 static bool duration_ms(const struct yaml_field *field, uint64_t number, const char *unit_name, uint64_t *out) {
     for (const struct unit *unit = units; unit < units + UNIT_COUNT; unit++) {
         if (strcmp(unit_name, unit->one) != 0 && strcmp(unit_name, unit->many) != 0) continue;
@@ -96,7 +97,8 @@ static bool label_read(struct yaml_tree *tree, const struct yaml_node *node, con
     return yaml_tree_refuse(tree, node, "\"%s\" is not a valid label here; write one of %s", node->text, known);
 }
 
-/* The error message lists the words from last to first: "neither yes nor no". */
+/* Finds the YAML value among the field's allowed words, and stores its index in *place. Otherwise the error message lists the words
+   from last to first: "neither yes nor no". */
 static bool word_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, size_t *place) {
     char known[YAML_LIST_BYTES] = "";
     for (*place = YAML_WORDS_MAX; (*place)-- > 0;) {
@@ -227,7 +229,8 @@ enum err yaml_table_parse(void *record, const struct yaml_table *table, struct b
 
 /* --- writing --- */
 
-/* In JSON a bool is written as a boolean: true for "yes", or else for the second word. */
+/* Writes a field whose value is one of several words. In JSON, a bool member is written as a boolean: true for the word "yes" or,
+   if there is no such word, for the second word. */
 static void word_write(struct json_out *json, const struct yaml_field *field, uint64_t place, bool yaml) {
     if (yaml || field->size != sizeof(bool))
         json_out_text(json, field->words[place]);
@@ -256,7 +259,8 @@ static void value_write(struct json_out *json, const struct yaml_field *field, c
     case YAML_VIEW: text_write(json, *(const char *const *)member); break;
     case YAML_LABEL: text_write(json, *label ? tlp_name(*label) : NULL); break;
     case YAML_WORD: word_write(json, field, number_of(member, field->size), yaml); break;
-    case YAML_NUMBER: /* the minimum means that the file omits the number */
+    /* a stored number below the field's minimum means that the YAML file omitted this setting; write the minimum in its place */
+    case YAML_NUMBER:
         number = number_of(member, field->size);
         json_out_uint(json, number > field->least ? number : field->least);
         break;
@@ -306,7 +310,7 @@ static void field_write(struct json_out *json, const struct yaml_field *field, c
     struct bytes text = bytes_of_buf(json->out);
     if (!yaml || text.size < 4) return;
     if (memcmp(text.data + text.size - 4, "null", 4) == 0 || memcmp(text.data + text.size - 2, "{}", 2) == 0) {
-        json->out->size = before; /* take the field back: a YAML file omits null and empty maps */
+        json->out->size = before; /* remove the key and value just written, because a YAML file omits null values and empty maps */
         json->comma = comma;
     }
 }
@@ -341,9 +345,12 @@ static const char *quoted_put(struct buf *out, const char *text) {
     return end;
 }
 
-/* JSON is valid YAML. This puts each key of the outer two maps on its own line; deeper values stay in braces. */
+/* Appends JSON text laid out as YAML, which needs few changes because JSON is valid YAML. Each key of the outer two maps gets its
+   own line; deeper values stay in braces. */
 static void lines_put(struct buf *out, const char *json) {
-    unsigned depth = 1; /* nesting of maps; a list counts as two, because it stays on one line */
+    /* nesting depth in the JSON text; a list counts as two levels, because only the outer two levels are broken into lines and a
+       list's content must stay on one line */
+    unsigned depth = 1;
     for (const char *at = json; *at; at++) {
         switch (*at) {
         case '"': at = quoted_put(out, at); break;

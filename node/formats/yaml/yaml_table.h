@@ -35,36 +35,46 @@ enum yaml_field_kind {
     YAML_WORD,     /* bool or enum: the index of one of `words` */
     YAML_NUMBER,   /* a number, stored as unsigned or uint64_t */
     YAML_DURATION, /* a duration such as "90 days" or "12 hours", stored as unsigned or uint64_t */
-    YAML_SECTION,  /* a map with a table of its own */
+    YAML_SECTION,  /* a nested YAML map, whose keys are described by another yaml_table */
 };
 
 struct yaml_field {
     const char *name;
     enum yaml_field_kind kind;
-    uint32_t at, size;         /* offset and size of the member, or of one of its rows */
-    uint32_t count_at;         /* offset of the size_t with the row count */
-    uint16_t rows, least_rows; /* maximum and minimum number of values, one per row; rows 0: the values share the member */
-    enum yaml_kind each;       /* the values' container, a list or a map; YAML_VALUE: a list if there are rows, else one value */
+    /* offset and size of the struct member that stores the field; for an array, the size of one element */
+    uint32_t at, size;
+    uint32_t count_at; /* for an array member: the offset of the size_t that holds the number of elements in use */
+    /* the most and the fewest values that a list in the YAML file may have; each is stored in one element of the member's array. If
+       rows is 0, the member is no array, and all values are read into it */
+    uint16_t rows, least_rows;
+    /* whether the field's values are written as a YAML list or a map; YAML_VALUE: as a list if the member is an array, otherwise as
+       a single value */
+    enum yaml_kind each;
 
-    /* Limits of the value. */
-    const char *needed;   /* for a required key: an example of its value; null: the key is optional */
+    /* The following members of the description of a YAML field limit which values that field accepts. */
+    const char *needed;   /* if the YAML file must have this key: an example of its value; null: the key is optional */
     uint64_t least, most; /* minimum and maximum of a number, duration (ms), label or text size; most 0: the member's capacity */
-    uint64_t unit;        /* for a duration: milliseconds per unit of the member; 0 means 1 */
+    /* for a duration: the unit in which the struct member stores it, in milliseconds (1000: seconds); 0 means 1 */
+    uint64_t unit;
     const char *words[YAML_WORDS_MAX];
     const struct yaml_table *(*of)(void);
-    bool empty;                               /* a text may be "", which skips the checks below */
-    bool unique;                              /* no two values of a list are the same */
-    bool any;                                 /* the `read` function accepts any YAML node: a value, a list or a map */
-    const char *(*problem)(const char *text); /* returns why a text is invalid, or null */
-    const char *such;                         /* a valid example, for the error message */
-    /* Further checks after a value was read. On failure it sets the error message and returns false. */
+    bool empty;  /* the field's text may be "", in which case it is not checked further */
+    bool unique; /* no two values of a list are the same */
+    bool any;    /* the `read` function accepts any YAML node: a value, a list or a map */
+    /* a function that checks the text of a YAML field: returns why the text is invalid, or null if it is valid */
+    const char *(*problem)(const char *text);
+    /* an example of a valid value for this setting, shown in the error message about an invalid one */
+    const char *such;
+    /* An optional function that reads or checks the field's value further. On failure it sets the error message and returns
+       false. */
     bool (*read)(struct yaml_tree *tree, const struct yaml_node *node, void *member);
 
-    /* The next members say what happens if the file omits the key. */
+    /* The next members say what happens if the YAML file omits this field's key. */
     uint32_t said_at;     /* offset of the bool that records whether the file has the key; 0: none */
     const void *defaults; /* the default value of the whole member; null: keep the member's current value */
 
-    /* A custom writer. If it is null, a YAML_OWN field is not written. `yaml`: in the file's notation; otherwise for programs. */
+    /* An optional function that writes the field's value; without it, a YAML_OWN field is not written. `yaml`: true to write it as
+       the YAML file spells it; false for JSON output to programs. */
     void (*write)(struct json_out *json, const void *member, bool yaml);
     const char *about; /* a comment to print above the key, in YAML */
     const char *json;  /* the key's name in JSON output, if that differs; "": it is left out of JSON */
@@ -72,7 +82,7 @@ struct yaml_field {
 };
 
 struct yaml_table {
-    const char *what; /* what a key of this map is called in "there is no such ..." */
+    const char *what; /* the noun for a key of this map, such as "setting", in the error message "there is no such ..." */
     /* Checks conditions between fields, or fills in derived ones, after all were read. May be null. */
     bool (*whole)(struct yaml_tree *tree, const struct yaml_node *map, void *record);
     const struct yaml_field *fields;
@@ -82,14 +92,16 @@ struct yaml_table {
 /* Reads a map, in the table's order. Members that the file omits keep their value in the record. A null map sets nothing. On false,
    tree->message describes the error and the record must not be used. */
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record);
-/* Parses a whole file; custom readers find the record in tree->context. ERR_SYNTAX or ERR_TOO_BIG, with the message filled in;
-   ERR_MEMORY. Views into the file are valid only during this call, which includes `whole`. */
+/* Parses a whole YAML file into `record`; the fields' own read functions find the record in tree->context. Fails with ERR_SYNTAX or
+   ERR_TOO_BIG, with the message filled in, or with ERR_MEMORY. Views into the file are valid only during this call, which includes
+   the table's `whole` callback. */
 enum err yaml_table_parse(void *record, const struct yaml_table *table, struct bytes yaml, const char *file_name,
                           char message[static YAML_TREE_ERROR_MAX]) MUST_USE;
-/* Like yaml_table_read, for one field. */
+/* Reads the value of one YAML node into the member of `record` that `field` describes. yaml_table_read does the same for all fields
+   of a table. */
 bool yaml_field_read(struct yaml_tree *tree, const struct yaml_node *node, const struct yaml_field *field, void *record);
-/* Writes the fields into an open JSON object. `yaml`: with the file's names and words, omitting what the file need not have;
-   otherwise for programs. */
+/* Writes the record's fields into an open JSON object. If `yaml` is true, uses the YAML file's keys and words, and omits what the
+   file need not have; otherwise writes the JSON form for programs. */
 void yaml_table_write(struct json_out *json, const struct yaml_table *table, const void *record, bool yaml);
 /* Writes a YAML file that parses to the same record. */
 void yaml_table_print(struct buf *out, const struct yaml_table *table, const void *record);
@@ -110,8 +122,8 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
     }                                                                                                                              \
     struct T
 
-/* After the named arguments, a row may set other members of struct yaml_field: LABEL("label_max", label_max, .needed =
-   "TLP:AMBER"). */
+/* Macros for the rows of a yaml_table. After the fixed arguments, a row may set other members of struct yaml_field:
+   LABEL("label_max", label_max, .needed = "TLP:AMBER"). */
 #define VERSION_1                             YAML_ROW("version", YAML_IS_1, .needed = "1", .json = "")
 #define TEXT(key, m, ...)                     YAML_MEMBER(key, m, YAML_TEXT(((record *)0)->m), __VA_ARGS__)
 #define LABEL(key, m, ...)                    YAML_MEMBER(key, m, _Generic(((record *)0)->m, enum tlp : YAML_LABEL), __VA_ARGS__)
@@ -126,14 +138,16 @@ void yaml_list_add(char list[static YAML_LIST_BYTES], const char *separator, con
 #define PART(key, table, ...)     YAML_ROW(key, YAML_SECTION, .of = table, __VA_ARGS__)
 /* A bool field that appears only in JSON output, not in the YAML file. */
 #define JSON_FLAG(key, m) FLAG(key, m, "no", "yes", .json_only = true)
-/* Fields with their own read and write functions. With SPREAD these get the whole struct. */
+/* Macros for fields with their own read and write functions. With OWN these functions get the member `m`; with SPREAD they get the
+   whole struct. */
 #define OWN(key, m, ...) YAML_MEMBER(key, m, YAML_OWN, __VA_ARGS__)
 #define SPREAD(key, ...) YAML_ROW(key, YAML_OWN, __VA_ARGS__)
 /* Lists; `m` is an array, and `count` says how many of its rows are used. */
 #define TEXTS(key, m, count, ...)         YAML_MEMBERS(key, m, count, YAML_TEXT(*((record *)0)->m), __VA_ARGS__)
 #define TABLES(key, m, count, table, ...) YAML_MEMBERS(key, m, count, YAML_SECTION, .of = table, __VA_ARGS__)
 #define OWNS(key, m, count, ...)          YAML_MEMBERS(key, m, count, YAML_OWN, __VA_ARGS__)
-/* A list of custom fields whose last array element stays null, as the argument list of exec requires. */
+/* A row of a yaml_table for a YAML list whose values are read by a custom function. The last element of the array `m` is left null,
+   as the argument list of exec requires. */
 #define OWNS_ENDED(key, m, count, ...) YAML_ARRAY(key, m, count, 1, YAML_OWN, __VA_ARGS__)
 
 #define YAML_TEXT(member) _Generic(member, char * : YAML_CHARS, struct bytes : YAML_BYTES, const char * : YAML_VIEW)

@@ -39,7 +39,7 @@ static bool path_read(struct yaml_tree *tree, const struct yaml_node *node, void
     return path_good(tree, node);
 }
 
-/* Reads an argument of a command, or a path. They are not const because exec takes them so. */
+/* Reads one argument of a hook's command, or a path. The string is stored without const because exec takes non-const strings. */
 static bool word_read(struct yaml_tree *tree, const struct yaml_node *node, void *row) {
     memcpy(row, &node->text, sizeof node->text);
     return yaml_text_good(tree, node, YAML_TREE_TEXT_MAX);

@@ -6,11 +6,13 @@
 
 #include <stdlib.h>
 
-#define PREFIX         "/console"
-#define API            "/console/api/"
-#define FILES          1    /* rate-limit class: files are counted separately from API requests */
-#define FILES_A_SECOND 1000 /* for each address, which a whole agency may share at the start of the day */
-#define ASK_A_SECOND   50   /* for each session, or for each address before login */
+#define PREFIX "/console"
+#define API    "/console/api/"
+#define FILES  1 /* rate-limit class: files are counted separately from API requests */
+/* rate limit for the console's files, per client IP address; high because a whole agency may open the console from one address in
+   the morning */
+#define FILES_A_SECOND 1000
+#define ASK_A_SECOND   50 /* rate limit for API requests: per session, or per client IP address before login */
 
 bool console_takes(const char *url) {
     size_t size = sizeof PREFIX - 1;
@@ -69,7 +71,7 @@ bool console_engine_alone(struct console_ask *ask, const struct link_question *q
 static const struct {
     const char *name;
     console_answer *answer;
-    bool stranger; /* the request is allowed without a login */
+    bool stranger; /* this API route may be used without a login */
 } questions[] = {
     {"login", console_login, true},      {"welcome", console_welcome, true}, {"passphrase", console_passphrase, true},
     {"logout", console_logout, false},   {"self", console_self, true},       {"today", console_today, false},

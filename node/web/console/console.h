@@ -32,7 +32,7 @@ struct console_ask {
     size_t field_count;
     bool logged_in; /* the browser sent a session cookie */
     struct web_proof proof;
-    char cookies[CONSOLE_COOKIES][224]; /* cookies to set in the response; "": unused */
+    char cookies[CONSOLE_COOKIES][224]; /* the cookies to set in the response; "": this slot is unused */
     unsigned status;                    /* HTTP error status; 0: success */
 };
 /* console_fields.c: decodes the body in place; the fields point into it. Fields past CONSOLE_FIELDS_MAX are ignored. */
@@ -43,14 +43,14 @@ struct bytes console_field(const struct console_ask *ask, const char *name);
 struct bytes console_text(const struct console_ask *ask, const char *name);
 uint64_t console_number(const struct console_ask *ask, const char *name, uint64_t otherwise);
 
-/* True if the URL belongs to the console. Such a request needs no token. */
+/* True if the URL belongs to the console. Such a request needs no API token. */
 bool console_takes(const char *url);
 enum MHD_Result console_handle(struct web_request *request);
 
 /* Sends a request to the engine as the session's user; `done` (may be null) receives the final reply frame's body. If the engine
    refuses, the response becomes {"error": its code, "text": its message}, and false is returned. */
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
-/* Like console_engine, for requests that the web process makes on its own behalf. */
+/* Sends a request to the engine like console_engine, but on behalf of the web process itself, not of a logged-in user. */
 bool console_engine_alone(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
 void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, enum err err, const char *text);
 

@@ -1,5 +1,5 @@
-/* console_login: passphrases. Argon2id is computed here, one at a time: attempts cost this process 64 MiB at most, and those from
-   unknown browsers one of its threads. */
+/* console_login: logins and passphrases of console users. This process computes Argon2id, one hash at a time. So login attempts
+   take at most 64 MiB, and attempts from unknown browsers occupy at most one thread. */
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
@@ -10,7 +10,8 @@
 
 #include <sodium.h>
 
-/* RFC 9106, 4: the recommended parameters for limited memory. */
+/* Argon2id's number of passes and its memory for hashing passphrases, as RFC 9106, section 4, recommends where memory is
+   limited. */
 #define ARGON_PASSES       3
 #define ARGON_MEMORY_BYTES (64u * 1024 * 1024)
 #define PASSPHRASE_MIN     12 /* minimum length in characters */
@@ -31,7 +32,8 @@ static enum err key_make(uint8_t out[static USERS_SECRET_BYTES], struct bytes pa
     return failed ? ERR_MEMORY : OK;
 }
 
-/* Sends a login step to the engine, by name or by link. With a null `key`, requests the salt. */
+/* Sends one step of a login to the engine. The user is identified by name, or by the one-time `link` if that is given. With a null
+   `key`, asks for the user's salt. */
 static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t *key, struct buf *done, struct buf *out) {
     char address[CONSOLE_ADDRESS_BYTES];
     uint8_t device[USERS_DEVICE_BYTES];
@@ -103,7 +105,7 @@ static bool link_read(struct console_ask *ask, uint8_t link[static USERS_SECRET_
     return false;
 }
 
-/* Responds with the name of the user that the link belongs to. */
+/* Responds with the name of the user to whom a one-time login link belongs. */
 void console_welcome(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
     struct buf salt = {0}, name = {0};

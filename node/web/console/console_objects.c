@@ -20,11 +20,12 @@ struct objects {
     struct answer_reader reader;
     struct buf *out;
     uint64_t count;
-    struct observable outer;    /* only objects with a value inside this one are wanted; kind 0: all */
+    struct observable outer;    /* if set, list only objects with a value inside this network or domain; kind 0: list all */
     struct answer_score *score; /* accumulates the value's score over the objects; null: no score is wanted */
 };
 
-/* A search for the value itself finds the other objects. */
+/* True if the item has a value strictly inside `outer`, a network or domain, and no value that an ordinary search for `outer`
+   finds. The ordinary search already lists the items with such a value. */
 static bool only_inside(const struct item *item, struct observable outer) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable value = item->observables[i];
@@ -41,14 +42,16 @@ static enum err object_take(void *context, const struct frame *frame) {
     enum err err = answer_read(&objects->reader, frame->body);
     if (err != OK) return err;
     if (objects->outer.kind != 0 && !only_inside(&objects->reader.answer.item, objects->outer)) return OK;
-    if (objects->out->size > ANSWER_BYTES_MAX) return OK; /* objects may be a megabyte each; `found` still counts all of them */
+    /* omit further objects once the response is too large, since each may be a megabyte; the response's "found" count still
+       includes them */
+    if (objects->out->size > ANSWER_BYTES_MAX) return OK;
     if (objects->count++ > 0) buf_put_text(objects->out, ",");
     answer_json(objects->out, &objects->reader.answer);
     if (objects->score && !answer_score_add(objects->score, &objects->reader.answer, &over)) over = false;
     return OK;
 }
 
-/* Null if out of memory. */
+/* Allocates the state for writing a list of objects as the JSON response in `out`. Null if out of memory. */
 static struct objects *objects_new(struct console_ask *ask, struct buf *out) {
     struct objects *objects = calloc(1, sizeof *objects);
     if (objects && answer_reader_init(&objects->reader) == OK) {
@@ -106,7 +109,7 @@ static void score_put(struct score *score, struct buf *out) {
     json_out_object_end(&json);
 }
 
-/* How many values the text has, if it is not one itself. */
+/* Returns the number of values in a pasted text; 0 if the text is itself a single value, or has none. */
 static size_t parts_count(struct bytes text) {
     struct pasted pasted = {0};
     const size_t count = pasted_read(&pasted, text) == OK ? pasted.count : 0;
@@ -135,7 +138,8 @@ void console_search(struct console_ask *ask, struct buf *out) {
     struct buf list = {0}, done = {0};
     struct objects *objects = objects_new(ask, out);
     struct answer_score score = {0};
-    struct observable first = {0}; /* the value's first possible reading; kind 0: an id */
+    /* the first possible interpretation of the search text as a value; kind 0: the text is an object id */
+    struct observable first = {0};
     struct ask_look look;
     if (!objects) return;
     buf_put_text(out, "{\"objects\":[");
@@ -162,7 +166,8 @@ void console_search(struct console_ask *ask, struct buf *out) {
 
 /* --- the newest objects --- */
 
-/* The field "within" names a network or a domain, and takes the place of "filter". False: it is neither, which was answered. */
+/* Builds the filter from the form field "filter", or instead from "within", which names a network or a domain. False if "within" is
+   neither, or memory ran out; the error response has then been written. */
 static bool filter_make(struct console_ask *ask, struct objects *objects, struct arena *arena, struct buf *filter) {
     const struct bytes outer = console_text(ask, "within");
     const char *reason;
@@ -182,7 +187,8 @@ static bool filter_make(struct console_ask *ask, struct objects *objects, struct
 void console_newest(struct console_ask *ask, struct buf *out) {
     uint64_t until_ms = clock_monotonic_ms() + STEPS_MS, limit = console_number(ask, "limit", 50), looked = 0;
     uint64_t told[2] = {0, console_number(ask, "before", 0)}, after = console_number(ask, "after", 0);
-    if (after > 0 && after >= atomic_load(&ask->web->newest_cursor)) { /* pages poll often: skip the engine if nothing is new */
+    /* the console's pages in browsers poll often, so do not ask the engine if no object is new */
+    if (after > 0 && after >= atomic_load(&ask->web->newest_cursor)) {
         buf_put_text(out, "{\"objects\":[],\"looked\":0,\"before\":0}");
         return;
     }

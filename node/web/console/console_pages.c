@@ -8,7 +8,7 @@
 
 #define NOT_UNDERSTOOD "this page cannot read the node's answer"
 
-/* Responds with the engine's single document, as JSON. */
+/* Sends the question to the engine, and responds to the browser with the one document that the engine returns, as JSON. */
 static void document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
@@ -23,7 +23,7 @@ static void document(struct console_ask *ask, const struct link_question *questi
     buf_free(&told);
 }
 
-/* Responds with all of the engine's documents, as a JSON array. */
+/* Sends the question to the engine, and responds to the browser with all documents that the engine returns, as a JSON array. */
 static void documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
@@ -65,7 +65,7 @@ void console_readers(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);
 }
 
-/* Responds with the decision for one agency, and all inputs of the policy. */
+/* Responds with the policy's decision on whether one agency may have an object, and with all facts that went into the decision. */
 void console_why(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(WHY, ask_why, console_text(ask, "id"), console_text(ask, "to")), out);
 }
@@ -78,7 +78,7 @@ void console_mesh(struct console_ask *ask, struct buf *out) {
     document(ask, QUESTION(PEERS, ask_nothing), &peers);
     if (ask->status == 0) document(ask, QUESTION(LINKS, ask_flag, true), &links);
     if (ask->status != 0) {
-        /* a request failed: respond with the engine's error */
+        /* one of the two requests to the engine failed: respond with the error that the engine returned for it */
         buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers));
     } else {
         buf_put_text(out, "{\"peers\":");

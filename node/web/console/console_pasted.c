@@ -18,7 +18,8 @@ struct looking {
     struct answer_reader reader;
     struct json_out json;
     struct buf rows;
-    struct buf author; /* of the last object; the browser drops other repetitions */
+    /* the previous object's author, so that consecutive repeats are not listed; the browser removes the other duplicates */
+    struct buf author;
     struct buf list, done;
     struct arena arena;
 };
@@ -33,7 +34,8 @@ static enum err author_take(void *context, const struct frame *frame) {
     return OK;
 }
 
-/* Writes {value, network, authors, found}. False: the engine refused, and `out` says so. */
+/* Looks up one pasted value and writes the JSON row {value, network, authors, found}. False if the engine refused; `out` then has
+   the error response. */
 static bool value_look(struct console_ask *ask, struct looking *looking, struct bytes value, struct buf *out) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     uint64_t found = 0;
