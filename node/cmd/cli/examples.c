@@ -70,7 +70,7 @@ static const struct example examples[] = {
     {"Print what to paste into Wazuh", "token add wazuh --for wazuh --sightings"},
     {"At the client, make a key; the command prints the public half", "client keygen soc.key"},
     {"Admit the client with that key", "client add soc 'KEY' --tlp-max amber --until 365d"},
-    {"List what no export may block", "neverblock list"},
+    {"List what no export may block", "never-block list"},
     {"List the objects that wait for a decision before they are blocked", "held list"},
     {"Show the policy in force", "policy show"},
     {"Check the policy file after a change", "policy check"},
