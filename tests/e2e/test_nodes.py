@@ -106,7 +106,8 @@ def rules_go_along(place):
     publish = lambda node, label: node.publish([indicator("%s-%s.example" % (node.name, label[4:]))], label, ["agency.b"])
 
     second, _ = sister(place, a, "agency.a2")
-    check_equal(second("policy", "show", "--json").value, a("policy", "show", "--json").value, "the second node has the first one's policy")
+    shown = lambda node: dict(node("policy", "show", "--json").value, two_persons_still=None)  # only a running node knows that
+    check_equal(shown(second), shown(a), "the second node has the first one's policy")
     second.start()
     must(second.writes, 30, "it publishes", second.log_tail)
     check_equal((publish(second, "TLP:AMBER").code, publish(second, "TLP:GREEN").code), (REFUSED, OK), "what the agreement lets go, and nothing else")
