@@ -268,7 +268,7 @@ static enum MHD_Result address_answer(struct web_request *request) {
     const char *text = argument(request, "ip"), *reason;
     struct writing writing = writing_of(request);
     struct told_verdict told = {0};
-    struct observable value;
+    struct observable value = {0};
     struct arena arena = {0};
     struct buf values = {0};
     const bool address = text && observable_of_list(&value, bytes_of_text(text), &arena, &reason) == OK &&

@@ -31,7 +31,7 @@ static struct bytes bared(struct bytes line) {
 /* True for the line below a Markdown table's header, such as "|---|:--:|". */
 static bool is_rule(struct bytes line) {
     for (size_t i = 0; i < line.size; i++)
-        if (!memchr("|-:+ \t", line.data[i], 6)) return false;
+        if (line.data[i] == 0 || !strchr("|-:+ \t", line.data[i])) return false;
     return has_bar(line) && memchr(line.data, '-', line.size);
 }
 
@@ -83,7 +83,7 @@ static void row_feed(struct markdown *markdown, struct bytes line) {
     buf_clear(row);
     buf_put_u8(row, '"');
     for (size_t i = 0; i < line.size; i++) {
-        const bool escape = line.data[i] == '\\' && i + 1 < line.size && memchr("|_*", line.data[i + 1], 3);
+        const bool escape = line.data[i] == '\\' && i + 1 < line.size && line.data[i + 1] != 0 && strchr("|_*", line.data[i + 1]);
         i += escape;
         if (line.data[i] == '"') buf_put_u8(row, '"');
         if (escape || line.data[i] != '|')

@@ -197,7 +197,7 @@ static enum err host_take(struct reading *out, const struct look *look, struct b
     digits = digits || (slash && host.size - front.size <= 4 && digit(slash[1]));
     /* Do not take a list of networks such as "192.0.2.0/24,198.51.100.0/24" for a URL with a path. */
     const size_t behind = host.size - front.size, length = behind > 2 && digit(slash[2]) ? 2 : 1;
-    digits = digits || (behind > length + 2 && digit(slash[1]) && memchr(",;|", slash[1 + length], 3));
+    digits = digits || (behind > length + 2 && digit(slash[1]) && slash[1 + length] != 0 && strchr(",;|", slash[1 + length]));
     /* Nor is "192.0.2.0/255.255.255.0", which reading_networks reads. */
     digits = digits || (slash && address_ipv4(address, bytes_of(slash + 1, behind - 1)) && (address[0] == 255 || address[0] == 0));
     if (number && (!slash || digits)) return network_take(out, look, OBSERVABLE_IPV4, host);

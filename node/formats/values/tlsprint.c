@@ -52,7 +52,8 @@ static bool hexadecimal(const uint8_t *at, size_t size) {
 bool tlsprint_ja4(struct bytes text) {
     const uint8_t *at = text.data;
     if (text.size != TLSPRINT_JA4_CHARS || at[10] != '_' || at[23] != '_') return false;
-    if (!memchr("tqd", at[0], 3) || !isalnum(at[1]) || !isdigit(at[2]) || !memchr("di", at[3], 2)) return false;
+    if ((at[0] != 't' && at[0] != 'q' && at[0] != 'd') || !isalnum(at[1]) || !isdigit(at[2]) || (at[3] != 'd' && at[3] != 'i'))
+        return false;
     for (size_t i = 4; i < 8; i++)
         if (!isdigit(at[i])) return false;
     return isalnum(at[8]) && isalnum(at[9]) && hexadecimal(at + 11, 12) && hexadecimal(at + 24, 12);
