@@ -111,12 +111,12 @@ def several(page, node, partner):
     """Pasted values get a row each, and a network shows what is inside it."""
     partner.publish_good([indicator("inside", pattern="[ipv4-addr:value = '203.0.113.9']")], "TLP:GREEN", [node])
     node.finds("203.0.113.9")
-    page.open(node, "search?value=other.example+green[.]example+203.0.113.0/24")
+    page.open(node, "#search?value=other.example+green[.]example+203.0.113.0/24")
     page.sees("Known values: 2 of 3")
     check_equal([row.text.split() for row in page.all("main tbody tr")],
                 [["green.example", "1", "agency.b"], ["203.0.113.0/24", "1", "agency.b"], ["other.example", "0"]],
                 "known ones first")
-    page.open(node, "search?value=203.0.113.0/24")
+    page.open(node, "#search?value=203.0.113.0/24")
     page.sees("Inside this network", "203.0.113.9")
 
 
