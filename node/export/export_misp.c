@@ -1,6 +1,6 @@
 /* MISP core format (draft-dulaunoy-misp-core-format), as one response with what the node holds now. An object made from a MISP
-   attribute becomes the same attribute again, in its event, with its UUIDs, tags and MISP object. Other objects are grouped into one
-   event per author and label. A feed has to tell what changed, so the engine makes it (node/engine/misp/catalogue.h). */
+   attribute becomes the same attribute again, in its event, with its UUIDs, tags and MISP object. Other objects are grouped into
+   one event per author and label. A feed has to tell what changed, so the engine makes it (node/engine/misp/catalogue.h). */
 #include "node/export/export_misp.h"
 
 #include "node/export/misp_events.h"
@@ -28,7 +28,7 @@ static void event_learn(struct export *work, struct misp_made *event, const stru
     event->analysis = export_keep(work, back->analysis);
     event->extends = export_keep(work, back->extends);
     json.comma = true;
-    misp_write_event_tags(&json, back);
+    misp_write_event_tags(&json, back, MISP_TAG_OF_FILE);
     event->tags = export_keep(work, bytes_of_buf(&tags));
     buf_free(&tags);
 }
@@ -190,8 +190,8 @@ void export_misp_withdrawn(struct export *work, const struct export_withdrawal *
 
 /* --- writing events --- */
 
-/* It rises with every change, or no MISP would load the event again: also when an object comes later than the others with an older time of its
-   own, and when one is withdrawn. An event of this agency's own MISP keeps the time that it has there. */
+/* It rises with every change, or no MISP would load the event again: also when an object comes later than the others with an
+   older time of its own, and when one is withdrawn. An event of this agency's own MISP keeps the time that it has there. */
 static uint64_t event_time_ms(const struct misp_made *event) {
     if (event->source_s > 0) return event->source_s * 1000;
     uint64_t time_ms = event->said_s * 1000 > event->newest_ms ? event->said_s * 1000 : event->newest_ms;
@@ -222,7 +222,7 @@ static void event_facts(struct json_out *json, const struct misp_made *event) {
     misp_write_creator(json, event->author);
     json_out_key(json, "Tag");
     json_out_array(json);
-    misp_tag(json, bytes_of_text(misp_label_tag(event->tlp)));
+    misp_tag(json, bytes_of_text(misp_label_tag(event->tlp)), MISP_TAG_OF_FILE);
     buf_put(json->out, event->tags);
     json_out_array_end(json);
 }

@@ -8,16 +8,20 @@
 #include <string.h>
 #include <strings.h>
 
-/* MISP gives every tag the key "local", and misp2sentinel fails without it. */
-void misp_tag(struct json_out *json, struct bytes name) { json_out_map(json, KEY("name", name), KEY("local", (bool)false)); }
+void misp_tag(struct json_out *json, struct bytes name, enum misp_tag_form form) {
+    if (form == MISP_TAG_OF_API)
+        json_out_map(json, KEY("name", name), KEY("local", (bool)false));
+    else
+        json_out_map(json, KEY("name", name));
+}
 
 const char *misp_label_tag(enum tlp tlp) {
     static const char *const tags[] = {"tlp:unclear", "tlp:clear", "tlp:green", "tlp:amber", "tlp:amber+strict", "tlp:red"};
     return tags[tlp];
 }
 
-void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before) {
-    misp_tag(json, bytes_of_text(misp_label_tag(tlp)));
+void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before, enum misp_tag_form form) {
+    misp_tag(json, bytes_of_text(misp_label_tag(tlp)), form);
     for (enum tlp other = TLP_CLEAR; other <= TLP_RED; other++)
         if (other != tlp && (before >> other & 1))
             json_out_map(json, KEY("name", misp_label_tag(other)), KEY("deleted", (bool)true));
@@ -37,7 +41,7 @@ struct tagging {
 static void tag_add(struct tagging *tagging, struct bytes tag) {
     for (size_t i = 0; tagging->own && i < tagging->own->count; i++)
         if (bytes_equal(tagging->own->tags[i], tag)) return;
-    misp_tag(&tagging->json, tag);
+    misp_tag(&tagging->json, tag, tagging->own ? tagging->own->form : MISP_TAG_OF_FILE);
 }
 
 /* Adds the tags for a grading such as "B2 (admiralty)". */
@@ -78,16 +82,17 @@ void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, con
     struct buf conditions = {0};
     struct tagging tagging = {.json = json_out_of(&conditions), .own = own};
     const struct markrefs_label label = markrefs_label_of(item, tlp);
+    const enum misp_tag_form form = own ? own->form : MISP_TAG_OF_FILE;
     tagging.json.comma = true; /* begin with a comma, because these tags will follow the TLP label's tag in the JSON array */
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, condition_add, &tagging);
     if (own || label.pap != PAP_NONE || conditions.size > 0) {
         json_out_key(json, "Tag");
         json_out_array(json);
-        misp_tags_label(json, label.tlp, own ? own->labels_before : 0);
-        if (label.pap != PAP_NONE) misp_tag(json, bytes_of_text(pap_name(label.pap)));
+        misp_tags_label(json, label.tlp, own ? own->labels_before : 0, form);
+        if (label.pap != PAP_NONE) misp_tag(json, bytes_of_text(pap_name(label.pap)), form);
         for (size_t i = 0; own && i < own->count; i++)
             if (own->tags[i].size > 0 && !misp_tag_labels(own->tags[i], "tlp:") && !misp_tag_labels(own->tags[i], "pap:"))
-                misp_tag(json, own->tags[i]);
+                misp_tag(json, own->tags[i], form);
         buf_put(json->out, bytes_of_buf(&conditions));
         json_out_array_end(json);
     }

@@ -6,11 +6,14 @@
 #include "gossip/records/item.h"
 #include "node/formats/json/json_out.h"
 
+/* In MISP's API a tag has the key "local", without which misp2sentinel fails. The schema for files does not allow that key. */
+enum misp_tag_form { MISP_TAG_OF_FILE, MISP_TAG_OF_API };
+
 /* Writes {"name": ...} as an element of an array. */
-void misp_tag(struct json_out *json, struct bytes name);
+void misp_tag(struct json_out *json, struct bytes name, enum misp_tag_form form);
 
 /* Writes the tag of a label, and those of the other labels in `before` (bits of enum tlp) as deleted, so that MISP drops them. */
-void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before);
+void misp_tags_label(struct json_out *json, enum tlp tlp, unsigned before, enum misp_tag_form form);
 const char *misp_label_tag(enum tlp tlp); /* Returns the MISP tag for a label, such as "tlp:green". */
 
 /* The MISP tags that an object's author gave the object. The function misp_tags accepts null instead of this struct; it then writes
@@ -19,6 +22,7 @@ struct misp_own_tags {
     const struct bytes *tags;
     size_t count;
     unsigned labels_before; /* former labels, as bits of enum tlp, whose tags are written as deleted so that a MISP removes them */
+    enum misp_tag_form form;
 };
 void misp_tags(struct json_out *json, const struct item *item, enum tlp tlp, const struct misp_own_tags *own);
 

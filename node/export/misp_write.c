@@ -49,6 +49,7 @@ static void text_write(struct json_out *json, const char *key, struct bytes text
 
 void misp_write_attribute(struct json_out *json, const struct misp_written *attribute) {
     const struct misp_back *back = attribute->back;
+    const enum misp_tag_form form = attribute->tags == MISP_TAGS_FEED ? MISP_TAG_OF_FILE : MISP_TAG_OF_API;
     const unsigned own = misp_distribution(attribute->tlp, attribute->distribution);
     const struct bytes comment = !back ? attribute->item->id : back->description.size > 0 ? back->description : back->comment;
     json_out_keys(json, KEY("uuid", attribute->uuid), KEY("type", attribute->type), KEY("category", attribute->category),
@@ -59,14 +60,15 @@ void misp_write_attribute(struct json_out *json, const struct misp_written *attr
     json_out_key(json, "timestamp");
     json_out_digits(json, attribute->time_s);
     if (!back) {
-        misp_tags(json, attribute->item, attribute->tlp, attribute->tags == MISP_TAGS_FEED ? NULL : &(struct misp_own_tags){0});
+        misp_tags(json, attribute->item, attribute->tlp,
+                  attribute->tags == MISP_TAGS_FEED ? NULL : &(struct misp_own_tags){.form = form});
         return;
     }
     text_write(json, "first_seen", back->first_seen);
     text_write(json, "last_seen", back->last_seen);
     if (back->object_uuid.size > 0) text_write(json, "object_relation", back->relation);
     const size_t left_out = attribute->tags == MISP_TAGS_WITH_EVENT ? 0 : back->event_labels;
-    const struct misp_own_tags tags = {back->labels, back->label_count - left_out, attribute->labels_before};
+    const struct misp_own_tags tags = {back->labels, back->label_count - left_out, attribute->labels_before, form};
     misp_tags(json, attribute->item, attribute->tlp, &tags);
 }
 
@@ -139,7 +141,7 @@ void misp_write_creator_ids(struct json_out *json, struct bytes author) {
     json_out_map(json, KEY("name", author), KEY("uuid", text));
 }
 
-void misp_write_event_tags(struct json_out *json, const struct misp_back *back) {
+void misp_write_event_tags(struct json_out *json, const struct misp_back *back, enum misp_tag_form form) {
     for (size_t i = back->label_count - back->event_labels; i < back->label_count; i++)
-        if (back->labels[i].size > 0 && !misp_tag_labels(back->labels[i], "tlp:")) misp_tag(json, back->labels[i]);
+        if (back->labels[i].size > 0 && !misp_tag_labels(back->labels[i], "tlp:")) misp_tag(json, back->labels[i], form);
 }

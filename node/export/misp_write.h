@@ -3,6 +3,7 @@
 #ifndef NODE_MISP_WRITE_H
 #define NODE_MISP_WRITE_H
 
+#include "node/export/misp_tags.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/misp/misp_back.h"
 #include "node/formats/text/uuid.h"
@@ -49,7 +50,7 @@ void misp_write_object(struct json_out *json, const struct misp_back *back);
    the original event named. */
 void misp_write_creator(struct json_out *json, struct bytes author);
 /* Writes the original MISP event's tags, except TLP tags, as elements of a JSON array. */
-void misp_write_event_tags(struct json_out *json, const struct misp_back *back);
+void misp_write_event_tags(struct json_out *json, const struct misp_back *back, enum misp_tag_form form);
 
 /* MISP's API has a number beside each UUID. This one follows from the UUID, so all nodes agree on it. It has at most 53 bits. */
 uint64_t misp_decimal_id(const uint8_t uuid[static UUID_BYTES]);

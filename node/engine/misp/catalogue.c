@@ -146,6 +146,7 @@ static void head_close(struct misp_head *event) {
     free(event->rows);
     buf_free(&event->facts);
     buf_free(&event->tags);
+    buf_free(&event->api_tags);
     event->rows = NULL;
     event->listed = event->rows_changed = false;
 }

@@ -120,6 +120,7 @@ struct misp_head {
     /* the MISP event's descriptive JSON members (`facts`) and its tags, cached from the stored object that describes the event (at
        the cursor `sample`); empty: not read yet */
     struct buf facts, tags;
+    struct buf api_tags; /* the event's tags in the form of MISP's API */
 };
 SCHEMA_FOR(misp_head);
 

@@ -74,6 +74,7 @@ static void facts_read(struct offer *offer, struct misp_head *event) {
     uint8_t name[TITLE_BYTES];
     buf_clear(&event->facts);
     buf_clear(&event->tags);
+    buf_clear(&event->api_tags);
     if (event->kind == MISP_EVENT_ORIGINAL && offer_shown_at(offer, event->sample) && offer->back) said = *offer->back;
     if (event->kind == MISP_EVENT_REPORT && event->sample && offer_report(offer, event->sample))
         said.event_info = jsonpick_string(offer->other.view.item.text, "name", name, sizeof name);
@@ -83,7 +84,8 @@ static void facts_read(struct offer *offer, struct misp_head *event) {
     }
     facts_write(&facts, event, &said);
     tags.comma = true;
-    misp_write_event_tags(&tags, &said);
+    misp_write_event_tags(&tags, &said, MISP_TAG_OF_FILE);
+    misp_write_event_tags(&(struct json_out){&event->api_tags, .comma = true}, &said, MISP_TAG_OF_API);
     buf_free(&title);
 }
 
@@ -102,10 +104,11 @@ void event_facts(struct json_out *json, struct offer *offer, struct misp_head *e
     if (audience->api) misp_write_creator_ids(json, bytes_of_text(engine_agency_name(offer->engine, event->author)));
     json_out_key(json, "Tag");
     json_out_array(json);
-    misp_tags_label(json, event->tlp, audience->api ? 0 : labels_before(offer, event->labels_before, event->changed_s));
-    buf_put(json->out, bytes_of_buf(&event->tags));
+    misp_tags_label(json, event->tlp, audience->api ? 0 : labels_before(offer, event->labels_before, event->changed_s),
+                    audience->api ? MISP_TAG_OF_API : MISP_TAG_OF_FILE);
+    buf_put(json->out, bytes_of_buf(audience->api ? &event->api_tags : &event->tags));
     json_out_array_end(json);
-    json->out->failed |= event->facts.failed || event->tags.failed;
+    json->out->failed |= event->facts.failed || event->tags.failed || event->api_tags.failed;
 }
 
 void event_members(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience) {
