@@ -151,6 +151,8 @@ class Scene:
         if command == "matter":  # the examples of `request` have answered the first one
             self.police("request", "send", "--to", "cert.example", "--kind", "context", "--about", "two.example")
             must(lambda: "request-3" in self.own("matter").text, 20, "another request arrives", self.own("matter"))
+        if command == "policy":
+            self.place.path("cert.example/policy.yaml", "version: 1\n")
         if command == "rebuild":
             self.own.stop()
         return self.own.dir
