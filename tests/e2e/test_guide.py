@@ -123,7 +123,7 @@ class Scene:
                                "  - from: self\n    to: police.example\n    label_max: TLP:RED\n"}.items():
             place.path(name, text)
         os.mkdir(place.path("rpz"), 0o755)
-        shutil.copy(os.path.join(self.own.dir, "ops.key"), place.dir)
+        shutil.copy(os.path.join(self.own.dir, "root.key"), place.dir)
         evil = indicator("evil.example", id="indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b6001", pattern=
                          "[domain-name:value = 'evil.example' OR ipv4-addr:value = '198.51.100.7']")
         self.police.publish_good(bundle([evil]), "green", ["cert.example"])

@@ -186,7 +186,7 @@ static const struct command_option options[] = {
     {"card", "FILE", "the newest card of this agency, if its chain has grown since the backup"},
     {"listen", "tcp://HOST:PORT", "the address that partners' nodes connect to, if it has changed"},
     {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it has changed"},
-    {"key", "FILE", "the ops or root key file to sign with (default: ops.key or root.key in the backup)"},
+    {"key", "FILE", "the root key file to sign with (default: the one in the backup); without a charter, an ops key will do"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
@@ -198,7 +198,7 @@ const struct command cmd_restore = {
     .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--listen ...] [--offline]",
     .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =
-        "The old log is never continued: the node gets a new key and log, certified by this agency's ops or root key. The node\n"
+        "The old log is never continued: the node gets a new key and log, certified by this agency's root key. The node\n"
         "shows no object until a peer has reported the recalls since the backup. After restoring, revoke the lost node\n"
         "(`comity node revoke`). If none of your nodes is running, give partners the new card (`comity card`), which they load\n"
         "with `comity trust update`.",

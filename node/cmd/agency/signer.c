@@ -213,10 +213,11 @@ static const char *const *files_of(const struct request *request) {
 /* If the given key is an ops key but the request needs the root key, tries the root key in the same folder, as in a node's
    directory. */
 static bool beside_open(struct signer *out, const struct invocation *invocation, const struct request *request) {
-    char folder[DIR_PATH_MAX], problem[PASSPHRASE_PROBLEM_MAX];
+    char folder[DIR_PATH_MAX], beside[DIR_PATH_MAX], problem[PASSPHRASE_PROBLEM_MAX];
     if (!out->keys || out->keys->kind != KEYFILE_OPS || request_is_root(request) || !request_needs_root(request)) return false;
     snprintf(folder, sizeof folder, "%s", out->path);
-    if (dir_path(out->path, dirname(folder), DIR_ROOT_KEY) != OK || access(out->path, F_OK) != 0) return false;
+    if (dir_path(beside, dirname(folder), DIR_ROOT_KEY) != OK || access(beside, F_OK) != 0) return false;
+    snprintf(out->path, sizeof out->path, "%s", beside);
     return key_open(out, invocation, problem) == OK && key_choose(out, request);
 }
 
