@@ -1,4 +1,4 @@
-#!/usr/bin/env python3
+#!/usr/bin/python3 -B
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: publish latency bytes store search million export hooks recall expiry
