@@ -1,6 +1,6 @@
 /* log_event: the lines of the log that operators watch for, each with an id that never changes and stands in every such line: in
-   brackets in front of the text, or as "event" in JSON. deploy/manual/MONITOR.md says what to do on each; a test holds the two together.
-   An id may be added; one that is there is neither renamed nor given another meaning. */
+   brackets in front of the text, or as "event" in JSON. deploy/manual/MONITOR.md says what to do on each; a test holds the two
+   together. An id may be added; one that is there is neither renamed nor given another meaning. */
 #ifndef NODE_LOG_EVENT_H
 #define NODE_LOG_EVENT_H
 

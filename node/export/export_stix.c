@@ -1,5 +1,5 @@
-/* STIX 2.1: a bundle, or one object a line; objects as their authors gave them, with their labels. Behind them stand the definitions
-   that they refer to. Lines have only those of markings other than TLP: their readers know the rest by their ids. */
+/* STIX 2.1: a bundle, or one object a line; objects as their authors gave them, with their labels. Behind them stand the
+   definitions that they refer to. Lines have only those of markings other than TLP: their readers know the rest by their ids. */
 #include "node/export/export.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/markings/markrefs.h"

@@ -132,8 +132,8 @@ static void buffer_match(struct buf *out, const char *buffer, struct bytes text,
     buf_put_text(out, ";");
 }
 
-/* http.host has no port, and http.host.raw is the header as it was sent. A port that is not the usual one has to stand there; of the usual one, which
-   may, the size bounds what does. */
+/* http.host has no port, and http.host.raw is the header as it was sent. A port that is not the usual one has to stand there; of
+   the usual one, which may, the size bounds what does. */
 static void host_match(struct buf *out, const struct export_url *url) {
     struct bytes host = bytes_of(url->host, url->host_size);
     char port[16] = "";
@@ -152,8 +152,8 @@ static void host_match(struct buf *out, const struct export_url *url) {
     buf_put_text(out, ";");
 }
 
-/* A path stands for all that is asked for by it: with a query, and below it. The root alone, and a query, stand for themselves. http.uri has its escapes
-   undone; where that depends on how Suricata is set up, the request is compared as it was sent. */
+/* A path stands for all that is asked for by it: with a query, and below it. The root alone, and a query, stand for themselves.
+   http.uri has its escapes undone; where that depends on how Suricata is set up, the request is compared as it was sent. */
 static enum export_reason url_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
     struct export_url url;
     enum export_reason reason = export_url_read(&url, row->value.value);
@@ -176,7 +176,8 @@ static bool fingerprint_taken(enum tlsprint print, enum observable_kind kind) {
     return print != TLSPRINT_CERTIFICATE || kind == OBSERVABLE_SHA1;
 }
 
-/* A rule switches the computing of JA3 and JA4 on, unless suricata.yaml says no. A client may be on either side of the network's edge. */
+/* A rule switches the computing of JA3 and JA4 on, unless suricata.yaml says no. A client may be on either side of the network's
+   edge. */
 static void fingerprint_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
     static const struct {
         const char *what, *buffer;

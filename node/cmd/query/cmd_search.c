@@ -109,7 +109,8 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     return found ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
 
-/* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of it. */
+/* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of
+   it. */
 static enum outcome above_tell(struct search *search, struct observable name) {
     const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
     enum outcome outcome = OUTCOME_SUCCESS;
@@ -175,8 +176,9 @@ static enum outcome search_one(struct search *search, const char *value) {
 
 /* --- pasted values --- */
 
-/* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds other values and no object has
-   it as a whole, as one may have a command line. Words around a single value may be a person's name, and are searched too. */
+/* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds other values and no
+   object has it as a whole, as one may have a command line. Words around a single value may be a person's name, and are searched
+   too. */
 static enum outcome pasted_split(struct search *search, const char *argument, struct buf *values) {
     struct pasted pasted = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
