@@ -28,6 +28,8 @@ static const struct example examples[] = {
      "publish bundle.json --tlp amber --to police.example,court.example"},
     {"Publish values, one per line, to a group except one of its members",
      "publish - --tlp green --to 'group:nightfall - court.example' < values.txt"},
+    {"Publish each line of a stream as it comes, and print up to which line all is on disk",
+     "publish - --follow --tlp green --to-all < values.txt"},
     {"List the indicators in a report", "extract report.txt"},
     {"Show how the columns of a table are read", "lint findings.csv"},
     {"Check each object against the policy", "lint bundle.json --tlp amber --to police.example"},

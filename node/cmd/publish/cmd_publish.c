@@ -7,6 +7,7 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/publish/neverblock_warning.h"
+#include "node/cmd/publish/follow.h"
 #include "node/cmd/publish/forked_again.h"
 #include "node/cmd/cli/history.h"
 #include "node/base/dir.h"
@@ -74,6 +75,8 @@ static const char *path_of(const struct work *work, const struct intake_place *p
 static struct intake_place place_here(const struct work *work, const struct intake_place *place) {
     struct intake_place here = *place;
     if (work->folder) here.source = misp_folder_index(work->folder);
+    if (work->task->part) here.line += work->task->part->lines_before;
+    if (work->task->part) here.byte_offset += work->task->part->bytes_before;
     return here;
 }
 
@@ -189,7 +192,7 @@ static void on_note(void *context, const struct intake_place *place, const char 
     struct work *work = context;
     if (command_has(work->invocation, "quiet") || told_before(work)) return;
     progress_end(&work->progress);
-    command_fail(work->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place->line, text);
+    command_fail(work->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place_here(work, place).line, text);
 }
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
@@ -336,10 +339,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         progress_end(&work->progress);
         if (outcome == OUTCOME_SUCCESS) outcome = commit;
         if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
-        if (work->invocation->json)
-            publish_report_json(work, bytes_of_buf(&audience), commit == OUTCOME_SUCCESS);
-        else
-            publish_report_text(work, bytes_of_buf(&audience), request, commit == OUTCOME_SUCCESS);
+        publish_report(work, bytes_of_buf(&audience), outcome, commit == OUTCOME_SUCCESS);
         neverblock_warning_end(work->neverblock_warning, work->invocation);
         work->neverblock_warning = NULL;
         if (work->task->talk && !told_before(work))
@@ -378,7 +378,8 @@ static enum outcome folder_open(struct work *work) {
 static enum outcome work_open(struct work *work, int *fd) {
     if (command_has(work->invocation, "misp-feed")) return folder_open(work);
     if (work->task->data.size > 0) {
-        work->options.format = INTAKE_STIX, work->path = work->task->path;
+        work->options.format = work->task->part ? work->task->part->format : INTAKE_STIX;
+        work->path = work->task->path;
         return OUTCOME_SUCCESS;
     }
     enum outcome outcome = input_format(work->invocation, &work->options.format);
@@ -493,6 +494,7 @@ static enum outcome run(const struct invocation *invocation) {
                                 .strict = command_has(invocation, "strict"),
                                 .recall_missing = command_has(invocation, "recall-missing"),
                                 .missing = &missing};
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
     struct buf file = {0};
     if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, &file);
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -527,6 +529,7 @@ static const struct command_option options_known[] = {
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
     {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
+    FOLLOW_OPTION,
     TABLE_OPTIONS,
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
@@ -545,8 +548,8 @@ static const struct command_option options_known[] = {
 
 const struct command cmd_publish = {
     .name = "publish",
-    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|--to-all [--format stix|misp|list|csv|auto] | --again-to NAME "
-                "| --again-forked",
+    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|--to-all [--format stix|misp|list|csv|auto] [--follow] "
+                "| --again-to NAME | --again-forked",
     .summary = "publish the objects of a file; returns when they are on disk",
     .details =
         "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without their own label\n"

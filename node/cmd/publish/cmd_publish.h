@@ -15,11 +15,20 @@ struct publish_ids {
     uint64_t left_out; /* beyond PUBLISH_IDS_MAX */
 };
 
+/* Where a task's `data` stands in a stream (follow.h), and what became of it. Only a durable part is reported. */
+struct publish_part {
+    enum intake_format format;
+    uint64_t lines, lines_before, bytes_before;
+    bool durable;   /* each line is on disk or refused */
+    bool cut_short; /* a fault in one line ended the reading, and other lines may follow it */
+};
+
 struct publish_task {
     const struct audience_request *request;
     const struct marks *marks; /* null: none */
     const char *path;          /* of the file; "-": standard input; what `data` is called, when that is given */
     struct bytes data;         /* STIX in place of a file; empty: none */
+    struct publish_part *part; /* null: `data` is no part of a stream */
     struct publish_ids *ids;   /* null: nobody asks for them */
     struct marking_talk *talk; /* null: markings that are not understood are refused object by object */
     uint64_t *sourceless;      /* how many were refused for want of a word on their source; null: likewise */

@@ -6,10 +6,12 @@
 
 #include <inttypes.h>
 
-void publish_report_json(const struct work *work, struct bytes audience, bool committed) {
+static void report_json(const struct work *work, struct bytes audience, bool committed) {
+    const struct publish_part *part = work->task->part;
     struct buf out = {0};
     struct json_out json = json_out_of(&out);
     json_out_object(&json);
+    if (part) json_out_keys(&json, KEY("durable_line", part->lines_before + part->lines));
     json_out_keys(&json, KEY(work->lint ? "allowed" : "accepted", work->counts.accepted));
     if (!work->lint) {
         json_out_keys(&json, KEY("known", work->counts.known - work->recalled.count));
@@ -78,10 +80,11 @@ static void losses_text(const struct misp_losses *losses, struct buf *out) {
                    losses->kept, losses->kept_events, losses->example);
 }
 
-void publish_report_text(const struct work *work, struct bytes audience, const struct audience_request *request, bool committed) {
+static void report_text(const struct work *work, struct bytes audience, bool committed) {
+    const struct publish_part *part = work->task->part;
     struct buf out = {0};
     if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
-    if (work->task->talk && !marking_talk_asks(work->invocation, work->task->path))
+    if (work->task->talk && (part || !marking_talk_asks(work->invocation, work->task->path)))
         marking_questions_text(&work->task->talk->questions, &out);
     misp_side_text(&work->misp, &out);
     losses_text(&work->losses, &out);
@@ -92,8 +95,8 @@ void publish_report_text(const struct work *work, struct bytes audience, const s
     if (work->folder && misp_folder_unchanged(work->folder) > 0)
         buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
                        misp_folder_unchanged(work->folder));
-    audience_text(&out, audience, request);
-    if (work->counts.accepted + work->counts.known + work->counts.refused == 0 && work->refused_here > 0)
+    if (!part) audience_text(&out, audience, work->task->request);
+    if (!part && work->counts.accepted + work->counts.known + work->counts.refused == 0 && work->refused_here > 0)
         input_format_prose(&out, work->format);
     if (work->lint && work->format == INTAKE_MISP && command_has(work->invocation, "dry-run"))
         buf_put_text(&out, "note: publishing also recalls attributes that these events have lost; they are not listed here.\n");
@@ -105,20 +108,31 @@ void publish_report_text(const struct work *work, struct bytes audience, const s
         return;
     }
     still_recalled_text(&work->recalled, &out);
-    if (work->complete && !work->folder &&
+    if (work->complete && !work->folder && !part &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
     buf_put_format(&out, "%" PRIu64 " accepted, %" PRIu64 " known already, %" PRIu64 " refused (%s).", work->counts.accepted,
                    work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
                    intake_format_name(work->format));
-    if (committed) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
-    if (committed && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
+    if (part) buf_put_format(&out, " On disk up to line %" PRIu64 ".\n", part->lines_before + part->lines);
+    if (committed && !part) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
+    if (committed && !part && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
     if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which creates no duplicates.\n");
-    if (!work->complete)
+    if (!work->complete && !part)
         buf_put_format(&out, "%s was not read to its end: correct it and publish again, which creates no duplicates.\n",
                        work->path);
     command_print_buf(&out);
     buf_free(&out);
+}
+
+void publish_report(const struct work *work, struct bytes audience, enum outcome outcome, bool committed) {
+    struct publish_part *part = work->task->part;
+    if (part) {
+        part->cut_short = outcome == OUTCOME_SUCCESS && !work->complete && part->lines > 1;
+        part->durable = outcome == OUTCOME_SUCCESS && !part->cut_short;
+        if (!part->durable) return;
+    }
+    (work->invocation->json ? report_json : report_text)(work, audience, committed);
 }
 
 void publish_report_layout(void *context, const struct table *table) {

@@ -50,12 +50,11 @@ struct work {
     struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */
 };
 
-/* Prints the publication's report as JSON. `audience`: the recipients, from audience_open. `committed`: all accepted objects are on
-   disk. */
-void publish_report_json(const struct work *work, struct bytes audience, bool committed);
+/* Prints the publication's report. `audience`: the recipients, from audience_open. `outcome`: of all steps so far. `committed`: all
+   accepted objects are on disk. */
+void publish_report(const struct work *work, struct bytes audience, enum outcome outcome, bool committed);
 void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
 /* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
-void publish_report_text(const struct work *work, struct bytes audience, const struct audience_request *request, bool committed);
 
 #endif

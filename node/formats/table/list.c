@@ -437,3 +437,16 @@ enum err list_finish(struct list *list) {
     if (list->error == OK && list->line_bytes > 0) line_end(list, bytes_of(NULL, 0));
     return list->error;
 }
+
+bool list_heads(struct bytes line) {
+    const struct bytes text = bared(line);
+    const bool comment = text.size == 0;
+    if (prose_fingerprint_title(comment ? line : text) != TLSPRINT_NONE && (comment || !prose_valued(text))) return true;
+    if (!comment) return false;
+    const struct intake_options options = {0};
+    struct list *list = list_new(&options, 0);
+    if (list) generate_comment(&list->generate, line);
+    const bool marks = !list || list->generate.heading.said || list->generate.heading.unknown[0];
+    list_free(list);
+    return marks;
+}
