@@ -123,9 +123,16 @@ $(B)/%.o: %.c
 # The lists that are part of the program.
 $(B)/node/neverblock/shipped.o: $(wildcard node/neverblock/*.txt)
 
-# The console's files, gzipped.
-CONSOLE_FILES := $(wildcard node/web/console/assets/*)
-$(B)/node/web/console/assets.o: $(CONSOLE_FILES:%=$(B)/%.gz)
+# The console's files, gzipped, and their list, which is replaced when it changes.
+CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/assets/*.,js css svg html)))
+CONSOLE_LIST   = build/generated/node/web/console/files.h
+CONSOLE_MACRO  = FILES(X) $(foreach file,$(notdir $(CONSOLE_FILES)),X($(subst -,_,$(subst .,_,$(file))), "$(file)"))
+ifneq ($(shell cut -d ' ' -f 2- $(CONSOLE_LIST) 2>/dev/null),$(CONSOLE_MACRO))
+.PHONY: $(CONSOLE_LIST)
+endif
+$(CONSOLE_LIST):
+	@mkdir -p $(@D); printf '\043define %s\n' '$(CONSOLE_MACRO)' >$@
+$(B)/node/web/console/assets.o: $(CONSOLE_FILES:%=$(B)/%.gz) $(CONSOLE_LIST)
 $(B)/node/web/console/assets.o: ALL_CFLAGS += -Wa,-I$(B)/node/web/console/assets
 $(B)/%.gz: %
 	@mkdir -p $(@D)

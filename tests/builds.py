@@ -13,7 +13,7 @@ MAIN_STORIES = {
 
 ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
-    "tidy/lint", "tidy/tidy",
+    "tidy/lint", "tidy/scripts", "tidy/tidy",
     "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service",
     "e2e/test_guide", "e2e/test_versions",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.

@@ -90,7 +90,8 @@ class Test:
 
 def discover():
     """Suite and name of every test, by the sources: a program that was not built is a failed test."""
-    yield from [("tidy", "tidy"), ("tidy", "lint"), ("sim", "sim"), ("sim", "simfast"), ("sim", "scale"), ("fuzz", "replay")]
+    yield from [("tidy", "tidy"), ("tidy", "lint"), ("tidy", "scripts")]
+    yield from [("sim", "sim"), ("sim", "simfast"), ("sim", "scale"), ("fuzz", "replay")]
     for suite, ending in (("unit", ".c"), ("world", ".c"), ("e2e", ".py")):
         folder = os.path.join(ROOT, "tests", suite)
         for path in sorted(glob.glob("**/test_*" + ending, root_dir=folder, recursive=True)):

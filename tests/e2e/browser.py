@@ -19,6 +19,10 @@ except ImportError:
     webdriver = None
 
 PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pages
+PASSPHRASE = "correct horse battery staple"
+# Markup, Markdown that would load or run something, and characters that turn and hide others.
+HOSTILE = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>" \
+          " [x](javascript:alert(1)) a\u202eb\u200b"
 
 
 # What WCAG 2.2 AA asks of every page, as far as a program can tell: names of what can be used (4.1.2), contrast of texts (1.4.3),
@@ -46,7 +50,7 @@ const faults = [],
   seen = (node) => node.getClientRects().length > 0 && !node.closest(".unseen, svg");
 const named = (node) =>
   (node.getAttribute("aria-label") || node.labels?.[0]?.textContent || node.alt || node.textContent || "").trim();
-for (const node of document.querySelectorAll("a, button, input, select, summary, img, [role=img], [role=region]"))
+for (const node of document.querySelectorAll("a, button, input, textarea, select, summary, img, [role=img], [role=region]"))
   if (node.getClientRects().length > 0 && !named(node)) faults.push("no name: " + node.outerHTML.slice(0, 120));
 for (const node of document.querySelectorAll("button, input, select, summary, nav a")) {
   const box = node.getBoundingClientRect();
@@ -100,7 +104,7 @@ class Asker:
                 self.cookies[key] = content
         return response.status, json.loads(response.read())
 
-    def enter(self, name, role, *options, passphrase="correct horse battery staple"):
+    def enter(self, name, role, *options, passphrase=PASSPHRASE):
         """A new user, who opens the link and chooses a passphrase."""
         link = self.node("user", "add", name, "--role", role, *options, "--json").value["link"].rsplit("/", 1)[1]
         check_equal(self("passphrase", link=link, passphrase=passphrase), (200, {}), "%s, %s, chooses a passphrase" % (name, role))
@@ -137,6 +141,51 @@ class Browser:
 
     def open(self, node, page=""):
         self.driver.get("https://127.0.0.1:%d/console/%s" % (node.web_port, page))
+
+    def enter(self, node, name, role, *options):
+        """A new user opens the link and chooses a passphrase."""
+        self.driver.get(node("user", "add", name, "--role", role, *options, "--json").value["link"])
+        must(lambda: self.all("input[type=password]"), 30, "the link asks for a passphrase", self.text)
+        self.type(PASSPHRASE, Keys.TAB, PASSPHRASE, Keys.ENTER)
+        self.ready()
+
+    def ready(self):
+        must(lambda: self.all("nav.pages") and self.all("main:not([aria-busy]) h1"), 30, "the page is there", self.text)
+
+    def _find(self, selector, text):
+        """The first such element in sight whose text begins so. An open dialog hides the rest of the page."""
+        script = """const [selector, text] = arguments, root = [...document.querySelectorAll("dialog[open]")].pop() || document;
+            return [...root.querySelectorAll(selector)].find(
+                (each) => each.checkVisibility() && each.innerText.trim().startsWith(text))"""
+        must(lambda: self.driver.execute_script(script, selector, text), 20, "the page offers '%s'" % text[:60], self.text)
+        return self.driver.execute_script(script, selector, text)
+
+    def click(self, text, within=""):
+        """The link or button that begins so; `within` is a selector, such as "main"."""
+        found = self._find("%s :is(a, button, summary, label)" % within, text)
+        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", found)
+        found.click()
+
+    def fill(self, label, text):
+        """Replaces the text of the field with this label, as by pasting; in a list, chooses the entry that begins so."""
+        control = self.driver.execute_script("return arguments[0].control", self._find("label", label))
+        if control.tag_name == "select":
+            next(each for each in control.find_elements(By.TAG_NAME, "option") if each.text.startswith(text)).click()
+        else:
+            self.driver.execute_script("arguments[0].focus(); arguments[0].select()", control)
+            self.driver.execute_cdp_cmd("Input.insertText", {"text": text})
+
+    def judge(self, name):
+        """The page in sight has no fault of accessibility, light or dark, and fits a telephone."""
+        for width, dark in ((390, True), (1280, False)):
+            self.size(width)
+            self.dark(dark)
+            check_equal(self.faults(), [], "%s has no faults at %d pixels, %s" % (name, width, "dark" if dark else "light"))
+            check_equal(self.driver.execute_script("return document.documentElement.scrollWidth > %d" % width), False, "and fits")
+            if PICTURES:
+                self.size(width, min(2400, max(860, self.driver.execute_script("return document.documentElement.scrollHeight"))))
+                self.picture("%s-%d" % (name, width))
+        self.size(1280)
 
     def text(self):
         return self.driver.find_element(By.TAG_NAME, "body").text

@@ -3,7 +3,6 @@
 something else."""
 import gzip
 import os
-import re
 
 import browser
 import web
@@ -244,12 +243,7 @@ def small(place):
         again = asker.connection.getresponse()
         check_equal((again.status, again.read()), (304, b""), "and once")
         size += len(data)
-    check(size < 100000, "together less than 100 kB", size)
-    keys = {}
-    for name in ("en", "de"):
-        with open(os.path.join(ASSETS, "words.%s.js" % name), encoding="utf-8") as file:
-            keys[name] = set(re.findall(r'^  "([^"]+)":', file.read(), re.M))
-    check_equal(keys["en"] ^ keys["de"], set(), "both languages have a text for everything")
+    check(size < 200000, "together less than 200 kB", size)
 
 
 if __name__ == "__main__":

@@ -44,8 +44,8 @@ lint() {
 annotated=$(added '*.py' | grep -v '^tests/' | while read -r file; do grep -lE '^ *def .*(->|: *[A-Za-z])' "$file"; done)
 flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd 2>/dev/null)
 
-# Two tests include the list of tables that make generates.
-make -s build/generated/tests/unit/schemas_found.h >/dev/null
+# Two tests include the list of tables that make generates, and the console that of its files.
+make -s build/generated/tests/unit/schemas_found.h build/generated/node/web/console/files.h >/dev/null
 
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
 # shellcheck disable=SC2016 # the inner shell expands them

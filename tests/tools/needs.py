@@ -43,6 +43,7 @@ INSTALLED = {
     "poppler-utils": r"pdftotext|\bdef pdf\b",
     "xlsx2csv": r"xlsx2csv",
     "docx2txt": r"docx2txt",
+    "node-typescript": r"\btsc -",
     "shellcheck pyflakes3 mypy": r"\bpyflakes3\b",
 }
 # The layout and the list of checks are those of LLVM 14. Later versions judge differently, so the rules skip them.

@@ -73,11 +73,25 @@ static const struct {
     console_answer *answer;
     bool stranger; /* this API route may be used without a login */
 } questions[] = {
-    {"login", console_login, true},      {"welcome", console_welcome, true}, {"passphrase", console_passphrase, true},
-    {"logout", console_logout, false},   {"self", console_self, true},       {"today", console_today, false},
-    {"matters", console_matters, false}, {"search", console_search, false},  {"newest", console_newest, false},
-    {"readers", console_readers, false}, {"why", console_why, false},        {"work", console_work, false},
-    {"mesh", console_mesh, false},       {"ledger", console_ledger, false},  {"pasted", console_pasted, false},
+    /* clang-format off */
+    {"login", console_login, true},
+    {"welcome", console_welcome, true},
+    {"passphrase", console_passphrase, true},
+    {"logout", console_logout, false},
+    {"self", console_self, true},
+    {"mesh", console_mesh, false},
+    {"ledger", console_ledger, false},
+
+    {"today", console_today, false},
+    {"matters", console_matters, false},
+    {"search", console_search, false},
+    {"newest", console_newest, false},
+    {"pasted", console_pasted, false},
+
+    {"readers", console_readers, false},
+    {"why", console_why, false},
+    {"work", console_work, false},
+    /* clang-format on */
 };
 
 static uint64_t key_of(const struct console_ask *ask) {
@@ -90,6 +104,27 @@ static void session_read(struct console_ask *ask) {
     if (!ask->logged_in) return;
     ask->proof.bytes[0] = TOKEN_PROOF_SESSION;
     user_session_hash(ask->proof.bytes + 1, session);
+}
+
+static bool from_user(struct web_request *request) {
+    struct console_ask ask = {.request = request, .web = request->web};
+    session_read(&ask);
+    return ask.logged_in && web_client_take(ask.web, web_address_key(request), ASK_A_SECOND) && session_lasts(&ask);
+}
+
+void console_body_take(struct web_request *request, struct bytes piece) {
+    const size_t before = request->body.size, after = before + piece.size;
+    if (request->refused != 0) return;
+    if (after > CONSOLE_BODY_BYTES_MAX) {
+        if (after > WEB_BODY_BYTES_MAX || (before <= CONSOLE_BODY_BYTES_MAX && !from_user(request)))
+            request->refused = MHD_HTTP_CONTENT_TOO_LARGE;
+        else if (atomic_load(&request->web->bodies_bytes) + piece.size > WEB_BODIES_BYTES_MAX)
+            request->refused = MHD_HTTP_TOO_MANY_REQUESTS;
+        if (request->refused != 0) return;
+        request->body_bytes += piece.size;
+        atomic_fetch_add(&request->web->bodies_bytes, piece.size);
+    }
+    buf_put(&request->body, piece);
 }
 
 static enum MHD_Result question(struct web_request *request, const char *name) {

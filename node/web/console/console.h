@@ -10,7 +10,7 @@
 #include "node/web/web_state.h"
 
 #define CONSOLE_FIELDS_MAX     16
-#define CONSOLE_BODY_BYTES_MAX (64 * 1024)
+#define CONSOLE_BODY_BYTES_MAX (64 * 1024) /* without a valid session; with one, WEB_BODY_BYTES_MAX */
 
 struct console_file {
     const char *name, *type;
@@ -45,6 +45,8 @@ uint64_t console_number(const struct console_ask *ask, const char *name, uint64_
 
 /* True if the URL belongs to the console. Such a request needs no API token. */
 bool console_takes(const char *url);
+/* Takes the next piece of a request's body, or sets `refused`. */
+void console_body_take(struct web_request *request, struct bytes piece);
 enum MHD_Result console_handle(struct web_request *request);
 
 /* Sends a request to the engine as the session's user; `done` (may be null) receives the final reply frame's body. If the engine
@@ -52,6 +54,9 @@ enum MHD_Result console_handle(struct web_request *request);
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
 /* Sends a request to the engine like console_engine, but on behalf of the web process itself, not of a logged-in user. */
 bool console_engine_alone(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out);
+/* Sends a request like console_engine, and responds with the one document that the engine returns, or with an array of all. */
+void console_document(struct console_ask *ask, const struct link_question *question, struct buf *out);
+void console_documents(struct console_ask *ask, const struct link_question *question, struct buf *out);
 void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, enum err err, const char *text);
 
 /* An API handler. It writes its response to `out`. */

@@ -8,8 +8,7 @@
 
 #define NOT_UNDERSTOOD "this page cannot read the node's answer"
 
-/* Sends the question to the engine, and responds to the browser with the one document that the engine returns, as JSON. */
-static void document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
+void console_document(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
     asked.part = link_document;
@@ -23,8 +22,7 @@ static void document(struct console_ask *ask, const struct link_question *questi
     buf_free(&told);
 }
 
-/* Sends the question to the engine, and responds to the browser with all documents that the engine returns, as a JSON array. */
-static void documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
+void console_documents(struct console_ask *ask, const struct link_question *question, struct buf *out) {
     struct buf told = {0};
     struct link_question asked = *question;
     asked.part = link_document;
@@ -43,7 +41,7 @@ static void documents(struct console_ask *ask, const struct link_question *quest
 
 /* Responds with the current user, or with an empty object if nobody is logged in, which is not an error. */
 void console_self(struct console_ask *ask, struct buf *out) {
-    if (ask->logged_in) document(ask, QUESTION(USER, ask_verb, asked_text("self")), out);
+    if (ask->logged_in) console_document(ask, QUESTION(USER, ask_verb, asked_text("self")), out);
     if (ask->logged_in && ask->status != MHD_HTTP_UNAUTHORIZED) return;
     ask->status = 0;
     buf_clear(out);
@@ -51,32 +49,34 @@ void console_self(struct console_ask *ask, struct buf *out) {
 }
 
 void console_today(struct console_ask *ask, struct buf *out) {
-    document(ask, QUESTION(TODAY, ask_number, console_number(ask, "hours", 24)), out);
+    console_document(ask, QUESTION(TODAY, ask_number, console_number(ask, "hours", 24)), out);
 }
 
 /* Responds with the open matters: their rows, followed by one row with their counts. */
 void console_matters(struct console_ask *ask, struct buf *out) {
-    documents(ask, QUESTION(MATTER, ask_matters, .kind = console_text(ask, "kind"), .limit = console_number(ask, "limit", 100)),
-              out);
+    console_documents(
+        ask, QUESTION(MATTER, ask_matters, .kind = console_text(ask, "kind"), .limit = console_number(ask, "limit", 100)), out);
 }
 
 /* Responds with the policy's decision on this object for every pinned agency. */
 void console_readers(struct console_ask *ask, struct buf *out) {
-    document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);
+    console_document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);
 }
 
 /* Responds with the policy's decision on whether one agency may have an object, and with all facts that went into the decision. */
 void console_why(struct console_ask *ask, struct buf *out) {
-    document(ask, QUESTION(WHY, ask_why, console_text(ask, "id"), console_text(ask, "to")), out);
+    console_document(ask, QUESTION(WHY, ask_why, console_text(ask, "id"), console_text(ask, "to")), out);
 }
 
-void console_work(struct console_ask *ask, struct buf *out) { document(ask, QUESTION(OFFICE, ask_verb, asked_text("work")), out); }
+void console_work(struct console_ask *ask, struct buf *out) {
+    console_document(ask, QUESTION(OFFICE, ask_verb, asked_text("work")), out);
+}
 
 /* Responds with {"peers": the nodes and links of the mesh, "links": why some links are missing}. */
 void console_mesh(struct console_ask *ask, struct buf *out) {
     struct buf peers = {0}, links = {0};
-    document(ask, QUESTION(PEERS, ask_nothing), &peers);
-    if (ask->status == 0) document(ask, QUESTION(LINKS, ask_flag, true), &links);
+    console_document(ask, QUESTION(PEERS, ask_nothing), &peers);
+    if (ask->status == 0) console_document(ask, QUESTION(LINKS, ask_flag, true), &links);
     if (ask->status != 0) {
         /* one of the two requests to the engine failed: respond with the error that the engine returned for it */
         buf_put(out, links.size > 0 ? bytes_of_buf(&links) : bytes_of_buf(&peers));
@@ -92,6 +92,6 @@ void console_mesh(struct console_ask *ask, struct buf *out) {
 }
 
 void console_ledger(struct console_ask *ask, struct buf *out) {
-    document(ask, QUESTION(OFFICE, ask_rows, console_number(ask, "before", 0), console_text(ask, "kind"), console_text(ask, "by")),
-             out);
+    console_document(
+        ask, QUESTION(OFFICE, ask_rows, console_number(ask, "before", 0), console_text(ask, "kind"), console_text(ask, "by")), out);
 }

@@ -170,14 +170,6 @@ static enum MHD_Result body_refused(struct web_request *request) {
     }
 }
 
-/* A question of the console is short; nobody asked yet who sends it. */
-static enum MHD_Result console_take(struct web_request *request, const char *data, size_t *size) {
-    if (request->body.size + *size > CONSOLE_BODY_BYTES_MAX) request->refused = MHD_HTTP_CONTENT_TOO_LARGE;
-    if (request->refused == 0) buf_put_raw(&request->body, data, *size);
-    *size = 0;
-    return MHD_YES;
-}
-
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection, const char *url, const char *method,
                                   const char *version, const char *data, size_t *data_size, void **per_request) {
     struct web_request *request = *per_request;
@@ -202,9 +194,9 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         return MHD_YES;
     }
     if (*data_size > 0) {
-        if (request->console) return console_take(request, data, data_size);
+        if (request->console) console_body_take(request, bytes_of(data, *data_size));
         if (request->bodied) return body_take(request, data, data_size);
-        *data_size = 0; /* nobody asked who sends it yet, and no resource reads it */
+        *data_size = 0; /* no other resource reads a body */
         return MHD_YES;
     }
     if (request->console) return console_handle(request);

@@ -1,34 +1,36 @@
 // app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page
 // to whoever opens it.
 import { ask, asker, events, self } from "./ask.js";
-import { command, copier, el, foreign, problem, tlp, when } from "./show.js";
-import { choose, language, languages, t } from "./words.js";
+import { home, moved, pages } from "./pages.js";
+import { address, command, copier, el, empty, foreign, head, problem, put, tlp, when } from "./show.js";
+import { choose, language, languages, t, words } from "./words.js";
 
-// Pages, and who may open them. Each is a module of its name, which is loaded when it is wanted or nothing else is to do.
-const readers = ["reader", "analyst", "officer", "operator"];
-const pages = {
-  today: readers,
-  search: readers,
-  work: readers.slice(1),
-  feed: readers,
-  mesh: readers.slice(1),
-  ledger: readers.slice(2),
-};
+/**
+ * What a page's function `show` gets.
+ * @typedef {object} Page
+ * @property {HTMLElement} main to be filled
+ * @property {Record<string, string>} fields of the address
+ * @property {AbortSignal} signal aborts when the user leaves the page
+ * @property {any} user
+ * @property {(...words: any[]) => void} tell names the command that does the same
+ * @property {(text: string, take: () => void) => void} pill offers news above the page
+ * @property {(load: () => Promise<any>, draw: (answer: any) => any[]) => void} fresh keeps the page up to date
+ * @property {() => Promise<void>} reload shows the page anew, in its place
+ */
+
+for (const [name, { title }] of Object.entries(pages)) words({ ["page." + name]: title });
 const load = (name) => import("./" + name + ".js");
+const offered = (name) => Object.keys(pages).includes(name) && (pages[name].may?.(user) ?? true);
+/** @returns {HTMLInputElement} */
+const finder = () => document.querySelector(".find input");
 
 let user = null;
-let shown = null; // {name, stop}
-
-const address = (name, fields = {}) => {
-  const query = new URLSearchParams(
-    Object.entries(fields).filter(([, value]) => value !== "" && value !== null && value !== undefined),
-  ).toString();
-  return "#" + name + (query ? "?" + query : "");
-};
+let shown = null; // the AbortController of the page in sight
 
 function where() {
   const [name, query] = location.hash.slice(1).split(/\?(.*)/s);
-  return { name: name || "today", fields: Object.fromEntries(new URLSearchParams(query || "")) };
+  const fields = Object.fromEntries(new URLSearchParams(query || ""));
+  return { name: Object.keys(moved).includes(name) ? moved[name] : name || home, fields };
 }
 
 // --- the frame ---
@@ -88,6 +90,17 @@ async function leave(number) {
   start();
 }
 
+function links(section) {
+  const names = Object.keys(pages).filter((name) => pages[name].section === section && offered(name));
+  if (names.length === 0) return null;
+  return el(
+    "div",
+    {},
+    section === "read" ? null : el("p", {}, t("section." + section)),
+    names.map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name))),
+  );
+}
+
 function frame() {
   const find = el("input", {
     type: "search",
@@ -110,9 +123,8 @@ function frame() {
     event.preventDefault();
     location.hash = address("search", { value });
   });
-  const links = Object.keys(pages)
-    .filter((name) => pages[name].includes(user.role))
-    .map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name)));
+  const menu = el("button", { type: "button", class: "menu", "aria-expanded": "false", "aria-controls": "pages" }, t("menu"));
+  menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));
   document.body.replaceChildren(
     el(
       "a",
@@ -127,21 +139,23 @@ function frame() {
       t("skip"),
     ),
     el(
-      "header",
-      { class: "top" },
-      el("div", { class: "brand" }, el("img", { src: "icon.svg", alt: "Comity" }), foreign(user.agency, 60)),
-      el("nav", { class: "pages", "aria-label": t("pages") }, links),
-      form,
-      account(),
+      "div",
+      { class: "side" },
+      el("a", { class: "brand", href: "#" + home }, el("img", { src: "icon.svg", alt: "Comity" }), foreign(user.agency, 60)),
+      menu,
+      el("nav", { class: "pages", id: "pages", "aria-label": t("pages") }, ["read", "share", "agency"].map(links)),
     ),
+    el("header", { class: "top" }, form, account()),
     el("main", { tabindex: "-1" }),
     el("footer", { class: "command" }, el("span", {}, t("command")), el("code", {}), el("i", {})),
+    el("div", { class: "toasts", role: "status" }),
   );
 }
 
 function tell(...words) {
   const text = command(...words),
     footer = document.querySelector("footer.command");
+  footer.classList.toggle("silent", words.length === 0);
   footer.querySelector("code").textContent = text;
   footer.lastChild.replaceWith(copier(text));
 }
@@ -195,48 +209,57 @@ const keeper = (main, signal) => (load, draw) => {
 
 // --- pages ---
 
-async function show() {
+const unknown = () => [
+  head(t("page.unknown")),
+  empty(t("page.unknown.next"), el("a", { href: "#" + home }, t("page." + home))),
+];
+
+async function show(in_place = false) {
   const { name, fields } = where();
   if (name.startsWith("welcome/")) return start();
   if (!user) return;
-  const find = document.querySelector(".find input"),
-    main = document.querySelector("main");
-  if (find && name !== "search") find.value = "";
+  const main = document.querySelector("main");
+  if (name !== "search") finder().value = "";
   if (shown) shown.abort();
   shown = new AbortController();
   const signal = shown.signal;
   for (const link of document.querySelectorAll("nav.pages a"))
-    if (link.dataset.page === name) link.setAttribute("aria-current", "page");
+    if (link.getAttribute("data-page") === name) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
+  document.querySelector("button.menu").setAttribute("aria-expanded", "false");
   document.querySelector(".news")?.remove();
+  main.setAttribute("aria-busy", "true");
+  tell();
   try {
-    const page = await load(pages[name] ? name : "today");
+    const page = offered(name) ? await load(name) : { show: () => put(main, unknown()) };
     if (signal.aborted) return;
-    await page.show({ main, fields, signal, user, tell, pill, fresh: keeper(main, signal) });
+    await page.show({ main, fields, signal, user, tell, pill, fresh: keeper(main, signal), reload: () => show(true) });
   } catch (error) {
     if (error.name === "AbortError" || signal.aborted || error.status === 401) return;
-    main.replaceChildren(el("h1", { tabindex: "-1" }, t("page." + name)), problem(error));
+    const again = el("button", { type: "button", onclick: () => show() }, t("again"));
+    put(main, head(t("page." + name)), problem(error), el("div", { class: "buttons" }, again));
   }
   if (signal.aborted) return;
-  const head = main.querySelector("h1");
-  document.title = (head ? head.textContent.slice(0, 80) + " – " : "") + "Comity";
-  if (!main.contains(document.activeElement) && document.activeElement?.name !== "value") head?.focus({ preventScroll: true });
-  scrollTo(0, 0);
+  main.removeAttribute("aria-busy");
+  const title = main.querySelector("h1");
+  document.title = (title ? title.textContent.slice(0, 80) + " – " : "") + "Comity";
+  if (!main.contains(document.activeElement) && document.activeElement !== finder()) title?.focus({ preventScroll: true });
+  if (!in_place) scrollTo(0, 0);
 }
 
 function alone(...children) {
-  document.body.replaceChildren(el("main", { tabindex: "-1" }, ...children));
+  document.body.replaceChildren(el("main", { tabindex: "-1", class: "alone" }, ...children));
   document.title = "Comity";
-  document.querySelector("[autofocus]")?.focus();
+  /** @type {HTMLElement} */ (document.querySelector("[autofocus]"))?.focus();
 }
 
 async function start() {
   const { name } = where();
   user = null;
-  if (pages[name]) load(name).catch(() => {}); // while the node says whose session it is
+  if (Object.keys(pages).includes(name)) load(name).catch(() => {}); // while the node says whose session it is
   if (name.startsWith("welcome/")) {
     const entered = () => {
-      history.replaceState(null, "", "#today");
+      history.replaceState(null, "", "#" + home);
       start();
     };
     const { welcome } = await load("login");
@@ -248,10 +271,10 @@ async function start() {
     return alone(problem(error), el("button", { type: "button", onclick: start }, t("again")));
   }
   if (!user.name) return enter();
-  asker.role = user.role;
+  Object.assign(asker, { role: user.role, user });
   frame();
   await show();
-  for (const each of Object.keys(pages)) await load(each).catch(() => {}); // so that the next one is there at once
+  for (const each of Object.keys(pages).filter(offered)) await load(each).catch(() => {}); // so that the next one is there at once
 }
 
 // "/" leads to the search field, unless somebody is typing or has switched it off.
@@ -262,11 +285,11 @@ addEventListener("keydown", (event) => {
     event.metaKey ||
     event.altKey ||
     localStorage.getItem("keys") === "no" ||
-    /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)
+    document.activeElement?.matches("input, select, textarea")
   )
     return;
   event.preventDefault();
-  document.querySelector(".find input")?.select();
+  finder()?.select();
 });
 
 async function enter() {
@@ -279,6 +302,7 @@ events.addEventListener("ended", enter);
 
 // The menu of the account closes by itself.
 function menu_close(event) {
+  /** @type {HTMLDetailsElement} */
   const menu = document.querySelector("details.who[open]");
   if (!menu || (event.type === "click" && menu.contains(event.target)) || (event.type === "keydown" && event.key !== "Escape"))
     return;
@@ -286,6 +310,6 @@ function menu_close(event) {
   if (event.type === "keydown") menu.querySelector("summary").focus();
 }
 for (const type of ["click", "keydown", "hashchange"]) addEventListener(type, menu_close);
-addEventListener("hashchange", show);
+addEventListener("hashchange", () => show());
 document.documentElement.lang = language;
 start();

@@ -4,12 +4,14 @@ export class Refused extends Error {
     super(answer.text || "HTTP " + status);
     this.status = status;
     this.code = answer.error || "";
+    this.answer = answer;
   }
 }
 
-export const asker = { role: "reader" }; // who asks
+export const asker = { role: "reader", user: null }; // who asks
 export const events = new EventTarget(); // "ended": nobody is logged in any more
 
+/** @param {string} name @param {Record<string, any>} fields @param {AbortSignal} [signal] @returns {Promise<any>} */
 export async function ask(name, fields = {}, signal = undefined) {
   let response;
   if (name !== "self") early = null; // it may have been a login

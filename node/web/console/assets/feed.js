@@ -1,7 +1,8 @@
 // Feed: what comes, the newest first, with the filter language of `comity feed`. Only the rows in sight are in the page.
+import "./feed.words.js";
 import { ask } from "./ask.js";
 import { object, title } from "./object.js";
-import { el, empty, foreign, line, problem, tlp, when } from "./show.js";
+import { el, empty, line, problem, tlp, when } from "./show.js";
 import { t } from "./words.js";
 
 const HIGH = 36; // of a row, as console.css has it
@@ -87,7 +88,7 @@ export async function show({ main, fields, signal, tell, pill }) {
   tell("feed", filter ? "--filter" : null, filter || null);
 
   const open = async (row) => {
-    for (const each of space.children) each.classList.toggle("chosen", each.dataset.key === String(row.cursor));
+    for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
     const answer = await ask("search", { value: row.id }, signal);
     detail.replaceChildren(...answer.objects.map((each) => object(each)));
     if (matchMedia("(max-width: 900px)").matches) detail.scrollIntoView({ behavior: "smooth" });
@@ -95,7 +96,8 @@ export async function show({ main, fields, signal, tell, pill }) {
   const draw = () => {
     const first = Math.max(0, Math.floor(way.top() / HIGH) - 10 - base),
       last = Math.max(0, Math.floor(way.top() / HIGH) + seen() + 10 - base);
-    const kept = new Map([...space.children].map((each) => [each.dataset.key, each]));
+    const drawn = /** @type {HTMLElement[]} */ ([...space.children]),
+      kept = new Map(drawn.map((each) => [each.dataset.key, each]));
     const wanted = rows.slice(first, last).map((row, at) => {
       const node =
         kept.get(String(row.cursor)) ||

@@ -1,4 +1,5 @@
 // Ledger: who saw, sent and requested what, the newest first.
+import "./ledger.words.js";
 import { ask } from "./ask.js";
 import { el, empty, foreign, table, when } from "./show.js";
 import { number, t } from "./words.js";

@@ -1,4 +1,5 @@
 // login: a name and a passphrase; and, with a link that works once, the choice of a passphrase.
+import "./login.words.js";
 import { ask } from "./ask.js";
 import { el, problem } from "./show.js";
 import { t } from "./words.js";

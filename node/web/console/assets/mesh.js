@@ -1,7 +1,10 @@
 // Mesh: nodes and links as a map and a table, with the reason where something is behind.
+import "./mesh.words.js";
 import { ask } from "./ask.js";
-import { el, empty, foreign, line, section, svg, table, when } from "./show.js";
+import { el, empty, foreign, section, style, svg, table, when } from "./show.js";
 import { number, t } from "./words.js";
+
+await style("mesh.css");
 
 const SIZE = 420;
 
@@ -55,7 +58,7 @@ function draw({ peers, links }) {
   const rows = peers.nodes
     .filter((each) => each.state !== "this node")
     .map((each) => ({ ...each, key: each.node, link: link.get(each.node), missing: reasons.get(each.node) }))
-    .sort((a, b) => (a.state === "linked") - (b.state === "linked") || a.agency.localeCompare(b.agency));
+    .sort((a, b) => +(a.state === "linked") - +(b.state === "linked") || a.agency.localeCompare(b.agency));
   const reason = (row) => row.missing?.why || row.misdeed || "";
   return [
     el(

@@ -1,6 +1,6 @@
 // object: one object as it stands in a list of results, with the way to "why may X read this".
 import { ask, asker } from "./ask.js";
-import { command, el, foreign, problem, table, tlp, when } from "./show.js";
+import { command, el, foreign, problem, tlp, when } from "./show.js";
 import { t } from "./words.js";
 
 // What a pattern is about, where it has no name: the values in it.

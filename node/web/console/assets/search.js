@@ -2,7 +2,7 @@
 import { ask } from "./ask.js";
 import { object, quoted } from "./object.js";
 import { pasted } from "./pasted.js";
-import { el, empty, foreign, line, problem, section, tlp, when } from "./show.js";
+import { el, empty, foreign, line, problem, section, when } from "./show.js";
 import { number, t } from "./words.js";
 
 const MOST = 1024; // objects that the node looks at for one value
@@ -147,7 +147,7 @@ function offer(now, label, title, fields, signal) {
 
 export async function show({ main, fields, signal, tell }) {
   const value = (fields.value || "").trim(),
-    field = document.querySelector(".find input");
+    field = /** @type {HTMLInputElement} */ (document.querySelector(".find input"));
   if (field) field.value = value.replace(/\s*\n\s*/g, " ");
   if (!value) {
     main.replaceChildren(el("h1", { tabindex: "-1" }, t("page.search")), empty(t("search.help")));

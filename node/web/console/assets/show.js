@@ -1,17 +1,40 @@
 // show: pieces of a page. Everything becomes text nodes: nothing that another agency wrote is ever read as markup.
-import { locale, t } from "./words.js";
+import "./common.words.js";
+import { locale, t, t_or } from "./words.js";
 
-// el("a", {href: "#today", class: "x", onclick: f}, "text", [more])
+/** @typedef {Node | string | number | boolean | null | undefined | any[]} Content lists nest; null and false are left out */
+
+const nodes = (children) =>
+  children
+    .flat(9)
+    .filter((each) => each !== null && each !== undefined && each !== false)
+    .map((each) => (each instanceof Node ? each : String(each)));
+
+/**
+ * el("a", {href: "#inbox", class: "x", onclick: f}, "text", [more])
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Record<string, any>} props
+ * @param {...Content} children
+ */
 export function el(tag, props, ...children) {
   const node = document.createElement(tag);
   fill(node, props);
-  node.append(
-    ...children
-      .flat(9)
-      .filter((each) => each !== null && each !== undefined && each !== false)
-      .map((each) => (each instanceof Node ? each : String(each))),
-  );
+  for (const each of nodes(children)) node.append(each);
   return node;
+}
+
+/** Replaces what is in `parent`. @param {Element} parent @param {...Content} children */
+export const put = (parent, ...children) => parent.replaceChildren(...nodes(children));
+
+/** Loads a page's style sheet. @param {string} href */
+export const style = (href) =>
+  new Promise((onload) => document.head.append(el("link", { rel: "stylesheet", href, onload, onerror: onload })));
+
+/** The address of a page; empty fields are left out. @param {string} name @param {Record<string, any>} fields */
+export function address(name, fields = {}) {
+  const given = Object.entries(fields).filter(([, value]) => value !== "" && value !== null && value !== undefined);
+  return "#" + name + (given.length > 0 ? "?" + new URLSearchParams(given) : "");
 }
 
 function fill(node, props) {
@@ -23,10 +46,11 @@ function fill(node, props) {
   }
 }
 
+/** @param {string} tag @param {Record<string, any>} props @param {...Content} children */
 export function svg(tag, props, ...children) {
   const node = document.createElementNS("http://www.w3.org/2000/svg", tag);
   fill(node, props);
-  node.append(...children.flat(9).filter(Boolean));
+  node.append(...nodes(children));
   return node;
 }
 
@@ -51,7 +75,17 @@ function pieces(text) {
   return parts;
 }
 
-// A stranger's text, cut where it is long; a button shows the rest.
+/** A stranger's text where only a string fits: in a picture, a title, an option. @param {any} text @param {number} most */
+export function plain(text, most = 400) {
+  const letters = Array.from(String(text ?? "").slice(0, 2 * most + 2).replace(hidden, "\ufffd"));
+  return letters.length > most ? letters.slice(0, most - 1).join("") + "…" : letters.join("");
+}
+
+/** A stranger's text in a picture. @param {Record<string, any>} props @param {any} text @param {number} most */
+export const svg_text = (props, text, most = 24) =>
+  svg("text", props, plain(text, most), String(text).length > most ? svg("title", {}, plain(text)) : null);
+
+/** A stranger's text, cut where it is long; a button shows the rest. @param {any} text @param {number} most */
 export function foreign(text, most = 300) {
   text = String(text ?? "");
   const letters = text.length > most ? Array.from(text) : null;
@@ -71,7 +105,7 @@ export function foreign(text, most = 300) {
 
 // One line of it, for tables: the end is cut by the page's width.
 export const line = (text) =>
-  el("bdi", { class: "foreign line", title: String(text ?? "").slice(0, 400) }, pieces(String(text ?? "").slice(0, 400)));
+  el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
 
 // --- labels and times ---
 
@@ -99,7 +133,7 @@ export function when(moment) {
   if (!moment || Number.isNaN(date.getTime())) return el("span", { class: "quiet" }, "–");
   const now = new Date();
   const same = date.toDateString() === now.toDateString();
-  const text = same ? clock.format(date) : Math.abs(now - date) < 300 * 86400e3 ? day.format(date) : year.format(date);
+  const text = same ? clock.format(date) : Math.abs(+now - +date) < 300 * 86400e3 ? day.format(date) : year.format(date);
   return el("time", { datetime: date.toISOString(), title: full.format(date) }, text);
 }
 
@@ -108,12 +142,14 @@ export const date = (moment) =>
 
 // "in 3 hours", "2 days ago"
 export function distance(moment) {
-  const seconds = (new Date(moment) - Date.now()) / 1000;
-  for (const [unit, size] of [
+  const seconds = (+new Date(moment) - Date.now()) / 1000;
+  /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
+  const units = [
     ["day", 86400],
     ["hour", 3600],
     ["minute", 60],
-  ])
+  ];
+  for (const [unit, size] of units)
     if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
   return relative.format(Math.round(seconds), "second");
 }
@@ -140,35 +176,64 @@ export function copier(text) {
 
 // --- states ---
 
-export const empty = (text) => el("p", { class: "empty" }, text);
+/** @param {Content} text @param {...Content} next what to do next */
+export const empty = (text, ...next) =>
+  next.length === 0 ? el("p", { class: "empty" }, text) : el("div", { class: "empty next" }, el("p", {}, text), el("p", {}, next));
 
-export function problem(error) {
-  const known = t("error." + error.code);
-  return el("p", { class: "problem", role: "alert" }, known.startsWith("error.") ? error.message || t("error.other") : known);
+/** @param {{code?: string, message: string}} error */
+export const problem = (error) =>
+  el("p", { class: "problem", role: "alert" }, foreign(t_or("error." + error.code, error.message || t("error.other")), 600));
+
+// --- the parts of a page ---
+
+/** @param {Content} title @param {...Content} beside */
+export const head = (title, ...beside) => el("div", { class: "head" }, el("h1", { tabindex: "-1" }, title), beside);
+
+/** @param {Content} title @param {...Content} children */
+export const section = (title, ...children) => el("section", {}, el("h2", {}, title), children);
+
+/** @param {...Content} children */
+export const card = (...children) => el("div", { class: "card" }, children);
+
+/** @param {Content} text @param {string} tone "good", "bad", "warn", "info" or "" */
+export const badge = (text, tone = "") => el("span", { class: "badge " + tone }, text);
+
+/** Names with their contents; empty ones are left out. @param {Content[][]} rows */
+export const facts = (rows) =>
+  el(
+    "dl",
+    { class: "facts" },
+    rows.filter((row) => row?.[1] || row?.[1] === 0).map(([name, text]) => el("div", {}, el("dt", {}, name), el("dd", {}, text))),
+  );
+
+/**
+ * On a narrow screen, each row becomes a block whose cells carry their column's name. A row's `key` tells it from the others.
+ * @template Row
+ * @param {string} caption
+ * @param {{head: Content, cell: (row: Row) => Content, class?: string}[]} columns
+ * @param {Row[]} rows
+ * @param {Record<string, any>} props
+ */
+export function table(caption, columns, rows, props = {}) {
+  const name = (column) => (typeof column.head === "string" ? column.head : null);
+  const cells = (row) => columns.map((column) => el("td", { class: column.class, "data-head": name(column) }, column.cell(row)));
+  const heads = columns.map((column) => el("th", { scope: "col", class: column.class }, column.head));
+  const body = rows.map((/** @type {any} */ row) => el("tr", { "data-key": row.key }, cells(row)));
+  const top = [el("caption", { class: "unseen" }, caption), el("thead", {}, el("tr", {}, heads))];
+  return el("table", props, top, el("tbody", {}, body));
 }
 
-export const section = (title, ...children) => el("section", {}, el("h2", {}, title), ...children);
-
-// Rows of cells. A column is {head, cell: row => node, class}.
-export function table(caption, columns, rows, props = {}) {
-  const cells = (row) => columns.map((column) => el("td", { class: column.class }, column.cell(row)));
-  return el(
-    "table",
-    props,
-    el("caption", { class: "unseen" }, caption),
-    el(
-      "thead",
-      {},
-      el(
-        "tr",
-        {},
-        columns.map((column) => el("th", { scope: "col", class: column.class }, column.head)),
-      ),
-    ),
-    el(
-      "tbody",
-      {},
-      rows.map((row) => el("tr", { "data-key": row.key }, cells(row))),
-    ),
-  );
+/** A section with a picture, and a switch to the table that says the same. @param {string} title @param {...Element} views */
+export function picture(title, ...views) {
+  const drawing = el("div", { class: "drawing", tabindex: "0", role: "region", "aria-label": title }, views[0]),
+    panes = [drawing, el("div", {}, views[1])];
+  const buttons = ["as.picture", "as.table"].map((key, at) => el("button", { type: "button", onclick: () => choose(at) }, t(key)));
+  const choose = (chosen) =>
+    panes.forEach((pane, at) => {
+      pane.hidden = at !== chosen;
+      buttons[at].setAttribute("aria-pressed", String(at === chosen));
+    });
+  choose(0);
+  const both = el("div", { class: "switch", role: "group", "aria-label": title }, buttons);
+  return el("section", { class: "picture" }, el("div", { class: "bar" }, el("h2", {}, title), both), panes);
 }

@@ -1,4 +1,5 @@
 // Today: what waits for somebody, what concerns this agency, what is new and what rises.
+import "./today.words.js";
 import { ask, asker, matters as waiting } from "./ask.js";
 import { date, distance, el, empty, foreign, line, section, svg, table, tlp, when } from "./show.js";
 import { locale, number, t } from "./words.js";
@@ -20,7 +21,7 @@ function chart(today) {
     most = Math.max(1, ...sums),
     half = sums.length / 2;
   const step = (2 * today.hours * 3600e3) / sums.length,
-    first = new Date(today.until) - sums.length * step;
+    first = Date.parse(today.until) - sums.length * step;
   const bars = sums.map((sum, at) => {
     const high = sum === 0 ? 0 : Math.max(1.5, (88 * sum) / most),
       own = sum === 0 ? 0 : (high * today.own[at]) / sum,

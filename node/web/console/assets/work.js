@@ -1,4 +1,5 @@
 // Work: what waits for somebody, groups, and recalls with whoever was not reached.
+import "./work.words.js";
 import { ask, matters } from "./ask.js";
 import { distance, el, empty, foreign, section, table, tlp, when } from "./show.js";
 import { matter } from "./today.js";

@@ -1,0 +1,135 @@
+// forms: fields, buttons, dialogs and progress, with the behaviour that every page needs: labels, focus, errors, cancelling.
+import { el, problem } from "./show.js";
+import { t } from "./words.js";
+
+/** @typedef {import("./show.js").Content} Content */
+/** @typedef {Record<string, any>} Props */
+
+const labelled = (label, control, note) =>
+  el("label", { class: "field" }, el("span", {}, label), control, note ? el("small", {}, note) : null);
+
+/** @param {Content} label @param {Props} props of the input @param {Content} [note] */
+export const field = (label, props, note) => labelled(label, el("input", props), note);
+
+/** @param {Content} label @param {Props} props of the text area @param {Content} [note] */
+export const area = (label, props, note) => labelled(label, el("textarea", { rows: 4, ...props }), note);
+
+/** @param {Content} label @param {string} name @param {string[][]} options [value, text] @param {string} [chosen] */
+export const choice = (label, name, options, chosen, /** @type {Content} */ note = null) =>
+  labelled(
+    label,
+    el(
+      "select",
+      { name },
+      options.map(([value, text]) => el("option", { value, selected: value === chosen }, text)),
+    ),
+    note,
+  );
+
+/** @param {Content} label @param {Props} props of the checkbox */
+export const check = (label, props) =>
+  el("label", { class: "check" }, el("input", { type: "checkbox", ...props }), el("span", {}, label));
+
+/** A short message that stays when the page changes. An error stays until it is closed. @param {Content | Error} what */
+export function toast(what) {
+  const note = el("div", { class: "toast" }, what instanceof Error ? problem(what) : el("p", {}, what));
+  note.append(el("button", { type: "button", class: "link", onclick: () => note.remove() }, t("close")));
+  document.querySelector(".toasts")?.replaceChildren(note);
+  if (!(what instanceof Error)) setTimeout(() => note.remove(), 12000);
+}
+
+// A disabled button would lose the focus, so a busy one only says so.
+async function busy(node, work, failed) {
+  if (node.hasAttribute("aria-busy")) return;
+  node.setAttribute("aria-busy", "true");
+  try {
+    await work();
+  } catch (error) {
+    if (error.name !== "AbortError") failed(error);
+  }
+  node.removeAttribute("aria-busy");
+}
+
+/** @param {Content} text @param {() => any} press may be async @param {"main" | "danger" | "link" | ""} kind */
+export function button(text, press, kind = "") {
+  const node = el("button", { type: "button", class: kind || null }, text);
+  node.addEventListener("click", () => busy(node, press, toast));
+  return node;
+}
+
+/**
+ * A form that shows the errors of `submit` above its button.
+ * @param {Content} fields
+ * @param {Content} text of the button
+ * @param {(values: Record<string, any>, form: HTMLFormElement) => any} submit
+ * @param {{kind?: string, beside?: Content}} options
+ */
+export function form(fields, text, submit, { kind = "main", beside = null } = {}) {
+  const errors = el("div", { class: "errors" }),
+    send = el("button", { class: kind }, text);
+  const node = el("form", { class: "fields", method: "post" }, fields, errors, el("div", { class: "buttons" }, send, beside));
+  node.addEventListener("submit", (event) => {
+    event.preventDefault();
+    errors.replaceChildren();
+    const work = () => submit(Object.fromEntries(new FormData(node)), node);
+    busy(send, work, (error) => errors.replaceChildren(problem(error)));
+  });
+  return node;
+}
+
+let dialogs = 0;
+
+/**
+ * A form above the page. It closes when `submit` succeeds, and resolves to its result; to undefined if the user cancels.
+ * @param {Content} title
+ * @param {Content} fields
+ * @param {Content} text of the button
+ * @param {(values: Record<string, any>, form: HTMLFormElement) => any} submit
+ * @param {{kind?: string}} options
+ */
+export function dialog(title, fields, text, submit, { kind = "main" } = {}) {
+  const id = "dialog-" + ++dialogs,
+    node = el("dialog", { "aria-labelledby": id }, el("h2", { id }, title)),
+    close = () => node.close();
+  let result;
+  const finish = async (values, sent) => {
+    result = (await submit(values, sent)) ?? true;
+    close();
+  };
+  node.append(form(fields, text, finish, { kind, beside: el("button", { type: "button", onclick: close }, t("cancel")) }));
+  document.body.append(node);
+  node.showModal();
+  addEventListener("hashchange", close);
+  return new Promise((resolve) =>
+    node.addEventListener("close", () => {
+      removeEventListener("hashchange", close);
+      node.remove();
+      resolve(result);
+    }),
+  );
+}
+
+/**
+ * A bar with a button that cancels. Pass its `signal` to the work, which then also ends when the user leaves the page.
+ * @param {string} text
+ * @param {AbortSignal} outer the page's signal
+ */
+export function progress(text, outer) {
+  const own = new AbortController(),
+    bar = el("progress", { "aria-label": text }),
+    status = el("span", { role: "status" }, text);
+  const cancel = el("button", { type: "button", onclick: () => own.abort() }, t("cancel"));
+  const node = el("div", { class: "progress" }, bar, status, cancel);
+  if (outer.aborted) own.abort();
+  outer.addEventListener("abort", () => own.abort());
+  return {
+    node,
+    signal: own.signal,
+    /** @param {number} done @param {number} all 0: not known @param {string} now */
+    step(done, all, now = text) {
+      if (all > 0) Object.assign(bar, { max: all, value: done });
+      status.textContent = now;
+    },
+    end: () => node.remove(),
+  };
+}

@@ -1,0 +1,17 @@
+// slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
+
+/** @typedef {import("./app.js").Page} Page */
+/** @typedef {import("./show.js").Content} Content */
+/** @typedef {{id: string, type: string, title: string, author: string, own: boolean, tlp: string}} Shown an object */
+
+/**
+ * @typedef {object} Slots
+ * @property {(matter: any, page: Page) => Content} [matter] the buttons of a matter in the inbox
+ * @property {(object: Shown, page: Page) => Content} [object] the buttons of one object
+ * @property {(object: Shown, page: Page) => Content} [reach] who has an object
+ * @property {(found: {value: string, verdict: string, objects: Shown[]}, page: Page) => Content} [value] the buttons of a value
+ * @property {(found: {known: string[], unknown: string[]}, page: Page) => Content} [values] the buttons of a bulk look-up
+ */
+
+/** @type {Slots} */
+export const slots = {};

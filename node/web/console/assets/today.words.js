@@ -1,0 +1,47 @@
+// The words of today.js, in English and German.
+import { words } from "./words.js";
+
+words({
+  "period": ["Period", "Zeitraum"],
+  "hours.24": ["24 hours", "24 Stunden"],
+  "hours.168": ["7 days", "7 Tage"],
+  "period.now": ["this period", "dieser Zeitraum"],
+  "period.before": ["previous period", "der davor"],
+  "as.before": ["unchanged", "wie zuvor"],
+  "counting": [
+    "Still counting objects that arrived before the node started …",
+    "Was vor dem Start des Knotens kam, wird noch gezählt …",
+  ],
+  "nothing.new": ["Nothing arrived in this period.", "In dieser Zeit kam nichts."],
+  "received": ["received", "empfangen"],
+  "published": [["one published", "{count} published"], ["eines veröffentlicht", "{count} veröffentlicht"]],
+  "waiting": ["Needs attention", "Wartet auf jemanden"],
+  "urgent.count": [["one is urgent", "{count} are urgent"], ["eines drängt", "{count} drängen"]],
+  "concerns": ["What concerns us", "Was uns betrifft"],
+  "concerns.none": ["Nothing names us or was seen here.", "Nichts nennt uns oder wurde hier gesehen."],
+  "concerns.more": ["and {count} more", "und {count} weitere"],
+  "concerns.some": ["named or seen here", "genannt oder hier gesehen"],
+  "figure.concerns": ["concern us", "betreffen uns"],
+  "this.node": ["our name", "unser Name"],
+  "seen.here": ["seen here on {when}", "hier gesehen am {when}"],
+  "problems": ["Problems", "Probleme"],
+  "problems.none": ["None known.", "Keine bekannt."],
+  "problems.some": ["see below", "siehe unten"],
+  "new.when": ["Arrivals over time", "Wann es kam"],
+  "new.by": ["New, by source", "Neu, nach Quelle"],
+  "rising": ["Rising", "Nimmt zu"],
+  "rising.none": [
+    "Nothing has doubled since the previous period (minimum: {count} objects).",
+    "Nichts hat sich seit dem Zeitraum davor verdoppelt (ab {count} Objekten).",
+  ],
+  "change": ["Change", "Änderung"],
+  "others": ["others", "andere"],
+  "chart": [
+    ["One object in this period, {before} in the previous one", "{count} objects in this period, {before} in the previous one"],
+    ["Ein Objekt in diesem Zeitraum, {before} in dem davor", "{count} Objekte in diesem Zeitraum, {before} in dem davor"],
+  ],
+  "node.not linked": ["not linked", "nicht verbunden"],
+  "figure.waiting": ["waiting", "wartend"],
+  "figure.problems": ["problems", "Probleme"],
+  "urgent.none": ["nothing is urgent", "nichts drängt"],
+});
