@@ -32,7 +32,7 @@ bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size
 }
 
 /* True if the search text has several words that may be a first and a last name. A single word is not taken for a person. */
-static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->person.count > 1; }
+static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->name_words > 1; }
 
 /* True if the object describes a person or an account, and has the name that is searched for. */
 static bool called_so(const struct person_wanted *wanted, const struct item *item) {

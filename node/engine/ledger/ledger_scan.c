@@ -83,7 +83,7 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
             if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
             struct bytes words = ledger_words(&item, &scratch);
             scan->read += words.size > 0;
-            if (!person_mentioned(&wanted, words)) continue;
+            if (person_find(&wanted, words, item.type).closeness == PERSON_ABSENT) continue;
             scan->take(scan->context, &page.head, cursor, encoded);
             scan->found++;
         }

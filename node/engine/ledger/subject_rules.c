@@ -15,15 +15,12 @@ bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
 
 enum subject_match subject_in_kept(const struct item *item, struct bytes value) {
     struct buf scratch = {0};
-    struct person person;
-    const struct bytes words = ledger_words(item, &scratch);
-    enum subject_match match = SUBJECT_ABSENT;
-    if (person_exact_in(words, value) || bytes_equal(item->id, value))
-        match = SUBJECT_EXACT;
-    else if (person_parse(&person, value) && person_in(&person, words))
-        match = SUBJECT_SIMILAR_NAME;
+    struct person_wanted wanted;
+    person_wanted_of(&wanted, value);
+    const enum person_closeness closeness = person_find(&wanted, ledger_words(item, &scratch), item->type).closeness;
     buf_free(&scratch);
-    return match;
+    if (closeness == PERSON_EXACT || bytes_equal(item->id, value)) return SUBJECT_EXACT;
+    return closeness == PERSON_ABSENT ? SUBJECT_ABSENT : SUBJECT_SIMILAR_NAME;
 }
 
 bool subject_in_row(const struct subject_meanings *meanings, struct bytes details,

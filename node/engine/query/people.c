@@ -122,8 +122,7 @@ enum err people_ask_value(struct engine *engine, struct client *client, const st
 struct words {
     char words[WORDS_MAX][WORD_BYTES];
     size_t sizes[WORDS_MAX], count;
-    struct person person; /* the search words read as a person's name, to match other spellings */
-    bool named;
+    struct person_wanted person; /* the search words read as a name or an identifier, to match other spellings */
 };
 
 static uint8_t lower(uint8_t byte) { return byte >= 'A' && byte <= 'Z' ? byte + 32 : byte; }
@@ -148,10 +147,10 @@ static bool text_has(struct bytes text, const char *word, size_t size) {
     return false;
 }
 
-static bool words_take(const struct words *words, struct bytes text) {
+static bool words_take(const struct words *words, const struct item *item) {
     size_t i = 0;
-    while (i < words->count && text_has(text, words->words[i], words->sizes[i])) i++;
-    return i == words->count || (words->named && person_in(&words->person, text));
+    while (i < words->count && text_has(item->text, words->words[i], words->sizes[i])) i++;
+    return i == words->count || person_find(&words->person, item->text, item->type).closeness != PERSON_ABSENT;
 }
 
 struct walking {
@@ -206,8 +205,7 @@ static bool page_walk(struct walking *walking, const struct page *page) {
         }
         walking->before = cursor;
         walking->looked++;
-        if (object_view_of(engine, &view, &head, cursor, items[count - 1], &why) != OK ||
-            !words_take(walking->words, view.item.text))
+        if (object_view_of(engine, &view, &head, cursor, items[count - 1], &why) != OK || !words_take(walking->words, &view.item))
             continue;
         if (!people_see(engine, walking->looking->client, walking->looking->facts, &view)) continue;
         if (!selection_matches(engine, walking->selection, &view, walking->looking->facts, scope)) continue;
@@ -232,11 +230,8 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     const uint64_t before = ask->before, newest_cursor = last_cursor(engine) + 1;
     walking.after = ask->after < newest_cursor ? ask->after : newest_cursor;
     walking.limit = ask->limit;
-    struct person_wanted wanted;
     words_read(&words, ask->words);
-    person_wanted_of(&wanted, ask->words);
-    words.person = wanted.person;
-    words.named = wanted.named;
+    person_wanted_of(&words.person, ask->words);
     if (walking.limit == 0 || walking.limit > SHOWN_MAX) walking.limit = SHOWN_MAX;
     walking.before = before == 0 || before > newest_cursor ? newest_cursor : before;
     enum err err = selection_read(&selection, client, NULL, ask->filter);

@@ -1,10 +1,11 @@
-#define _GNU_SOURCE /* makes the C library declare timegm */
+#define _GNU_SOURCE /* makes the C library declare timegm and memmem */
 #include "node/formats/text/date.h"
 
 #include "node/formats/text/blanks.h"
 #include "node/base/moment.h"
 #include "node/formats/text/month_words.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -214,4 +215,47 @@ enum date_order date_order_of(struct bytes text) {
     uint64_t ms;
     bool whole_day;
     return parse(&ms, text, DATE_ORDER_UNKNOWN, &proved, &whole_day) == DATE_GOOD ? proved : DATE_ORDER_UNKNOWN;
+}
+
+/* Reads "1980", "19800304", and the "00.00.1980" or "1980-00-00" of papers that know only the year. */
+static bool birth_digits(struct bytes text, struct day *out) {
+    struct reader reader = {text.data, text.data + text.size};
+    unsigned value;
+    const bool open = text.size == 10 && (memcmp(text.data, "00.00.", 6) == 0 || memcmp(text.data, "00/00/", 6) == 0);
+    if (open) reader.at += 6;
+    if (text.size == 10 && memcmp(text.data + 4, "-00-00", 6) == 0) reader.end -= 6;
+    const unsigned digits = number(&reader, 8, &value);
+    *out = digits == 8 ? (struct day){value / 10000, value / 100 % 100, value % 100} : (struct day){value, 0, 0};
+    return !left(&reader) && (digits == 4 || digits == 8);
+}
+
+enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order order) {
+    enum date_order proved;
+    struct day day = {0};
+    struct tm time = {0};
+    char year[12];
+    unsigned ms;
+    long east;
+    *out = 0;
+    text = blanks_off(text);
+    if (text.size < 4 || text.size > 64) return DATE_NONE;
+    struct reader reader = {text.data, text.data + text.size};
+    enum date_said said = DATE_GOOD;
+    if (!birth_digits(text, &day)) {
+        said = worded(&reader, &day) ? DATE_GOOD : numbered(&reader, order, &day, &proved);
+        if (said == DATE_NONE || day.day == 0 || !clock_time(&reader, &time, &ms, &east) || left(&reader)) return DATE_NONE;
+    }
+    snprintf(year, sizeof year, "%04u", day.year);
+    if (day.year < 1850 || day.year > 2199 || !memmem(text.data, text.size, year, 4)) return DATE_NONE;
+    time = (struct tm){.tm_year = (int)day.year - 1900, .tm_mon = (int)day.month - 1, .tm_mday = (int)day.day};
+    (void)timegm(&time); /* moves an impossible date into another month */
+    if ((day.month != 0 || day.day != 0) && (time.tm_mon != (int)day.month - 1 || time.tm_mday != (int)day.day)) return DATE_NONE;
+    if (said == DATE_GOOD) *out = day.year * 10000 + day.month * 100 + day.day;
+    return said;
+}
+
+const char *date_birth_text(char out[static DATE_BIRTH_BYTES], uint32_t born) {
+    snprintf(out, DATE_BIRTH_BYTES, "%04u-%02u-%02u", born / 10000 % 10000, born / 100 % 100, born % 100);
+    if (born % 10000 == 0) out[4] = 0;
+    return out;
 }

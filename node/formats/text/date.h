@@ -22,4 +22,11 @@ enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_o
 /* Returns the order of day and month, if this date can be read in only one way: "31/01/2031" has the day first. */
 enum date_order date_order_of(struct bytes text);
 
+/* Parses a date of birth as YYYYMMDD, or a year alone as YYYY0000; *out is 0 unless the result is DATE_GOOD. The year needs four
+   digits. A time after the date is ignored. */
+enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order order) MUST_USE;
+/* "1980-03-04" or "1980"; returns `out`. */
+#define DATE_BIRTH_BYTES 11
+const char *date_birth_text(char out[static DATE_BIRTH_BYTES], uint32_t born);
+
 #endif

@@ -1,40 +1,74 @@
-/* person: finds a name in a text however it is written: in another order, without accents, transliterated (Latin, Greek, Cyrillic),
-   or with a typing error. It finds too much rather than too little: a person judges what it finds. Pure. */
+/* person: finds a name or an identifier in a text however it is written, and says how close the match is. It finds too much rather
+   than too little: a person judges what it finds. Pure. */
 #ifndef NODE_PERSON_H
 #define NODE_PERSON_H
 
-#include "crypto/bytes.h"
+#include "node/formats/text/identifier.h"
+#include "node/formats/text/name.h"
 
-#define PERSON_WORDS_MAX 8
-#define PERSON_KEY_BYTES 32
+/* From the weakest match to the strongest. */
+enum person_closeness {
+    PERSON_ABSENT,
+    PERSON_SHORTER_NAME, /* a record's name consists of two or more of the wanted words, and lacks others */
+    PERSON_SCATTERED,    /* the text has all longer words, but not together */
+    PERSON_CONSONANTS,
+    PERSON_NO_COUNTRY, /* the same telephone number, but one side does not name the country */
+    PERSON_SPELLING,   /* one typing error in a word */
+    PERSON_SAME_WORDS, /* in another order or script, or with other accents or blanks */
+    PERSON_EXACT       /* the same text but for case; an identifier that shows its kind, with the same normal form */
+};
+/* A keyword for JSON ("same-consonants"), and words for people. */
+const char *person_closeness_name(enum person_closeness closeness);
+const char *person_closeness_text(enum person_closeness closeness);
 
-/* The words of a name, rarest first, each as a key that all its spellings share. */
-struct person {
-    char keys[PERSON_WORDS_MAX][PERSON_KEY_BYTES];
-    size_t count;
+/* A word of the wanted name, or two neighbours as one. */
+struct person_word {
+    char spelling[NAME_WORD_BYTES];
+    size_t size;
+    struct name_sounds sounds;
+    enum latin_script script;
+    unsigned words; /* a bit for each word of the name that it stands for */
+    bool long_word; /* it has three letters or more, so it may be looked for by itself */
 };
 
-/* Splits a name into words to search for. False if it has no word of three or more letters. Shorter words ("de", "J.") are
-   ignored. */
-bool person_parse(struct person *out, struct bytes name);
-
-/* True if the text contains all words of the person's name. JSON escapes (\u00fc) are decoded. Any character other than a letter or
-   digit separates words. */
-bool person_in(const struct person *person, struct bytes text);
-
-/* True if the text contains the value itself as a whole word, ignoring case. */
-bool person_exact_in(struct bytes text, struct bytes value);
-
-/* A value to search for in texts: literally, and as a name if it may be one. */
+/* A value to search for in texts: literally, as a name if it may be one, and as each identifier that it may be. */
 struct person_wanted {
     struct bytes value; /* the text to search for; not copied */
-    struct person person;
     bool named;
+    uint32_t born; /* the date of birth that follows the name, as date_birth gives it; 0: none */
+    size_t name_words;
+    struct person_word words[2 * NAME_WORDS_MAX]; /* the name's words, then the pairs of neighbours */
+    size_t word_count;
+    struct identifier identifiers[IDENTIFIER_GUESSES_MAX];
+    size_t identifier_count;
+    bool evident; /* the value shows that it is the first of `identifiers` */
 };
 
 void person_wanted_of(struct person_wanted *out, struct bytes value);
+
+struct person_match {
+    enum person_closeness closeness;
+    const uint8_t *at; /* in the text */
+};
+
+/* The closest match in the text, whose JSON escapes (\u00fc) are decoded. `type` is the STIX type of the object that has the text,
+   or empty. In records of persons and accounts, short words and parts of names count too; in other texts they would be chance. */
+struct person_match person_find(const struct person_wanted *wanted, struct bytes text, struct bytes type);
 bool person_mentioned(const struct person_wanted *wanted, struct bytes text);
+bool person_record_type(struct bytes type);
+
+/* True if the text has the value itself as a whole word: a match of PERSON_EXACT. */
+bool person_exact_in(struct bytes text, struct bytes value);
+
 /* For a text that matches: the words around the match, for a person to judge. */
 struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes text);
+
+/* What the search for this value cannot find, as a sentence for the user; null: nothing needs saying. */
+const char *person_caveat(const struct person_wanted *wanted);
+
+/* --- person_name.c, for person.c --- */
+
+void person_name_prepare(struct person_wanted *out, const struct name *name);
+struct person_match person_name_find(const struct person_wanted *wanted, struct bytes text, bool record);
 
 #endif

@@ -3,13 +3,105 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include <cmocka.h>
 
-static bool found(const char *name, const char *text) {
-    struct person person;
-    assert_true(person_parse(&person, bytes_of_text(name)));
-    return person_in(&person, bytes_of_text(text));
+static enum person_closeness closeness(const char *value, const char *text, const char *type) {
+    struct person_wanted wanted;
+    person_wanted_of(&wanted, bytes_of_text(value));
+    return person_find(&wanted, bytes_of_text(text), bytes_of_text(type)).closeness;
+}
+
+static bool found(const char *name, const char *text) { return closeness(name, text, "note") != PERSON_ABSENT; }
+
+/* Each pair is tried both ways: in a note, and as the name in a person's record. */
+static void test_spellings(void **state) {
+    static const char *const pairs[][2] = {
+        {"Mohammed al-Hakim", "Muhammad El Hakeem"},
+        {"Mohamed Alhakim", "محمد الحكيم"},
+        {"Abdul Rahman Nasser", "Abderrahmane Nacer"},
+        {"Abd al-Rahman Nasir", "عبد الرحمن ناصر"},
+        {"Youssef Mahmoud", "يوسف محمود"},
+        {"Reza Jamali", "رضا جمالی"},
+        {"Юрий Жуковский", "Iouri Joukovski"},
+        {"Юрий Жуковский", "Jurij Schukowski"},
+        {"Михаил Щербачёв", "Michail Schtscherbatschow"},
+        {"Михаил Щербачёв", "Mikhaïl Chtcherbatchev"},
+        {"Aleksandr Zaytsev", "Alexander Saizew"},
+        {"Сергій Шевчук", "Serhii Chevtchouk"},
+        {"Wu Li", "Li Wu"},
+        {"Wang Xiaoming", "王小明"},
+        {"Kim Min-jun", "김민준"},
+        {"Ramesh Kumar", "रमेश कुमार"},
+        {"David Mizrahi", "דוד מזרחי"},
+        {"Giorgi Beridze", "გიორგი ბერიძე"},
+        {"Tarou Yamada", "ヤマダ タロウ"},
+        {"សុខ ដារា", "ដារា សុខ"},
+        {"Ben Exampleson", "EXAMPLESON, Ben"},
+    };
+    char text[200];
+    (void)state;
+    for (size_t i = 0; i < 2 * (sizeof pairs / sizeof *pairs); i++) {
+        const char *wanted = pairs[i / 2][i % 2], *written = pairs[i / 2][1 - i % 2];
+        snprintf(text, sizeof text, "{\"type\":\"identity\",\"name\":\"%s\"}", written);
+        if (closeness(wanted, text, "identity") < PERSON_CONSONANTS) fail_msg("%s does not find the record of %s", wanted, written);
+        snprintf(text, sizeof text, "{\"content\":\"Seen with %s on Monday.\"}", written);
+        if (closeness(wanted, text, "note") < PERSON_CONSONANTS) fail_msg("%s does not find a note on %s", wanted, written);
+    }
+}
+
+static void test_closeness(void **state) {
+    static const struct {
+        const char *wanted, *text, *type;
+        enum person_closeness closeness;
+    } rows[] = {
+        {"anna müller", "\"Anna MÜLLER\"", "note", PERSON_EXACT},
+        {"Anna Müller", "\"Mueller, Anna Maria\"", "note", PERSON_SAME_WORDS},
+        {"Anna Müller", "\"Anna Mülner\"", "note", PERSON_SPELLING},
+        {"Mohammed", "met Muhammad there", "note", PERSON_CONSONANTS},
+        {"Anna Müller", "Anna left before the others saw Müller", "note", PERSON_SCATTERED},
+        {"Ivan Petrovich Exampleov", "\"name\":\"Ivan Exampleov\"", "identity", PERSON_SHORTER_NAME},
+        {"Ivan Petrovich Exampleov", "\"name\":\"Ivan Petrovich Sidorov\"", "identity", PERSON_ABSENT},
+        {"Youcef", "\"name\":\"Yusuf Example\"", "identity", PERSON_CONSONANTS},
+        {"Cobalt", "The Copilot was there", "note", PERSON_ABSENT},
+        {"Ali Khan", "all can come", "note", PERSON_ABSENT},
+        {"Li Wu", "\"name\":\"Lu Wei\"", "identity", PERSON_ABSENT},
+        {"Li Ming", "\"name\":\"Zhao Ming\"", "identity", PERSON_ABSENT},
+        {"Muhammad Mahmoud", "\"name\":\"Muhammad Nasser\"", "identity", PERSON_ABSENT},
+        {"Anna Example, born 4 March 1980", "\"name\":\"Example Anna\"", "identity", PERSON_SAME_WORDS},
+        {"Winter Storm 2031", "Winter Storm came in 2029", "note", PERSON_ABSENT},
+        {"+436605550123", "call +43 (0)660 555-0123, or", "note", PERSON_EXACT},
+        {"0043 660 5550123", "+436605550123 12 times", "note", PERSON_EXACT},
+        {"+43 660 5550123", "on 2031-01-30 0660/555 01 23 12:00", "note", PERSON_NO_COUNTRY},
+        {"0660 5550123", "+43 660 5550123", "note", PERSON_NO_COUNTRY},
+        {"+43 660 5550123", "436605550123", "note", PERSON_NO_COUNTRY},
+        {"+43 660 5550123", "+49 660 5550123", "note", PERSON_ABSENT},
+        {"+436605550123", "+43 660 555 0123 45", "note", PERSON_ABSENT},
+        {"GB82WEST12345698765432", "to gb82 west 1234 5698 7654 32 and", "note", PERSON_EXACT},
+        {"W12345X", "a van, W-12345 X, left", "note", PERSON_SAME_WORDS},
+        {"plate:A123BC77", "номер А 123 ВС 77", "note", PERSON_EXACT},
+        {"W12345X", "W-12345 XY", "note", PERSON_ABSENT},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        const enum person_closeness got = closeness(rows[i].wanted, rows[i].text, rows[i].type);
+        if (got != rows[i].closeness) fail_msg("%s in %s: %s", rows[i].wanted, rows[i].text, person_closeness_name(got));
+        assert_int_equal(person_exact_in(bytes_of_text(rows[i].text), bytes_of_text(rows[i].wanted)), got == PERSON_EXACT);
+    }
+}
+
+/* Where other spellings cannot be found, the user is told. */
+static void test_caveats(void **state) {
+    static const char *const limited[] = {"សុខ ដារា", "山田太郎", "0660 5550123", "Anna Example 03/04/1980"};
+    struct person_wanted wanted;
+    (void)state;
+    for (size_t i = 0; i < sizeof limited / sizeof *limited; i++) {
+        person_wanted_of(&wanted, bytes_of_text(limited[i]));
+        assert_non_null(person_caveat(&wanted));
+    }
+    person_wanted_of(&wanted, bytes_of_text("Юрий Жуковский"));
+    assert_null(person_caveat(&wanted));
 }
 
 static void test_found(void **state) {
@@ -35,14 +127,13 @@ static void test_found(void **state) {
 }
 
 static void test_not_found(void **state) {
-    struct person person;
     (void)state;
     assert_false(found("Jan de Vries", "Jan Kowalski"));
     assert_false(found("Anna Lind", "Annette Linden"));
     assert_false(found("Schmidt", "Schneider"));
     assert_false(found("4711", "4712"));
-    assert_false(person_parse(&person, bytes_of_text("J. de")));
-    assert_false(person_parse(&person, bytes_of_text("")));
+    assert_false(found("J. de", "Jan de Vries"));
+    assert_false(found("", "Jan de Vries"));
 }
 
 /* An erasure matches the value itself, not a longer value that contains it. */
@@ -61,14 +152,14 @@ static void test_said(void **state) {
 /* Arbitrary bytes do not end a word list early, and are read to their end. */
 static void test_any_bytes(void **state) {
     uint8_t text[259];
-    struct person person;
+    struct person_wanted wanted;
     (void)state;
     for (size_t i = 0; i < 256; i++) text[i] = (uint8_t)i;
     text[256] = '\\';
     text[257] = 'u';
     text[258] = 0xe0;
-    assert_true(person_parse(&person, bytes_of_text("Vries")));
-    for (size_t size = 0; size <= sizeof text; size++) assert_false(person_in(&person, bytes_of(text, size)));
+    person_wanted_of(&wanted, bytes_of_text("Vries"));
+    for (size_t size = 0; size <= sizeof text; size++) assert_false(person_mentioned(&wanted, bytes_of(text, size)));
 }
 
 /* A person's name matches in several spellings, but an address only in its exact one. */
@@ -106,6 +197,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_found),     cmocka_unit_test(test_not_found), cmocka_unit_test(test_said),
         cmocka_unit_test(test_any_bytes), cmocka_unit_test(test_told),      cmocka_unit_test(test_excerpt),
+        cmocka_unit_test(test_spellings), cmocka_unit_test(test_closeness), cmocka_unit_test(test_caveats),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,142 @@
+#include "node/formats/text/identifier_scan.h"
+
+#include "node/formats/text/latin.h"
+#include "node/formats/text/wallet.h"
+
+#define GROUPS_MAX       10 /* an IBAN has nine at most */
+#define SHORT_GROUPS_MAX 4  /* of a plate or a document's number */
+#define GAP_MAX          3  /* signs between two groups of a telephone number: ") (" */
+
+struct scan {
+    const uint8_t *begin, *end;
+    unsigned kinds;
+    identifier_visit *visit;
+    void *context;
+};
+
+/* Letters and digits that stand together. */
+struct group {
+    const uint8_t *at, *end;
+    size_t size, digits; /* in characters */
+};
+
+enum sign { SIGN_DIGIT, SIGN_LETTER, SIGN_BLANK, SIGN_PHONE, SIGN_OTHER };
+
+/* Takes one character. Letters of scripts without blanks end a group, as punctuation does. */
+static enum sign sign_next(const struct scan *scan, const uint8_t **at) {
+    uint32_t letter = **at;
+    if (letter < 0x80 && letter != '\\') {
+        ++*at;
+    } else {
+        struct bytes rest = bytes_of(*at, (size_t)(scan->end - *at));
+        const bool line_end = letter == '\\' && rest.size > 1 && rest.data[1] != 'u';
+        letter = latin_next(&rest);
+        *at = rest.data;
+        if (line_end) return SIGN_OTHER;
+    }
+    if (letter >= '0' && letter <= '9') return SIGN_DIGIT;
+    if (((letter | 0x20) >= 'a' && (letter | 0x20) <= 'z') || (letter >= 0xc0 && letter < 0x500)) return SIGN_LETTER;
+    if (letter == ' ' || letter == '-' || letter == 0xa0 || letter == 0x202f || (letter >= 0x2009 && letter <= 0x2015))
+        return SIGN_BLANK;
+    if ((letter >= 0x660 && letter <= 0x669) || (letter >= 0x6f0 && letter <= 0x6f9)) return SIGN_DIGIT; /* Arabic, Persian */
+    return letter == '.' || letter == '/' || letter == '(' || letter == ')' ? SIGN_PHONE : SIGN_OTHER;
+}
+
+static struct group group_at(const struct scan *scan, const uint8_t *at) {
+    struct group group = {.at = at, .end = at};
+    for (enum sign sign; at < scan->end && (sign = sign_next(scan, &at)) <= SIGN_LETTER; group.end = at) {
+        group.size++;
+        group.digits += sign == SIGN_DIGIT;
+    }
+    return group;
+}
+
+/* The group that follows after at most `most` signs up to `widest`; it is empty if there is none. */
+static struct group group_after(const struct scan *scan, struct group before, enum sign widest, size_t most) {
+    const uint8_t *at = before.end;
+    for (size_t i = 0; i < most && at < scan->end && sign_next(scan, &at) <= widest; i++) {
+        const struct group group = group_at(scan, at);
+        if (group.size > 0) return group;
+    }
+    return (struct group){0};
+}
+
+static bool tell(const struct scan *scan, struct identifier_found *found, enum identifier_kind kind, const uint8_t *at,
+                 const uint8_t *end) {
+    found->text = bytes_of(at, (size_t)(end - at));
+    found->guessed = false;
+    if (!(scan->kinds & IDENTIFIER_BIT(kind)) || identifier_read(&found->identifier, kind, found->text)) return false;
+    scan->visit(scan->context, found);
+    return true;
+}
+
+static void phone_tell(const struct scan *scan, const uint8_t *at, const uint8_t *end) {
+    struct identifier_found found;
+    char international[1 + IDENTIFIER_BYTES] = "+";
+    if (!tell(scan, &found, IDENTIFIER_PHONE, at, end) || found.identifier.value[0] < '1') return;
+    memcpy(international + 1, found.identifier.value, IDENTIFIER_BYTES);
+    found.guessed = true;
+    if (!identifier_read(&found.identifier, IDENTIFIER_PHONE, bytes_of_text(international))) scan->visit(scan->context, &found);
+}
+
+/* Reports the telephone numbers that begin with this group. Groups that make one number are not taken apart: its beginning would be
+   somebody else's number. Returns the end of such a number if it has a country code, else null. */
+static const uint8_t *phones_look(const struct scan *scan, struct group group) {
+    const bool plus = group.at > scan->begin && group.at[-1] == '+';
+    const bool international = plus || (group.size >= 2 && group.at[0] == '0' && group.at[1] == '0');
+    const uint8_t *at = group.at - plus, *ends[GROUPS_MAX];
+    const size_t most = plus ? 16 : international ? 18 : 13; /* digits, with "00" and "(0)" */
+    const bool alone = group.size >= 9;
+    size_t count = 0, digits = 0;
+    for (; count < GROUPS_MAX && group.size > 0 && group.digits == group.size;
+         group = group_after(scan, group, SIGN_PHONE, GAP_MAX)) {
+        const bool time = group.end + 1 < scan->end && group.end[0] == ':' && group.end[1] >= '0' && group.end[1] <= '9';
+        if (time || (digits += group.size) > most) break;
+        if (digits >= 7) ends[count++] = group.end;
+    }
+    const bool whole = digits <= most;
+    for (size_t i = 0; i < count; i++)
+        if (!whole || i + 1 == count || (i == 0 && alone)) phone_tell(scan, at, ends[i]);
+    return international && count > 0 ? ends[whole ? count - 1 : 0] : NULL;
+}
+
+/* Reports the other kinds that begin with this group. */
+static void codes_look(const struct scan *scan, struct group group) {
+    struct identifier_found found;
+    const uint8_t *at = group.at;
+    const bool iban = (scan->kinds & IDENTIFIER_BIT(IDENTIFIER_IBAN)) && group.size >= 4 && at[0] > '9' && at[1] > '9' &&
+                      at[2] <= '9' && at[3] <= '9';
+    const bool brief = scan->kinds & (IDENTIFIER_BIT(IDENTIFIER_PLATE) | IDENTIFIER_BIT(IDENTIFIER_DOCUMENT));
+    const size_t most = iban ? GROUPS_MAX : brief ? SHORT_GROUPS_MAX : 0;
+    if (group.size >= WALLET_BYTES_MIN) (void)tell(scan, &found, IDENTIFIER_WALLET, at, group.end);
+    if (group.size == 17 && group.digits > 0) (void)tell(scan, &found, IDENTIFIER_VIN, at, group.end);
+    for (size_t count = 0, size = 0, digits = 0; count < most && group.size > 0; count++) {
+        size += group.size;
+        digits += group.digits;
+        if (size > 34 || (iban && size >= 15 && tell(scan, &found, IDENTIFIER_IBAN, at, group.end))) return;
+        if (count < SHORT_GROUPS_MAX && digits > 0 && size >= 4 && size <= 24) {
+            if (size <= 12) (void)tell(scan, &found, IDENTIFIER_PLATE, at, group.end);
+            (void)tell(scan, &found, IDENTIFIER_DOCUMENT, at, group.end);
+        }
+        group = group_after(scan, group, SIGN_BLANK, 1);
+    }
+}
+
+void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit, void *context) {
+    if (text.size == 0) return;
+    const struct scan scan = {text.data, text.data + text.size, kinds, visit, context};
+    const uint8_t *phone_end = scan.begin;
+    for (const uint8_t *at = scan.begin; at < scan.end;) {
+        const struct group group = group_at(&scan, at);
+        if (group.size == 0) {
+            (void)sign_next(&scan, &at);
+            continue;
+        }
+        if ((kinds & IDENTIFIER_BIT(IDENTIFIER_PHONE)) && group.digits == group.size && at >= phone_end) {
+            const uint8_t *end = phones_look(&scan, group);
+            if (end) phone_end = end;
+        }
+        codes_look(&scan, group);
+        at = group.end;
+    }
+}

@@ -1,0 +1,22 @@
+/* identifier_scan: finds possible identifiers in running text, however their digits are grouped. Any few words may be a plate, so
+   the caller compares what is found with values that it knows. Pure. */
+#ifndef NODE_IDENTIFIER_SCAN_H
+#define NODE_IDENTIFIER_SCAN_H
+
+#include "node/formats/text/identifier.h"
+
+#define IDENTIFIER_BIT(kind) (1u << (kind))
+/* the kinds that a checksum or a country code sets apart from other words */
+#define IDENTIFIERS_EVIDENT (IDENTIFIER_BIT(IDENTIFIER_PHONE) | IDENTIFIER_BIT(IDENTIFIER_IBAN) | IDENTIFIER_BIT(IDENTIFIER_WALLET))
+
+struct identifier_found {
+    struct identifier identifier;
+    struct bytes text; /* as it is written; points into the scanned text */
+    bool guessed;      /* a telephone number whose first digits were taken for a country code, although no "+" says so */
+};
+typedef void identifier_visit(void *context, const struct identifier_found *found);
+
+/* `kinds`: an IDENTIFIER_BIT for each kind that is wanted. */
+void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit, void *context);
+
+#endif

@@ -1,0 +1,36 @@
+/* latin: the letters of all scripts as plain Latin letters, through ICU. Letters are converted one by one and remembered, so texts
+   are read at the speed of a table. ICU's rules are loaded when the first letter beyond ASCII is met (30 ms; Chinese: 200 ms), and
+   no file is opened. Any thread may call. */
+#ifndef NODE_LATIN_H
+#define NODE_LATIN_H
+
+#include "crypto/bytes.h"
+
+enum latin_script {
+    LATIN_GAP,   /* no letter or digit: it separates words */
+    LATIN_MARK,  /* an accent or apostrophe: it belongs to the word, and is not written */
+    LATIN_PLAIN, /* a Latin letter, or a digit of any script */
+    LATIN_CYRILLIC,
+    LATIN_GREEK,
+    LATIN_ABJAD,    /* Arabic, Hebrew and Syriac, which leave most vowels out */
+    LATIN_SYLLABLE, /* Chinese and Korean: a syllable, in a text that need not have blanks */
+    LATIN_OTHER,
+    LATIN_NONE /* ICU has no Latin form for it; `text` is the letter itself in UTF-8 */
+};
+
+struct latin {
+    char text[7];       /* lower case; zero-terminated */
+    uint8_t script : 7; /* an enum latin_script */
+    uint8_t small : 1;  /* it is a lower-case letter or a digit */
+};
+
+struct latin latin_of(uint32_t letter);
+uint32_t latin_lower(uint32_t letter); /* in its own script */
+
+/* Takes the next character off a text that is not empty. JSON's escapes are decoded; invalid UTF-8 counts as a blank. */
+uint32_t latin_next(struct bytes *text);
+
+/* ICU's major version: another one may convert some letters differently. */
+unsigned latin_version(void);
+
+#endif

@@ -1,0 +1,163 @@
+#include "node/formats/text/name.h"
+
+#include "node/formats/text/blanks.h"
+#include "node/formats/text/date.h"
+#include "node/formats/text/fold.h"
+
+#define MINOR_WORDS    "al el ul ud ad de del della der den des dos das von vom zu ter ibn bint bn ould mr mrs ms dr prof jr sr"
+#define MINOR_OR_NAMES "ben bin van le la do da di du ten"
+
+/* --- words --- */
+
+static bool among(const char *words, const struct name_word *word) {
+    return word->size <= 5 && word->script != LATIN_SYLLABLE && word->size > 0 && fold_find(words, word->latin);
+}
+
+static void letter_put(struct name_word *word, struct latin latin) {
+    /* Greek "αυ" and "ευ" are spoken with a v. */
+    if (latin.script == LATIN_GREEK && latin.text[0] == 'u' && word->size > 0 && strchr("ae", word->latin[word->size - 1]))
+        latin.text[0] = 'v';
+    /* A vowel that is not written keeps two letters from being read as one, such as "sh". */
+    if (latin.script == LATIN_ABJAD && latin.text[0] && !latin.text[1] && strchr("stkpdzg", latin.text[0])) latin.text[1] = 'e';
+    const size_t size = strlen(latin.text);
+    if (word->size + size >= NAME_WORD_BYTES) return;
+    memcpy(word->latin + word->size, latin.text, size);
+    word->size += size;
+    if (latin.script != LATIN_PLAIN && word->script != LATIN_NONE) word->script = latin.script;
+}
+
+static bool hyphen(uint32_t letter) { return letter == '-' || letter == 0x2010 || letter == 0x2011; }
+/* May this sign stand between the words of a name? Beyond ASCII: blanks, dashes, and the dots and commas of other scripts. */
+static bool between_words(uint32_t letter) { return letter >= 0x80 || (letter != 0 && strchr(" -,.\t", (int)letter)); }
+
+bool name_word_next(struct name_word *out, struct bytes *text) {
+    out->size = 0;
+    out->script = LATIN_PLAIN;
+    out->hyphenated = out->apart = false;
+    for (bool begun = false; text->size > 0;) {
+        const struct bytes before = *text;
+        const uint32_t letter = latin_next(text);
+        const struct latin latin = latin_of(letter);
+        if (latin.script == LATIN_MARK) continue;
+        if (out->size > 0 && (latin.script == LATIN_GAP || latin.script == LATIN_SYLLABLE)) {
+            *text = before;
+            break;
+        }
+        if (latin.script == LATIN_GAP) {
+            out->hyphenated = hyphen(letter);
+            out->apart |= !between_words(letter);
+            begun = false;
+            continue;
+        }
+        if (!begun) {
+            out->at = before.data;
+            out->small = latin.small;
+        }
+        begun = true;
+        letter_put(out, latin);
+        if (latin.script == LATIN_SYLLABLE && out->size > 0) break;
+    }
+    out->latin[out->size] = 0;
+    return out->size > 0;
+}
+
+struct name_word name_word_joined(const struct name_word *first, const struct name_word *second) {
+    struct name_word word = *first;
+    const size_t room = NAME_WORD_BYTES - 1 - word.size, size = second->size < room ? second->size : room;
+    memcpy(word.latin + word.size, second->latin, size);
+    word.size += size;
+    word.latin[word.size] = 0;
+    if (second->script == LATIN_NONE) word.script = LATIN_NONE;
+    return word;
+}
+
+static bool never_name(const struct name_word *word) {
+    const bool initials = word->size == 2 && word->script == LATIN_PLAIN && !strpbrk(word->latin, "aeiouy") && !among("ng", word);
+    return initials || (word->size == 1 && word->script != LATIN_SYLLABLE) || among(MINOR_WORDS, word);
+}
+
+bool name_word_minor(const struct name_word *word) { return never_name(word) || among(MINOR_OR_NAMES, word); }
+
+/* --- names --- */
+
+/* A dot ends an initial; inside a word, it makes the text a domain or a file's name. */
+static bool signs_fit(struct bytes text) {
+    for (size_t letters = 0; text.size > 0;) {
+        const uint32_t letter = latin_next(&text);
+        const struct latin latin = latin_of(letter);
+        if (latin.text[0] >= '0' && latin.text[0] <= '9') return false;
+        if (latin.script == LATIN_GAP && !between_words(letter)) return false;
+        if (letter == '.' && text.size > 0 && text.data[0] != ' ' && text.data[0] != ',' &&
+            (letters > 1 || (text.data[0] >= 'a' && text.data[0] <= 'z')))
+            return false;
+        letters = latin.script == LATIN_GAP ? 0 : letters + 1;
+    }
+    return true;
+}
+
+/* "Abd al-Rahman", "Abdul Rahman" and "Abdelrahman" are one word. */
+static bool incomplete(const struct name_word *word) {
+    return word->size <= 6 && fold_find("abd abde abdu abdul abdel abdal abdol abdur abdoul", word->latin);
+}
+
+bool name_read(struct name *out, struct bytes text) {
+    struct name_word word;
+    size_t major = 0;
+    out->count = 0;
+    if (!signs_fit(text)) return false;
+    for (struct bytes rest = text; name_word_next(&word, &rest);) major += !name_word_minor(&word);
+    for (bool dropped = false; out->count < NAME_WORDS_MAX && name_word_next(&word, &text);) {
+        word.hyphenated &= !dropped;
+        dropped = major < 2 ? never_name(&word) : name_word_minor(&word);
+        if (dropped) continue;
+        if (major > 2 && out->count > 0 && incomplete(&out->words[out->count - 1]))
+            out->words[out->count - 1] = name_word_joined(&out->words[out->count - 1], &word);
+        else
+            out->words[out->count++] = word;
+    }
+    return out->count > 0;
+}
+
+/* --- a name with a date of birth --- */
+
+static struct bytes signs_off(struct bytes text) {
+    while (text.size > 0 && text.data[text.size - 1] != 0 && strchr(" \t,;:.*()", text.data[text.size - 1])) text.size--;
+    return text;
+}
+
+static size_t last_word_at(struct bytes text) {
+    size_t at = text.size;
+    while (at > 0 && text.data[at - 1] != ' ' && text.data[at - 1] != ',' && text.data[at - 1] != '(') at--;
+    return at;
+}
+
+/* Takes "born on", "geb." and the like off the end. */
+static struct bytes lead_off(struct bytes text) {
+    char folded[16];
+    for (text = signs_off(text);; text = signs_off(text)) {
+        const size_t at = last_word_at(text);
+        if (at == 0 || !fold(folded, sizeof folded, bytes_of(text.data + at, text.size - at), false) || !folded[0]) return text;
+        if (strchr(folded, ' ') || !fold_find("born dob geb geboren né née nacido nacida", folded)) {
+            const bool preposition = text.data[at] >= 'a' && fold_find("on in am le en el", folded);
+            if (!preposition) return text;
+        }
+        text.size = at;
+    }
+}
+
+bool name_split_birth(struct bytes text, struct bytes *name, uint32_t *born) {
+    size_t digit = 0;
+    *name = blanks_off(text);
+    *born = 0;
+    text = signs_off(*name);
+    while (digit < text.size && (text.data[digit] < '0' || text.data[digit] > '9')) digit++;
+    if (digit == 0 || digit == text.size || signs_off(bytes_of(text.data, digit)).size == digit) return true;
+    /* The date begins with its first digit, or with the month's name before it. */
+    const size_t starts[] = {digit, last_word_at(signs_off(bytes_of(text.data, digit)))};
+    for (size_t i = 0; i < 2 && starts[i] > 0; i++) {
+        const enum date_said said = date_birth(born, bytes_of(text.data + starts[i], text.size - starts[i]), DATE_ORDER_UNKNOWN);
+        if (said == DATE_GOOD) *name = lead_off(bytes_of(text.data, starts[i]));
+        if (said != DATE_NONE) return said == DATE_GOOD;
+    }
+    return true;
+}

@@ -1,0 +1,218 @@
+/* The keys that different spellings of a name share. Implements the second half of name.h. Indexes, ledgers and other agencies hold
+   these keys: a change needs a new COMPARISON_VERSION. */
+#include "node/formats/text/name.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define COUNT(table) (sizeof(table) / sizeof *(table))
+#define CHOICES_MAX  3 /* letters of one word that are read in two ways independently; later ones follow the last of these */
+
+static bool begins(const char *text, const char *front) { return strncmp(text, front, strlen(front)) == 0; }
+static bool vowel(char letter) { return letter != 0 && strchr("aeiouy", letter); }
+
+/* --- spelling --- */
+
+static const struct {
+    const char *from, *to;
+} alike[] = {{"sch", "s"}, {"ae", "a"}, {"oe", "o"}, {"ue", "u"}, {"sh", "s"}, {"ch", "h"}, {"kh", "h"},
+             {"zh", "z"},  {"ts", "z"}, {"tz", "z"}, {"ph", "f"}, {"th", "t"}, {"ck", "k"}, {"ou", "u"},
+             {"y", "i"},   {"j", "i"},  {"w", "v"},  {"c", "k"},  {"q", "k"},  {"x", "ks"}};
+
+size_t name_spelling(char out[static NAME_WORD_BYTES], const char *latin, size_t size) {
+    size_t length = 0;
+    for (size_t at = 0; at < size && length + 2 < NAME_WORD_BYTES;) {
+        const char single[2] = {latin[at], 0}, *to = single;
+        size_t taken = 1;
+        for (size_t i = 0; i < COUNT(alike); i++) {
+            if (alike[i].from[0] != latin[at]) continue;
+            const size_t from = strlen(alike[i].from);
+            if (from > size - at || memcmp(latin + at, alike[i].from, from) != 0) continue;
+            to = alike[i].to;
+            taken = from;
+            break;
+        }
+        for (; *to; to++) {
+            const bool doubled = length > 0 && out[length - 1] == *to && *to >= 'a' && *to <= 'z'; /* "Anna" is "Ana" */
+            if (!doubled) out[length++] = *to;
+        }
+        at += taken;
+    }
+    out[length] = 0;
+    return length;
+}
+
+static int spelling_compare(const void *a, const void *b) { return strcmp(a, b); }
+
+void name_sorted(struct buf *out, const struct name *name) {
+    char words[NAME_WORDS_MAX][NAME_WORD_BYTES];
+    for (size_t i = 0; i < name->count; i++) name_spelling(words[i], name->words[i].latin, name->words[i].size);
+    qsort(words, name->count, sizeof *words, spelling_compare);
+    for (size_t i = 0; i < name->count; i++) buf_put_format(out, "%s%s", i > 0 ? " " : "", words[i]);
+}
+
+/* --- the consonants of a word --- */
+
+/* Letters, and their classes in the first and the second reading (null: the same). The first row that fits counts. */
+struct sound {
+    const char *from, *first, *second;
+    enum latin_script script; /* the row holds only for words of this script; 0: for all */
+};
+
+static const struct sound sounds[] = {
+    {"bh", "P", "F", LATIN_ABJAD},
+    {"ph", "F", "P", LATIN_ABJAD},
+    {"dh", "T", "S", LATIN_ABJAD},
+    {"th", "T", "S", LATIN_ABJAD},
+    {"j", "S", "K", LATIN_ABJAD},    /* Jamal, Gamal */
+    {"g", "K", "H", LATIN_CYRILLIC}, /* Sergey, Serhiy */
+    {"ch", "S", NULL, LATIN_CYRILLIC},
+    {"j", "S", NULL, LATIN_SYLLABLE},
+    {"chtch", "S", NULL, 0},
+    {"tsch", "S", NULL, 0},
+    {"dsch", "S", NULL, 0},
+    {"shch", "S", NULL, 0},
+    {"sch", "S", NULL, 0},
+    {"tch", "S", NULL, 0},
+    {"tsh", "S", NULL, 0},
+    {"dzh", "S", NULL, 0},
+    {"chr", "KR", "HR", 0},
+    {"chl", "KL", "HL", 0},
+    {"ch", "S", "H", 0}, /* English and French; German */
+    {"kh", "K", "H", 0},
+    {"sh", "S", NULL, 0},
+    {"zh", "S", NULL, 0},
+    {"ts", "S", NULL, 0},
+    {"tz", "S", NULL, 0},
+    {"dj", "S", NULL, 0},
+    {"dz", "S", NULL, 0},
+    {"cz", "S", NULL, 0},
+    {"ph", "F", NULL, 0},
+    {"th", "T", NULL, 0},
+    {"dh", "T", NULL, 0},
+    {"gh", "K", NULL, 0},
+    {"bh", "P", NULL, 0},
+    {"ck", "K", NULL, 0},
+    {"cr", "KR", NULL, 0},
+    {"cl", "KL", NULL, 0},
+    {"ct", "KT", NULL, 0},
+    {"cc", "K", "S", 0},
+    {"c", "K", "S", 0},
+    {"x", "KS", "S", 0},
+    {"j", "S", "", 0},
+};
+
+/* The class of each letter from a to z; a blank: none. */
+static const char classes[] = " PKT FKH SKLMN PKRST FFS S";
+
+/* Returns the row for the letters at `at`, and in *taken their number. `single` is room for a row's text. */
+static struct sound sound_at(const struct name_word *word, size_t at, size_t *taken, char single[static 2]) {
+    const char *text = word->latin + at;
+    *taken = 2;
+    /* The Arabic article, alone and in "Abdul...". Names such as Alexander get a second reading, which does no harm. */
+    const bool article = (at == 0 || ((at == 3 || at == 4) && begins(word->latin, "abd"))) && vowel(text[0]) && text[1] == 'l';
+    if (article && word->size >= at + 5 && (at > 0 || (strchr("ae", text[0]) && (!vowel(text[2]) || word->script == LATIN_ABJAD))))
+        return (struct sound){.first = "L", .second = ""};
+    if (at == 0 && begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"}; /* Oualid, Walid */
+    for (size_t i = 0; i < COUNT(sounds); i++) {
+        if (sounds[i].from[0] != text[0] || !begins(text, sounds[i].from)) continue;
+        if (sounds[i].script != 0 && sounds[i].script != word->script) continue;
+        *taken = strlen(sounds[i].from);
+        return sounds[i];
+    }
+    *taken = 1;
+    if (text[0] == 'w' && at > 0 && (!vowel(text[1]) || text[1] == 'y')) return (struct sound){.first = "", .second = "F"};
+    single[0] = text[0] >= 'a' && text[0] <= 'z' ? classes[text[0] - 'a'] : text[0];
+    single[1] = 0;
+    return (struct sound){.first = single[0] == ' ' ? "" : single};
+}
+
+/* Writes one reading; each bit of `choices` picks the second class of one ambiguous letter. Returns the number of these letters. */
+static unsigned reading_write(char out[static NAME_SOUND_BYTES], const struct name_word *word, unsigned choices) {
+    unsigned ambiguous = 0;
+    size_t size = 0, taken;
+    for (size_t at = 0; at < word->size; at += taken) {
+        char single[2];
+        const struct sound sound = sound_at(word, at, &taken, single);
+        const char *put = sound.first;
+        if (sound.second && choices >> (ambiguous < CHOICES_MAX ? ambiguous : CHOICES_MAX - 1) & 1) put = sound.second;
+        ambiguous += sound.second != NULL;
+        /* A class counts once even across vowels, because Arabic script does not show whether there was one. */
+        for (; *put && size + 1 < NAME_SOUND_BYTES; put++)
+            if (size == 0 || out[size - 1] != *put) out[size++] = *put;
+    }
+    if (size > 1 && out[size - 1] == 'H') size--; /* Fatimah, Fatima */
+    if (size == 0) out[size++] = 'A';
+    out[size] = 0;
+    return ambiguous;
+}
+
+void name_sounds(struct name_sounds *out, const struct name_word *word) {
+    out->count = 1;
+    if (word->script == LATIN_NONE) {
+        /* Such a word equals only itself. A hash keeps a long one whole. */
+        uint64_t hash = 0xcbf29ce484222325;
+        for (size_t i = 0; i < word->size; i++) hash = (hash ^ (uint8_t)word->latin[i]) * 0x100000001b3;
+        snprintf(out->list[0], NAME_SOUND_BYTES, "#%016llx", (unsigned long long)hash);
+        return;
+    }
+    const unsigned ambiguous = reading_write(out->list[0], word, 0);
+    for (unsigned choices = 1; choices < 1u << (ambiguous < CHOICES_MAX ? ambiguous : CHOICES_MAX); choices++) {
+        size_t same = 0;
+        reading_write(out->list[out->count], word, choices);
+        while (strcmp(out->list[same], out->list[out->count]) != 0) same++;
+        out->count += same == out->count;
+    }
+}
+
+/* --- the keys of a whole name --- */
+
+/* A word of a name, or two neighbours as one. */
+struct unit {
+    struct name_sounds sounds;
+    unsigned words; /* a bit for each word in it */
+};
+
+struct keys {
+    char list[NAME_KEYS_MAX][NAME_KEY_BYTES];
+    size_t count;
+};
+
+static void key_add(struct keys *keys, const char *a, const char *b) {
+    if (keys->count == NAME_KEYS_MAX) return;
+    const bool turned = b[0] && strcmp(a, b) > 0;
+    size_t same = 0;
+    snprintf(keys->list[keys->count], NAME_KEY_BYTES, "%s%s%s", turned ? b : a, b[0] ? " " : "", turned ? a : b);
+    while (strcmp(keys->list[same], keys->list[keys->count]) != 0) same++;
+    keys->count += same == keys->count;
+}
+
+/* Do others write these neighbours as one word? So it is with the given names of East Asia: "Jong-un", "Jong Un", "Jongun". */
+static bool joinable(const struct name *name, size_t second) {
+    const struct name_word *a = &name->words[second - 1], *b = &name->words[second];
+    return name->count > 2 && (b->hyphenated || b->script == LATIN_SYLLABLE || (name->count == 3 && a->size + b->size <= 9));
+}
+
+void name_keys(const struct name *name, name_key_visit *visit, void *context) {
+    struct unit units[2 * NAME_WORDS_MAX];
+    struct keys keys = {.count = 0};
+    size_t count = 0;
+    for (; count < name->count; count++) {
+        name_sounds(&units[count].sounds, &name->words[count]);
+        units[count].words = 1u << count;
+    }
+    for (size_t i = 1; i < name->count; i++) {
+        if (!joinable(name, i)) continue;
+        const struct name_word both = name_word_joined(&name->words[i - 1], &name->words[i]);
+        name_sounds(&units[count].sounds, &both);
+        units[count++].words = 3u << (i - 1);
+    }
+    for (size_t i = 0; count == 1 && i < units[0].sounds.count; i++) key_add(&keys, units[0].sounds.list[i], "");
+    /* The likelier readings of all pairs come first, so that the limit cuts the rare ones. */
+    for (size_t rank = 0; rank < 2 * NAME_SOUNDS_MAX - 1; rank++)
+        for (const struct unit *a = units; a < units + count; a++)
+            for (const struct unit *b = a + 1; b < units + count; b++)
+                for (size_t i = 0; !(a->words & b->words) && i <= rank && i < a->sounds.count; i++)
+                    if (rank - i < b->sounds.count) key_add(&keys, a->sounds.list[i], b->sounds.list[rank - i]);
+    for (size_t i = 0; i < keys.count; i++) visit(context, keys.list[i]);
+}

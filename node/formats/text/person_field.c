@@ -1,0 +1,83 @@
+#include "node/formats/text/person_field.h"
+
+#include "node/formats/text/fold.h"
+
+#define NAME_BYTES 64
+
+/* Names as fold() writes them: English and MISP's, then German, French, Spanish, Portuguese, Italian, Dutch and Polish. */
+static const struct {
+    const char *word, *text, *relation, *names;
+} fields[PERSON_FIELD_COUNT] = {
+    [IDENTIFIER_PHONE] = {"phone", "telephone numbers", "phone-number",
+                          "|phone|phones|telephone|tel|mobile|mobile phone|cell|cell phone|cellphone|msisdn|prtn|contact phone"
+                          "|whois registrant phone|telefon|telefonnummer|rufnummer|handy|handynummer|mobil|mobilnummer|téléphone"
+                          "|portable|teléfono|telefono|móvil|telefone|telemóvel|cellulare|telefoon|telefoonnummer|numer telefonu|"},
+    [IDENTIFIER_IBAN] = {"iban", "IBANs", "iban", "|iban|ibans|bank account iban|account iban|"},
+    [IDENTIFIER_WALLET] =
+        {"wallet", "wallet addresses", "wallet-address",
+         "|wallet|wallets|wallet address|crypto wallet|crypto address|cryptocurrency wallet|cryptocurrency address"
+         "|coin address|btc|btc address|btc wallet|bitcoin|bitcoin address|bitcoin wallet|eth|eth address|ethereum"
+         "|ethereum address|xmr|monero|dash|wallet adresse|"},
+    [IDENTIFIER_PLATE] = {"plate", "number plates", "license-plate-number",
+                          "|plate|plates|license plate|licence plate|number plate|registration plate|vehicle plate|vehicle"
+                          " registration|vrm|kennzeichen|kfz kennzeichen|plaque|immatriculation|plaque d immatriculation|matrícula"
+                          "|matricula|targa|kenteken|numer rejestracyjny|"},
+    [IDENTIFIER_VIN] = {"vin", "vehicle identification numbers", "vin",
+                        "|vin|vins|chassis|vehicle identification|fahrgestellnummer|chassisnummer|bastidor|telaio|"},
+    [IDENTIFIER_DOCUMENT] = {"document", "numbers of identity documents", "passport-number",
+                             "|passport|passports|identity card|id card|national id|identity document|id document|travel document"
+                             "|document number|document no|visa number|reisepass|passnummer|reisepassnummer|ausweis|ausweisnummer"
+                             "|personalausweis|passeport|pasaporte|dni|passaporte|passaporto|paspoort|paspoortnummer|paszport|"},
+    [PERSON_FULL_NAME] = {"name", "names of persons", "full-name",
+                          "|full name|fullname|person|person name|suspect|suspect name|name of suspect|account holder"
+                          "|whois registrant name|vollständiger name|verdächtiger|beschuldigter|nom complet|nombre completo"
+                          "|nome completo|nominativo|volledige naam|imię i nazwisko|"},
+    [PERSON_FIRST_NAME] = {"first_name", "first names", "first-name",
+                           "|first name|first names|firstname|given name|given names|forename|forenames|vorname|vornamen|prénom"
+                           "|prénoms|prenom|voornaam|voornamen|imię|"},
+    [PERSON_MIDDLE_NAME] = {"middle_name", "middle names", "middle-name", "|middle name|middle names|patronymic|vatersname|"},
+    [PERSON_LAST_NAME] = {"last_name", "last names", "last-name",
+                          "|last name|lastname|surname|family name|nachname|familienname|zuname|nom de famille|apellido|apellidos"
+                          "|apelido|sobrenome|cognome|achternaam|nazwisko|"},
+    [PERSON_ALIAS] = {"alias", "aliases", "alias",
+                      "|alias|aliases|aka|a k a|also known as|other names|nickname|aliasname|aliasnamen|spitzname|surnom|apodo"
+                      "|bijnaam|pseudonim|"},
+    [PERSON_BORN] = {"date_of_birth", "dates of birth", "date-of-birth",
+                     "|date of birth|birth date|birthdate|birthday|dob|d o b|born|year of birth|birth year|geburtsdatum|geboren"
+                     "|geboren am|geb|geb datum|geburtsjahr|date de naissance|fecha de nacimiento|data de nascimento"
+                     "|data di nascita|geboortedatum|data urodzenia|"},
+    [PERSON_BIRTHPLACE] = {"place_of_birth", "places of birth", "place-of-birth",
+                           "|place of birth|birthplace|birth place|geburtsort|lieu de naissance|lugar de nacimiento"
+                           "|luogo di nascita|geboorteplaats|miejsce urodzenia|"},
+    [PERSON_NATIONALITY] = {"nationality", "nationalities", "nationality",
+                            "|nationality|nationalities|citizenship|staatsangehörigkeit|nationalität|nationalité|nacionalidad"
+                            "|nacionalidade|nazionalità|cittadinanza|nationaliteit|obywatelstwo|"},
+    [PERSON_GENDER] = {"gender", "genders", "gender", "|gender|sex|geschlecht|sexe|sexo|sesso|geslacht|płeć|"},
+    [PERSON_EMAIL] = {"email", "e-mail addresses of persons", "e-mail", ""},
+};
+
+const char *person_field_word(enum person_field field) { return fields[field].word; }
+const char *person_field_text(enum person_field field) { return fields[field].text; }
+const char *person_field_relation(enum person_field field) { return fields[field].relation; }
+
+static enum person_field field_find(const char *folded) {
+    const size_t size = strlen(folded);
+    for (enum person_field field = 1; field < PERSON_FIELD_COUNT && size > 0; field++)
+        for (const char *at = fields[field].names; (at = strstr(at, folded)) != NULL; at++)
+            if (at[-1] == '|' && at[size] == '|') return field;
+    return PERSON_FIELD_NONE;
+}
+
+enum person_field person_field_of(struct bytes name) {
+    static const char *const prefixes[] = {"x ", "misp ", "opencti ", "comity "};
+    char room[NAME_BYTES], *folded = room;
+    if (!fold(room, sizeof room, name, true)) return PERSON_FIELD_NONE;
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        if (strncmp(folded, prefixes[i], strlen(prefixes[i])) == 0) folded += strlen(prefixes[i]);
+    for (size_t size = strlen(folded); size > 0 && strchr(" 0123456789", folded[size - 1]);) folded[--size] = 0; /* "Phone 2" */
+    const enum person_field field = field_find(folded);
+    char *last = strrchr(folded, ' ');
+    if (field != PERSON_FIELD_NONE || !last || !fold_find("number numbers no nr nummer", last + 1)) return field;
+    *last = 0;
+    return (enum person_field)person_field_identifier(field_find(folded));
+}

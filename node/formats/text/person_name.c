@@ -1,0 +1,286 @@
+/* Finds a name in a text. Implements the last part of person.h. */
+#include "node/formats/text/person.h"
+
+#define SLACK_WORDS 2 /* other words that may stand among those of a name, such as middle names */
+
+/* True if the words differ by at most one inserted, deleted or replaced letter, or one transposition. */
+static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
+    size_t same = 0, end = 0;
+    if (a_size > b_size) return nearly(b, b_size, a, a_size);
+    if (b_size - a_size > 1) return false;
+    while (same < a_size && a[same] == b[same]) same++;
+    while (end < a_size - same && a[a_size - 1 - end] == b[b_size - 1 - end]) end++;
+    size_t rest = a_size - same - end;
+    if (b_size > a_size) return rest == 0;
+    return rest <= 1 || (rest == 2 && a[same] == b[same + 1] && a[same + 1] == b[same]);
+}
+
+/* --- quick filter: a word's set of letters rules out most words --- */
+
+#define LETTER(letter) (1u << ((letter) - 'a'))
+#define DIGIT          (1u << 26)
+/* flag for a byte that may belong to a word, but whose letter is known only after decoding: a backslash, an apostrophe or a
+   non-ASCII byte */
+#define SPECIAL (1u << 27)
+
+#define BOTH(letter, bits) [(letter)] = (bits), [(letter) - 'a' + 'A'] = (bits)
+
+/* For each ASCII character, a bit set of the letters that it may become in a word's spelling-independent search key. 0: the
+   character separates words. */
+static const uint32_t GIVES[128] = {
+    BOTH('a', LETTER('a')), BOTH('b', LETTER('b')), BOTH('c', LETTER('k')), BOTH('d', LETTER('d')),
+    BOTH('e', LETTER('e')), BOTH('f', LETTER('f')), BOTH('g', LETTER('g')), BOTH('h', LETTER('h')),
+    BOTH('i', LETTER('i')), BOTH('j', LETTER('i')), BOTH('k', LETTER('k')), BOTH('l', LETTER('l')),
+    BOTH('m', LETTER('m')), BOTH('n', LETTER('n')), BOTH('o', LETTER('o')), BOTH('p', LETTER('p') | LETTER('f')),
+    BOTH('q', LETTER('k')), BOTH('r', LETTER('r')), BOTH('s', LETTER('s')), BOTH('t', LETTER('t') | LETTER('z')),
+    BOTH('u', LETTER('u')), BOTH('v', LETTER('v')), BOTH('w', LETTER('v')), BOTH('x', LETTER('k') | LETTER('s')),
+    BOTH('y', LETTER('i')), BOTH('z', LETTER('z')), ['0'] = DIGIT,          ['1'] = DIGIT,
+    ['2'] = DIGIT,          ['3'] = DIGIT,          ['4'] = DIGIT,          ['5'] = DIGIT,
+    ['6'] = DIGIT,          ['7'] = DIGIT,          ['8'] = DIGIT,          ['9'] = DIGIT,
+    ['\\'] = SPECIAL,       ['\''] = SPECIAL};
+
+static uint32_t gives(uint8_t byte) { return byte < 0x80 ? GIVES[byte] : SPECIAL; }
+
+static uint32_t letters_of(const char *key) {
+    uint32_t letters = 0;
+    for (; *key; key++) letters |= *key >= 'a' && *key <= 'z' ? LETTER(*key) : DIGIT;
+    return letters;
+}
+
+/* --- comparing two words --- */
+
+static bool spelled_alike(const struct person_word *wanted, const char *spelling, size_t size, enum person_closeness *out) {
+    const bool same = size == wanted->size && memcmp(spelling, wanted->spelling, size) == 0;
+    const bool slips = size > 3 && wanted->size > 3 && wanted->script != LATIN_SYLLABLE && wanted->script != LATIN_NONE;
+    *out = same ? PERSON_SAME_WORDS : PERSON_SPELLING;
+    return same || (slips && nearly(spelling, size, wanted->spelling, wanted->size));
+}
+
+static void word_prepare(struct person_word *out, const struct name_word *word, unsigned words) {
+    out->size = name_spelling(out->spelling, word->latin, word->size);
+    name_sounds(&out->sounds, word);
+    out->script = word->script;
+    out->words = words;
+    out->long_word = word->size > 2 && word->script != LATIN_SYLLABLE;
+}
+
+/* The word's first vowel as 'a', 'e' (e, i) or 'o' (o, u). The i of "iu" stands for a y. */
+static char vowel_first(const char *spelling) {
+    const char *at = strpbrk(spelling, "aeiou");
+    if (at && at[0] == 'i' && at[1] && strchr("aou", at[1])) at++;
+    return !at ? 0 : *at == 'i' ? 'e' : *at == 'u' ? 'o' : *at;
+}
+
+/* Returns the length of a reading that both words have; 0: there is none. One or two consonants say little, so the first vowel must
+   then be alike too, where both scripts write it. */
+static size_t sound_shared(const struct person_word *a, const struct person_word *b) {
+    const bool vowels =
+        a->script == LATIN_ABJAD || b->script == LATIN_ABJAD || vowel_first(a->spelling) == vowel_first(b->spelling);
+    for (size_t i = 0; i < a->sounds.count; i++)
+        for (size_t k = 0; k < b->sounds.count; k++)
+            if (strcmp(a->sounds.list[i], b->sounds.list[k]) == 0 && (vowels || strlen(a->sounds.list[i]) > 2))
+                return strlen(a->sounds.list[i]);
+    return 0;
+}
+
+/* True if the spellings differ only in their vowels. */
+static bool consonants_equal(const char *a, const char *b) {
+    for (;; a++, b++) {
+        a += strspn(a, "aeiou");
+        b += strspn(b, "aeiou");
+        if (*a != *b || *a == 0) return *a == *b;
+    }
+}
+
+/* `wary`: the word is all that is wanted, and the text is no person's record; many words of prose sound like any given one. */
+static enum person_closeness words_compare(const struct person_word *wanted, const struct person_word *word, bool wary) {
+    enum person_closeness closeness;
+    const bool latin = wanted->script == LATIN_PLAIN && word->script == LATIN_PLAIN;
+    if (wary && word->script == LATIN_SYLLABLE) return PERSON_ABSENT;
+    if (spelled_alike(wanted, word->spelling, word->size, &closeness)) return closeness;
+    /* Within Chinese or Korean script nobody respells a syllable. */
+    if (wanted->script == LATIN_SYLLABLE && word->script == LATIN_SYLLABLE) return PERSON_ABSENT;
+    const size_t shared = sound_shared(wanted, word);
+    if (wary && (shared < 4 || (latin && !consonants_equal(wanted->spelling, word->spelling)))) return PERSON_ABSENT;
+    return shared > 0 ? PERSON_CONSONANTS : PERSON_ABSENT;
+}
+
+/* --- the longer words, anywhere in the text --- */
+
+/* A quick test whether a word with this set of `letters` can match. One typing error takes at most one wanted letter away. */
+static bool may_be(uint32_t wanted, uint32_t letters) {
+    const uint32_t missing = wanted & ~letters;
+    return (missing & (missing - 1)) == 0;
+}
+
+static struct person_match word_anywhere(const struct person_word *wanted, struct bytes text) {
+    const uint8_t *at = text.data, *const end = text.data + text.size;
+    const uint32_t wanted_letters = letters_of(wanted->spelling);
+    struct person_match match;
+    struct name_word word;
+    char spelling[NAME_WORD_BYTES];
+    while (at < end) {
+        const uint8_t *const first = at;
+        uint32_t letters = 0, bits = 0;
+        for (; at < end && (bits = gives(*at)) != 0 && bits != SPECIAL; at++) letters |= bits;
+        if ((at == end || bits != SPECIAL) && (at - first < 3 || !may_be(wanted_letters, letters))) {
+            at += at < end;
+            continue;
+        }
+        struct bytes rest = bytes_of(first, (size_t)(end - first));
+        if (!name_word_next(&word, &rest)) break;
+        at = rest.data;
+        match.at = word.at;
+        if (word.size < 3 || word.script == LATIN_SYLLABLE) continue;
+        if (spelled_alike(wanted, spelling, name_spelling(spelling, word.latin, word.size), &match.closeness)) return match;
+    }
+    return (struct person_match){PERSON_ABSENT, NULL};
+}
+
+static struct person_match scattered_find(const struct person_wanted *wanted, struct bytes text) {
+    struct person_match match = {PERSON_ABSENT, NULL};
+    size_t long_words = 0;
+    for (size_t i = 0; i < wanted->name_words; i++) long_words += wanted->words[i].long_word;
+    if (long_words < 2 && long_words < wanted->name_words) return match;
+    for (size_t i = wanted->name_words; i-- > 0;) {
+        if (!wanted->words[i].long_word) continue;
+        match = word_anywhere(&wanted->words[i], text);
+        if (match.closeness == PERSON_ABSENT) return match;
+    }
+    if (wanted->name_words > 1) match.closeness = PERSON_SCATTERED;
+    return match;
+}
+
+/* --- all words, together --- */
+
+/* Words that follow each other in the text and may be a name. */
+struct run {
+    const struct person_wanted *wanted;
+    bool record;
+    struct name_word last;
+    size_t count;
+    uint64_t used; /* a bit for each of the run's first words that matches */
+    /* for each wanted word, where it matched last: the number of the run's word, from 1, and how closely */
+    size_t places[NAME_WORDS_MAX];
+    struct person_match matches[NAME_WORDS_MAX], best;
+};
+
+/* A wanted word's match counts while it is among the run's last words. */
+static bool run_has(const struct run *run, size_t word) {
+    return run->places[word] > 0 && run->count - run->places[word] < run->wanted->name_words + SLACK_WORDS;
+}
+
+/* Gives the run's last word, or its last two as one (`span`), to the wanted word that gains most by it. */
+static void run_assign(struct run *run, const struct name_word *text_word, size_t span) {
+    const struct person_wanted *wanted = run->wanted;
+    const struct person_word *chosen = NULL;
+    struct person_word word;
+    unsigned most = 0;
+    enum person_closeness reached = PERSON_ABSENT;
+    word_prepare(&word, text_word, 0);
+    for (const struct person_word *each = wanted->words; each < wanted->words + wanted->word_count; each++) {
+        const size_t first = (size_t)__builtin_ctz(each->words);
+        const bool pair = each >= wanted->words + wanted->name_words;
+        const enum person_closeness closeness = words_compare(each, &word, wanted->name_words == 1 && !run->record);
+        if (closeness == PERSON_ABSENT || (pair && span > 1)) continue;
+        /* Two words as one must add something to what each of them matches alone. */
+        if (span > 1 && closeness < PERSON_SAME_WORDS && run->count <= 64 && run->used >> (run->count - 2) != 0) continue;
+        if (pair && closeness < PERSON_SAME_WORDS && chosen) continue;
+        const unsigned gain = 2 * closeness + 1 + (run_has(run, first) ? 0 : 2 * PERSON_EXACT);
+        if (gain <= most) continue;
+        most = gain;
+        chosen = each;
+        reached = closeness;
+    }
+    for (size_t i = 0; chosen && i < wanted->name_words; i++) {
+        if (!(chosen->words >> i & 1) || (run_has(run, i) && run->matches[i].closeness > reached)) continue;
+        run->places[i] = run->count;
+        run->matches[i] = (struct person_match){reached, text_word->at};
+        if (run->count <= 64) run->used |= (span > 1 ? 3ull : 1ull) << (run->count - span);
+    }
+}
+
+/* The run's match, which is as close as its worst word; *found is the number of wanted words in it. */
+static struct person_match run_match(const struct run *run, size_t *found) {
+    struct person_match match = {PERSON_SAME_WORDS, NULL};
+    *found = 0;
+    for (size_t i = 0; i < run->wanted->name_words; i++) {
+        if (!run_has(run, i)) continue;
+        ++*found;
+        if (run->matches[i].closeness < match.closeness) match.closeness = run->matches[i].closeness;
+        if (!match.at || run->matches[i].at < match.at) match.at = run->matches[i].at;
+    }
+    return match;
+}
+
+static void run_add(struct run *run, const struct name_word *word) {
+    size_t found;
+    run->count++;
+    run_assign(run, word, 1);
+    if (run->count > 1) {
+        const struct name_word both = name_word_joined(&run->last, word);
+        run_assign(run, &both, 2);
+    }
+    run->last = *word;
+    const struct person_match match = run_match(run, &found);
+    if (found == run->wanted->name_words && match.closeness > run->best.closeness) run->best = match;
+}
+
+static void run_end(struct run *run) {
+    size_t found;
+    if (run->count == 0) return;
+    const struct person_match match = run_match(run, &found);
+    const bool all_used = run->count >= 2 && run->count < 64 && run->used == (1ull << run->count) - 1;
+    if (run->record && all_used && found >= 2 && run->best.closeness == PERSON_ABSENT)
+        run->best = (struct person_match){PERSON_SHORTER_NAME, match.at};
+    run->count = run->used = 0;
+    memset(run->places, 0, sizeof run->places);
+}
+
+/* Skips to the next word that has a capital, or a letter beyond ASCII. */
+static struct bytes small_words_skip(struct bytes text) {
+    const uint8_t *at = text.data, *const end = text.data + text.size;
+    while (at < end && *at < 0x80 && *at != '\\' && (*at < 'A' || *at > 'Z')) at++;
+    while (at < end && at > text.data && gives(at[-1]) != 0) at--;
+    return bytes_of(at, (size_t)(end - at));
+}
+
+/* Names begin with capitals, or are in a script that has none. In a person's record, any two words may be the name. */
+static struct person_match together_find(const struct person_wanted *wanted, struct bytes text, bool record) {
+    struct run run = {.wanted = wanted, .record = record};
+    struct name_word word;
+    const bool any_case = record && wanted->name_words > 1;
+    bool minor_wanted = false;
+    for (size_t i = 0; i < wanted->name_words; i++) minor_wanted |= wanted->words[i].size <= 3;
+    while (run.best.closeness < PERSON_SAME_WORDS) {
+        if (run.count == 0 && !any_case) text = small_words_skip(text);
+        if (!name_word_next(&word, &text)) break;
+        if (word.apart) run_end(&run);
+        /* "Ben" and "Le" may be among the wanted words; "de" and "al" never are. */
+        if (name_word_minor(&word) && (!minor_wanted || word.size == 1 || (word.small && !any_case))) continue;
+        if (strpbrk(word.latin, "0123456789") || (word.small && !any_case && !(word.hyphenated && run.count > 0)))
+            run_end(&run);
+        else
+            run_add(&run, &word);
+    }
+    run_end(&run);
+    return run.best;
+}
+
+/* --- both --- */
+
+void person_name_prepare(struct person_wanted *out, const struct name *name) {
+    out->name_words = out->word_count = name->count;
+    for (size_t i = 0; i < name->count; i++) word_prepare(&out->words[i], &name->words[i], 1u << i);
+    for (size_t i = 1; i < name->count; i++) {
+        const struct name_word both = name_word_joined(&name->words[i - 1], &name->words[i]);
+        word_prepare(&out->words[out->word_count++], &both, 3u << (i - 1));
+    }
+}
+
+struct person_match person_name_find(const struct person_wanted *wanted, struct bytes text, bool record) {
+    const struct person_match together = together_find(wanted, text, record);
+    if (together.closeness == PERSON_SAME_WORDS) return together;
+    const struct person_match scattered = scattered_find(wanted, text);
+    return scattered.closeness > together.closeness ? scattered : together;
+}
