@@ -156,6 +156,10 @@ void user_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static US
     hash_of(out, "comity-user-link", bytes_of(link, USERS_SECRET_BYTES), bytes_of(NULL, 0));
 }
 
+void user_coded_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static USERS_SECRET_BYTES]) {
+    hash_of(out, "comity-user-coded-link", bytes_of(link, USERS_SECRET_BYTES), bytes_of(NULL, 0));
+}
+
 void user_session_hash(uint8_t out[static HASH_BYTES], const uint8_t session[static USERS_SECRET_BYTES]) {
     hash_of(out, "comity-user-session", bytes_of(session, USERS_SECRET_BYTES), bytes_of(NULL, 0));
 }

@@ -63,6 +63,8 @@ struct token user_token(const struct user *user);
 
 void user_key_hash(uint8_t out[static HASH_BYTES], const uint8_t key[static USERS_SECRET_BYTES]);
 void user_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static USERS_SECRET_BYTES]);
+/* The hash of the link of a user who has one-time codes. A node of a release without codes does not recognise it. */
+void user_coded_link_hash(uint8_t out[static HASH_BYTES], const uint8_t link[static USERS_SECRET_BYTES]);
 /* The hash by which the web process identifies a session to the engine (TOKEN_PROOF_SESSION). The browser's secret cannot be
    derived from it. */
 void user_session_hash(uint8_t out[static HASH_BYTES], const uint8_t session[static USERS_SECRET_BYTES]);

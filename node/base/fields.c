@@ -40,3 +40,12 @@ bool fields_name_valid(struct bytes name) {
         if (!name.data[i] || !strchr(known, name.data[i])) return false;
     return true;
 }
+
+void fields_percent_put(struct buf *out, struct bytes text) {
+    for (size_t i = 0; i < text.size; i++) {
+        if (fields_name_valid(bytes_of(text.data + i, 1)) || text.data[i] == '~')
+            buf_put_u8(out, text.data[i]);
+        else
+            buf_put_format(out, "%%%02X", text.data[i]);
+    }
+}

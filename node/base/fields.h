@@ -14,5 +14,7 @@ bool fields_line(struct bytes *line, struct bytes *text, size_t *number);
 bool fields_number(uint64_t *out, struct bytes text, uint64_t most);
 /* 1 to 64 of [A-Za-z0-9._-]. */
 bool fields_name_valid(struct bytes name);
+/* Appends the text as one part of a URL or form: every byte but RFC 3986's unreserved ones becomes %XX. */
+void fields_percent_put(struct buf *out, struct bytes text);
 
 #endif

@@ -163,6 +163,8 @@ static YAML_TABLE(
         TEXT("web.url", web_url, .empty = true, .problem = url_problem, .such = "https://taxii.agency.example", .read = url_read,
              .about =
                  "Behind a proxy: the address by which clients reach it, such as https://taxii.agency.example; \"\" without one."),
+        FLAG("web.second_factor", web_factor_optional, "required", "optional",
+             .about = "Whether users of the console need a second factor in order to act: required or optional."),
         HOST("live.listen", live_listen, config_web_problem,
              .about = "Where the live feed's clients connect to (ZeroMQ with CURVE; `comity client add` admits them): HOST:PORT, "
                       "or \"\"."),

@@ -27,6 +27,7 @@ struct config {
     char web_url
         [CONFIG_TEXT_MAX]; /* "https://NAME[:PORT][/PATH]" by which clients reach it through a proxy, without a slash at its end; empty: there is none */
     char web_client_ca[CONFIG_TEXT_MAX]; /* PEM file of the CAs for client certificates; empty: none is requested */
+    bool web_factor_optional;            /* console users may act without a second factor */
     char live_listen[CONFIG_TEXT_MAX];   /* the live feed's listener (ZeroMQ, CURVE), "HOST:PORT"; empty: there is none */
     char live_pub[CONFIG_TEXT_MAX]; /* its lossy publisher for tools that know MISP's ZeroMQ plugin, on the loopback; empty: none */
     char proxy_socks5[CONFIG_TEXT_MAX]; /* "HOST:PORT" of the proxy for outbound links; empty: they are direct */

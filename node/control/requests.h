@@ -22,6 +22,7 @@
 #include "node/control/requests_console.h"
 #include "node/control/requests_evidence.h"
 #include "node/control/requests_ledger.h"
+#include "node/control/requests_login.h"
 #include "node/control/requests_misp.h"
 #include "node/control/requests_node.h"
 #include "node/control/requests_objects.h"

@@ -7,6 +7,8 @@ VERBS(150, ASK_USER)
    cannot be retrieved later. */
 VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_add)
 VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_link)
+/* Takes away a user's passphrase, second factor and sessions, and replies like "link". */
+VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_reset)
 VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_change)
 /* "remove" deletes a console user, and "end" ends a user's sessions. Both reply with [number of sessions ended]. */
 VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_remove)
@@ -23,8 +25,8 @@ VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGE
    key that Argon2id derives from the passphrase, and replies with [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_salt)
 VERB(ASK_USER, "login", "user login", TABLE(ask_login), BY_WEB, 0, accounts_ask_login)
-/* A login by one-time link has two steps. "welcome" replies with [name str, salt bin]. "passphrase" takes the key derived from the
-   new passphrase, and replies with [session bin, device bin, ends_ms uint]. */
+/* A login by one-time link has two steps. "welcome" replies with [name str, salt bin, whether a code is needed]. "passphrase"
+   takes the key derived from the new passphrase, and replies with [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "welcome", "user welcome", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_welcome)
 VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_passphrase)
 
@@ -76,13 +78,15 @@ struct ask_user_end {
 SCHEMA_FOR(ask_user_end);
 
 /* A step of a console login. `device` is the cookie that the browser got at an earlier login, or empty. `key` may be empty only in
-   the first step, which asks for the salt. */
+   the first step, which asks for the salt. If the user has one-time codes and `code` is empty, a right key is answered with
+   ERR_UNCONFIRMED. */
 struct ask_login {
     struct bytes verb;
     struct bytes name;
     struct bytes address;
     struct bytes device;
     struct bytes key;
+    struct bytes code;
 };
 SCHEMA_FOR(ask_login);
 
@@ -92,6 +96,7 @@ struct ask_welcome {
     struct bytes address;
     struct bytes device;
     struct bytes key;
+    struct bytes code;
 };
 SCHEMA_FOR(ask_welcome);
 

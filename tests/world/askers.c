@@ -47,7 +47,7 @@ void asker_of_user(struct asker *out, struct world *world, size_t node, const ch
     uint8_t secret[USERS_SECRET_BYTES], proof[TOKEN_PROOF_BYTES] = {TOKEN_PROOF_SESSION};
     assert_non_null(user);
     user->keyed = true; /* as if the user had chosen a passphrase */
-    accounts_session_begin(engine, user, bytes_of_text("192.0.2.1"), secret);
+    accounts_factor_shown(engine, accounts_session_begin(engine, user, bytes_of_text("192.0.2.1"), secret), engine_wall_ms(engine));
     user_session_hash(proof + 1, secret);
     proof_show(out, world, node, proof);
 }

@@ -13,7 +13,8 @@ struct asker {
     struct principal principal;
 };
 
-/* Connects as this console user. The engine derives the rights from the node's files, as it does for the web process. */
+/* Connects as this console user. The engine derives the rights from the node's files, as it does for the web process. The
+   session has just shown its second factor. */
 void asker_of_user(struct asker *out, struct world *world, size_t node, const char *name);
 void asker_of_token(struct asker *out, struct world *world, size_t node, const char *name);
 /* Connects with the given rights directly, for roles whose process the simulation does not run. */

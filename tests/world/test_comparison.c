@@ -292,6 +292,7 @@ static bool is(const struct request *request, const char *name) { return strcmp(
 /* True for the requests whose replies are not compared; the reasons are given below. */
 static bool excepted(const struct request *request, const struct principal *principal) {
     if (is(request, "ledger newest")) return (principal->role & BY_OFFICERS) != 0; /* officers audit the whole ledger */
+    if (is(request, "factor offer")) return (principal->role & BY_USERS) != 0;     /* the reply is a random secret */
     /* With these requests the live process waits for new objects or reports on its clients; they never end, or have no reply. */
     return (is(request, "watch") || is(request, "held") || is(request, "live clients")) && principal->role == BY_LIVE;
 }
@@ -344,7 +345,9 @@ static size_t askers_open(const struct story *story, struct asker *out) {
 
 /* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */
-static bool refused_here(const struct request *request) { return is(request, "kept") || is(request, "subscription add"); }
+static bool refused_here(const struct request *request) {
+    return is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") || is(request, "factor show");
+}
 
 static void everything_ask(const struct story *story, struct buf *out) {
     struct asker askers[16];

@@ -138,16 +138,22 @@ static enum outcome end(const struct invocation *invocation) {
 static enum outcome named(const struct invocation *invocation) {
     const struct ask_named ask = {asked_text(invocation->arguments[0]), asked_text(invocation->arguments[1])};
     return change(invocation, QUESTION_OF(USER, ask_named, &ask),
-                  bytes_equal_text(ask.verb, "link") ? NULL : "is removed and logged out.");
+                  bytes_equal_text(ask.verb, "remove") ? "is removed and logged out." : NULL);
 }
 
 static enum outcome list(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(USER, ask_verb, asked_text(invocation->arguments[0])), NULL);
 }
 
-static const struct command_verb verbs[] = {
-    {"add", "NAME", facts_change}, {"list", "", list},     {"link", "NAME", named},       {"change", "NAME", facts_change},
-    {"remove", "NAME", named},     {"sessions", "", list}, {"end", "NAME [NUMBER]", end}, {0}};
+static const struct command_verb verbs[] = {{"add", "NAME", facts_change},
+                                            {"list", "", list},
+                                            {"link", "NAME", named},
+                                            {"reset", "NAME", named},
+                                            {"change", "NAME", facts_change},
+                                            {"remove", "NAME", named},
+                                            {"sessions", "", list},
+                                            {"end", "NAME [NUMBER]", end},
+                                            {0}};
 
 static const struct command_option options[] = {
     {"role", "ROLE", "add, change: reader, analyst, officer or operator; each role includes the ones before it"},
@@ -158,14 +164,17 @@ static const struct command_option options[] = {
 
 const struct command cmd_user = {
     .name = "user",
-    .synopsis = "add NAME --role ROLE [--tlp-max LABEL] [--groups NAME,...] | list | link NAME | change NAME [--role ROLE] "
-                "[--tlp-max LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
+    .synopsis =
+        "add NAME --role ROLE [--tlp-max LABEL] [--groups NAME,...] | list | link NAME | reset NAME | change NAME [--role ROLE] "
+        "[--tlp-max LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
         "also sees the ledger, and an operator also this node's own state. The console is read-only.\n"
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
-        "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.",
+        "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
+        "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"
+        "passphrase, codes and sessions, and prints a link.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -81,6 +81,7 @@ static const struct example examples[] = {
     {"Write an object with its proof, for a court", "evidence export evil.example exhibit.json"},
     {"Keep an object, even if it is recalled", "evidence hold evil.example --order 'file 26/118'"},
     {"Give an analyst access to the console", "user add analyst1 --role analyst --tlp-max amber"},
+    {"Replace the passphrase and one-time codes of a user whose telephone is lost", "user reset analyst1"},
     {"List the users", "user list"},
     {"Show who admitted each token, client, user and partner", "grant list"},
     {"Show the node's state, and what needs attention", "status"},

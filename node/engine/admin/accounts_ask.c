@@ -2,6 +2,7 @@
 #include "node/base/dir.h"
 #include "node/control/requests_console.h"
 #include "node/engine/admin/accounts_ask.h"
+#include "node/engine/admin/factors.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/reply.h"
@@ -14,6 +15,7 @@
 enum err accounts_keep(struct engine *engine) {
     enum err err = accounts_save(engine);
     if (err == OK) access_changed(engine);
+    if (err == OK) factors_sweep(engine);
     return err;
 }
 
@@ -63,7 +65,7 @@ static enum err link_make(struct engine *engine, struct client *client, const st
     char text[64];
     struct buf body = {0};
     random_bytes(&engine->random, secret, sizeof secret);
-    user_link_hash(user->link, secret);
+    (factor_find(engine, user, &(struct factor){0}) ? user_coded_link_hash : user_link_hash)(user->link, secret);
     user->linked = true;
     user->link_ends_ms = engine_wall_ms(engine) + USERS_LINK_MS;
     enum err err = save(engine, client);
@@ -111,6 +113,19 @@ enum err accounts_ask_link(struct engine *engine, struct client *client, const s
     enum err err = user_named(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
+    return link_make(engine, client, frame, user, &before);
+}
+
+/* Takes away all credentials at once. Whoever stole the passphrase along with the device could else set up a new second factor. */
+enum err accounts_ask_reset(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct user *user;
+    enum err err = user_named(engine, client, ask->name, &user);
+    if (err != OK) return err;
+    const struct user before = *user;
+    user->keyed = false;
+    memset(user->key, 0, sizeof user->key);
+    accounts_sessions_end(engine, user->name, 0);
     return link_make(engine, client, frame, user, &before);
 }
 
@@ -212,10 +227,10 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
     for (size_t i = 0; i < users->count; i++) {
         const struct user *user = &users->items[i];
         bool open = user->linked && user->link_ends_ms > now_ms;
-        document_row(&rows, KEY("collections", user->scope), KEY("label", tlp_name(user->label_max)),
-                     KEY("link_ends_ms", open ? user->link_ends_ms : 0), KEY("made_ms", user->made_ms), KEY("name", user->name),
-                     KEY("passphrase", user->keyed), KEY("role", user_role_name(user->role)),
-                     KEY("sessions", sessions_open(engine, user->name)));
+        document_row(&rows, KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
+                     KEY("label", tlp_name(user->label_max)), KEY("link_ends_ms", open ? user->link_ends_ms : 0),
+                     KEY("made_ms", user->made_ms), KEY("name", user->name), KEY("passphrase", user->keyed),
+                     KEY("role", user_role_name(user->role)), KEY("sessions", sessions_open(engine, user->name)));
     }
     reply(client, frame, KEY("users", &rows));
     buf_free(&rows.values);
@@ -227,10 +242,12 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     struct user *user;
     enum err err = user_named(engine, client, bytes_of_text(client->principal.name), &user);
     if (err != OK) return err;
+    const struct session *session = accounts_session_numbered(engine, client->principal.session);
     struct document_rows sessions = sessions_of(engine, user->name);
-    reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("label", tlp_name(user->label_max)),
-          KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)), KEY("role", user_role_name(user->role)),
-          KEY("session", client->principal.session), KEY("sessions", &sessions));
+    reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
+          KEY("factor_ms", session ? session->factor_ms : 0), KEY("label", tlp_name(user->label_max)), KEY("name", user->name),
+          KEY("now_ms", engine_wall_ms(engine)), KEY("role", user_role_name(user->role)), KEY("session", client->principal.session),
+          KEY("sessions", &sessions));
     buf_free(&sessions.values);
     return OK;
 }

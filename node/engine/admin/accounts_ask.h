@@ -8,4 +8,15 @@
 /* Saves the console's users to disk (accounts_save), and notifies the agency's other nodes of the change. */
 enum err accounts_keep(struct engine *engine) MUST_USE;
 
+/* --- accounts_login.c --- */
+struct ask_login;
+/* Checks the key that was derived from a passphrase, within the limits on attempts. `user` may be null, and is then refused like a
+   wrong passphrase. */
+enum err accounts_passphrase_check(struct engine *engine, struct client *client, const struct user *user,
+                                   const struct ask_login *ask) MUST_USE;
+/* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. `factor_ms`: when the user showed a second
+   factor; 0: not at all. */
+enum err accounts_let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
+                         struct bytes address, uint64_t factor_ms);
+
 #endif

@@ -5,6 +5,7 @@
 #include "node/base/dir.h"
 #include "node/control/requests_console.h"
 #include "node/engine/admin/accounts_ask.h"
+#include "node/engine/admin/factors.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
@@ -83,43 +84,64 @@ enum err accounts_ask_salt(struct engine *engine, struct client *client, const s
     return answer(client, frame, &body);
 }
 
-/* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. */
-static enum err let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
-                       struct bytes address, const char *how) {
-    uint8_t session[USERS_SECRET_BYTES], device[USERS_DEVICE_BYTES], random[USERS_SALT_BYTES];
+enum err accounts_let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
+                         struct bytes address, uint64_t factor_ms) {
+    uint8_t secret[USERS_SECRET_BYTES], device[USERS_DEVICE_BYTES], random[USERS_SALT_BYTES];
     struct buf body = {0};
-    accounts_session_begin(engine, user, address, session);
+    struct session *session = accounts_session_begin(engine, user, address, secret);
+    if (factor_ms != 0) accounts_factor_shown(engine, session, factor_ms);
     random_bytes(&engine->random, random, sizeof random);
     user_device_make(device, user, random);
-    ledger_act(engine, NULL, client, how, user->name);
     pack_write_array(&body, 3);
-    pack_write_bin(&body, bytes_of(session, sizeof session));
+    pack_write_bin(&body, bytes_of(secret, sizeof secret));
     pack_write_bin(&body, bytes_of(device, sizeof device));
     pack_write_uint(&body, engine_wall_ms(engine) + ACCOUNTS_SESSION_MS);
-    sodium_memzero(session, sizeof session);
+    sodium_memzero(secret, sizeof secret);
     return answer(client, frame, &body);
+}
+
+enum err accounts_passphrase_check(struct engine *engine, struct client *client, const struct user *user,
+                                   const struct ask_login *ask) {
+    struct login_limits *limits = accounts_limits(engine);
+    struct login_try by = try_of(engine, user, ask);
+    struct factor factor = {0};
+    uint64_t now_ms = engine_monotonic_ms(engine);
+    uint8_t hash[HASH_BYTES];
+    if (!login_limits_take(limits, &by, now_ms)) return refuse_wait(client, login_limits_wait(limits, &by, now_ms));
+    if (user && !factor_find(engine, user, &factor)) memcpy(factor.passphrase, user->key, HASH_BYTES);
+    user_key_hash(hash, ask->key.data);
+    if (sodium_memcmp(hash, factor.passphrase, HASH_BYTES) == 0 && user && user->keyed) {
+        login_limits_good(limits, &by);
+        return OK;
+    }
+    engine_tell(engine, LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", user ? user->name : "")),
+                "a login to the console was refused: the name or the passphrase is wrong");
+    return server_refuse(client, ERR_PASSPHRASE, "the name or the passphrase is wrong");
+}
+
+/* Checks the code of a login, if the user has one-time codes. *coded says whether so, and `factor` is then the user's. */
+static enum err code_check(struct engine *engine, struct client *client, const struct user *user, struct bytes code,
+                           struct factor *factor, bool *coded) {
+    *coded = factor_find(engine, user, factor);
+    if (!*coded) return OK;
+    if (code.size == 0) return server_refuse(client, ERR_UNCONFIRMED, "give the one-time code from your app");
+    return factor_check(engine, client, user, factor, code);
 }
 
 enum err accounts_ask_login(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_login *told = frame->record;
     struct users *users;
+    struct factor factor;
+    bool coded = false;
     enum err err = users_of(engine, client, &users);
     if (err != OK) return err;
     const struct user *user = users_of_name(users, told->name);
-    struct login_limits *limits = accounts_limits(engine);
-    struct login_try by = try_of(engine, user, told);
-    uint64_t now_ms = engine_monotonic_ms(engine);
-    uint8_t hash[HASH_BYTES], nobody[HASH_BYTES] = {0};
-    if (!login_limits_take(limits, &by, now_ms)) return refuse_wait(client, login_limits_wait(limits, &by, now_ms));
-    user_key_hash(hash, told->key.data);
-    bool good = sodium_memcmp(hash, user && user->keyed ? user->key : nobody, HASH_BYTES) == 0 && user && user->keyed;
-    if (good) {
-        login_limits_good(limits, &by);
-        return let_in(engine, client, frame, user, told->address, "login");
-    }
-    engine_tell(engine, LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", user ? user->name : "")),
-                "a login to the console was refused: the name or the passphrase is wrong");
-    return server_refuse(client, ERR_PASSPHRASE, "the name or the passphrase is wrong");
+    err = accounts_passphrase_check(engine, client, user, told);
+    if (err != OK || !user) return err;
+    err = code_check(engine, client, user, told->code, &factor, &coded);
+    if (err != OK) return err;
+    ledger_act(engine, NULL, client, coded ? "login with code" : "login", user->name);
+    return accounts_let_in(engine, client, frame, user, told->address, coded ? engine_wall_ms(engine) : 0);
 }
 
 /* --- a link that works once --- */
@@ -132,37 +154,46 @@ static enum err linked(struct engine *engine, struct client *client, const struc
     user_link_hash(hash, ask->link.data);
     *out = users_of_link(users, hash, engine_wall_ms(engine));
     if (*out) return OK;
+    user_coded_link_hash(hash, ask->link.data);
+    *out = users_of_link(users, hash, engine_wall_ms(engine));
+    if (*out && factor_find(engine, *out, &(struct factor){0})) return OK;
     return server_refuse(client, ERR_EXPIRED, "this link was used already, or has expired: `comity user link NAME` makes another");
 }
 
-/* Answers a valid one-time link with its user's [name str, salt bin]. */
 enum err accounts_ask_welcome(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     struct user *user;
     enum err err = linked(engine, client, frame->record, &user);
     if (err != OK) return err;
-    pack_write_array(&body, 2);
+    pack_write_array(&body, 3);
     pack_write_str(&body, bytes_of_text(user->name));
     pack_write_bin(&body, bytes_of(user->salt, sizeof user->salt));
+    pack_write_bool(&body, factor_find(engine, user, &(struct factor){0}));
     return answer(client, frame, &body);
 }
 
+/* A link replaces the passphrase alone: a user who has one-time codes needs one here, and keeps them. */
 enum err accounts_ask_passphrase(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_welcome *told = frame->record;
     struct user *user;
+    struct factor factor;
+    bool coded = false;
     enum err err = linked(engine, client, told, &user);
+    if (err == OK) err = code_check(engine, client, user, told->code, &factor, &coded);
     if (err != OK) return err;
     const struct user before = *user;
-    user_key_hash(user->key, told->key.data);
+    user_key_hash(coded ? factor.passphrase : user->key, told->key.data);
+    if (coded) err = factor_give(engine, user, &factor);
     user->keyed = true;
     user->linked = false;
     user->link_ends_ms = 0;
-    err = accounts_keep(engine);
-    if (err == OK) origins_asked(engine, ACCESS_USERS, "the holder of the user's link");
+    if (err == OK) err = accounts_keep(engine);
     if (err != OK) {
         *user = before;
         return server_refuse(client, err, "the passphrase cannot be stored: %s", err_text(err));
     }
+    origins_asked(engine, ACCESS_USERS, "the holder of the user's link");
     accounts_sessions_end(engine, user->name, 0); /* end all sessions that were opened with the old passphrase */
-    return let_in(engine, client, frame, user, told->address, "passphrase");
+    ledger_act(engine, NULL, client, "passphrase", user->name);
+    return accounts_let_in(engine, client, frame, user, told->address, coded ? engine_wall_ms(engine) : 0);
 }

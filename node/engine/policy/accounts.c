@@ -13,7 +13,8 @@
 
 #define LOOK_MS (15ull * 60 * 1000)
 
-SCHEMA(session, IS(1), UINT(number), FIXED(hash), FIXED(key), CHARS(user), CHARS(address), UINT(began_ms), UINT(asked_ms));
+SCHEMA_SHORT(session, 8, NULL, IS(1), UINT(number), FIXED(hash), FIXED(key), CHARS(user), CHARS(address), UINT(began_ms),
+             UINT(asked_ms), UINT(factor_ms));
 
 struct accounts {
     struct users users;
@@ -148,12 +149,17 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
     return users_of_name(users, bytes_of_text(found->user));
 }
 
+struct session *accounts_session_numbered(struct engine *engine, uint64_t number) {
+    for (size_t i = 0; number != 0 && accounts_of(engine) && i < ACCOUNTS_SESSIONS_MAX; i++)
+        if (accounts_of(engine)->sessions[i].number == number) return &accounts_of(engine)->sessions[i];
+    return NULL;
+}
+
 void accounts_look(struct engine *engine, struct client *client, const char *command) {
-    uint64_t now_ms = engine_wall_ms(engine), number = client->principal.session;
-    struct session *session = accounts_of(engine) ? accounts_of(engine)->sessions : NULL;
+    uint64_t now_ms = engine_wall_ms(engine);
+    struct session *session = accounts_session_numbered(engine, client->principal.session);
     size_t at = 0, oldest = 0;
-    for (size_t i = 0; session && i < ACCOUNTS_SESSIONS_MAX && session->number != number; i++) session++;
-    if (number == 0 || !session || session == accounts_of(engine)->sessions + ACCOUNTS_SESSIONS_MAX) return;
+    if (!session) return;
     for (; at < ACCOUNTS_NOTED_MAX && session->noted[at].command != command; at++)
         if (session->noted[at].at_ms < session->noted[oldest].at_ms) oldest = at;
     if (at == ACCOUNTS_NOTED_MAX) {
@@ -185,8 +191,8 @@ static struct session *place_for(struct accounts *accounts, const char *user, ui
     return count >= ACCOUNTS_SESSIONS_MAX_EACH ? own : open ? open : oldest;
 }
 
-void accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
-                            uint8_t secret[static USERS_SECRET_BYTES]) {
+struct session *accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
+                                       uint8_t secret[static USERS_SECRET_BYTES]) {
     uint64_t now_ms = engine_wall_ms(engine);
     struct session *session = place_for(accounts_of(engine), user->name, now_ms);
     *session = (struct session){.number = ++accounts_of(engine)->numbers, .began_ms = now_ms, .asked_ms = now_ms};
@@ -196,6 +202,12 @@ void accounts_session_begin(struct engine *engine, const struct user *user, stru
     snprintf(session->address, sizeof session->address, "%.*s", (int)address.size,
              address.size > 0 ? (const char *)address.data : "");
     memcpy(session->key, user->key, HASH_BYTES);
+    session_keep(engine, session);
+    return session;
+}
+
+void accounts_factor_shown(struct engine *engine, struct session *session, uint64_t at_ms) {
+    session->factor_ms = at_ms;
     session_keep(engine, session);
 }
 

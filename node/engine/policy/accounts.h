@@ -5,6 +5,7 @@
 #define NODE_ACCOUNTS_H
 
 #include "gossip/codec/schema.h"
+#include "node/access/totp.h"
 #include "node/access/users.h"
 #include "node/engine/runtime/state.h"
 
@@ -29,8 +30,10 @@ struct session {
     char user[FIELDS_NAME_BYTES_MAX + 1];
     char address[ACCOUNTS_ADDRESS_BYTES];
     uint64_t began_ms, asked_ms;
+    uint64_t factor_ms; /* when the second factor was last shown in this session; 0: never */
     /* The following fields of a console session are kept in memory only, not saved to the store. */
-    uint64_t kept_ms; /* the time of the session's last request (asked_ms) as it was last saved to disk */
+    uint64_t kept_ms;                   /* the time of the session's last request (asked_ms) as it was last saved to disk */
+    uint8_t offered[TOTP_SECRET_BYTES]; /* the secret for one-time codes that the user is about to confirm; zeros: none */
     struct {
         const char *command;
         uint64_t at_ms;
@@ -60,8 +63,10 @@ struct login_limits *accounts_limits(struct engine *engine);
 /* Has the session expired? Also true for a free slot. */
 bool accounts_session_over(const struct session *session, uint64_t now_ms);
 /* Starts a session; `secret` is set to the secret for the browser. */
-void accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
-                            uint8_t secret[static USERS_SECRET_BYTES]);
+struct session *accounts_session_begin(struct engine *engine, const struct user *user, struct bytes address,
+                                       uint8_t secret[static USERS_SECRET_BYTES]);
+struct session *accounts_session_numbered(struct engine *engine, uint64_t number); /* null: there is none */
+void accounts_factor_shown(struct engine *engine, struct session *session, uint64_t at_ms);
 /* Ends one session of this user by its number, or (0) all. Returns how many ended, once the change is on disk. */
 size_t accounts_sessions_end(struct engine *engine, const char *user, uint64_t number);
 enum err accounts_save(struct engine *engine) MUST_USE;

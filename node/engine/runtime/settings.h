@@ -19,6 +19,7 @@ struct engine_settings {
     char proxy_except[CONFIG_TEXT_MAX];  /* hosts that are dialled without the proxy, as in struct config */
     uint64_t web_begins_ms, web_ends_ms; /* when the web process's TLS certificate is valid; 0: it has none */
     enum tlp live_pub_max;               /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
+    bool factor_optional;                /* console users may act without a second factor */
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

@@ -29,7 +29,10 @@ static unsigned status_of(enum err err) {
     case ERR_RANGE: return MHD_HTTP_BAD_REQUEST;
     case ERR_DENIED:
     case ERR_PASSPHRASE:
+    case ERR_SIGNATURE:
+    case ERR_UNCONFIRMED:
     case ERR_EXPIRED: return MHD_HTTP_FORBIDDEN;
+    case ERR_EXISTS: return MHD_HTTP_CONFLICT;
     case ERR_LIMIT: return MHD_HTTP_TOO_MANY_REQUESTS;
     default: return MHD_HTTP_SERVICE_UNAVAILABLE;
     }
@@ -77,6 +80,9 @@ static const struct {
     {"login", console_login, true},
     {"welcome", console_welcome, true},
     {"passphrase", console_passphrase, true},
+    {"front", console_front, true},
+    {"enrol", console_enrol, false},
+    {"qr", console_qr, false},
     {"logout", console_logout, false},
     {"self", console_self, true},
     {"mesh", console_mesh, false},

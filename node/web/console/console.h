@@ -61,7 +61,10 @@ void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, e
 
 /* An API handler. It writes its response to `out`. */
 typedef void console_answer(struct console_ask *ask, struct buf *out);
-console_answer console_login, console_welcome, console_passphrase, console_logout; /* the API handlers in console_login.c */
+/* --- console_login.c --- */
+console_answer console_front, console_login, console_welcome, console_passphrase, console_logout, console_enrol, console_qr;
+/* Sets the cookies from the engine's reply to a login, and wipes the reply. */
+void console_session_set(struct console_ask *ask, struct buf *done, struct buf *out);
 
 console_answer console_self, console_today, console_matters, console_readers, console_why, console_work, console_mesh,
     console_ledger;                            /* these API handlers are in console_pages.c */

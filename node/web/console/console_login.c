@@ -4,10 +4,12 @@
 
 #include "node/access/users.h"
 #include "node/control/requests_console.h"
+#include "node/control/requests_login.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/access/login_turn.h"
 
+#include <qrencode.h>
 #include <sodium.h>
 
 /* Argon2id's number of passes and its memory for hashing passphrases, as RFC 9106, section 4, recommends where memory is
@@ -15,6 +17,7 @@
 #define ARGON_PASSES       3
 #define ARGON_MEMORY_BYTES (64u * 1024 * 1024)
 #define PASSPHRASE_MIN     12 /* minimum length in characters */
+#define QR_BYTES_MAX       600
 #define SESSION_SECONDS    (12ull * 3600)
 /* lifetime of the cookie that identifies a browser: the longest that browsers allow */
 #define DEVICE_SECONDS (400ull * 24 * 3600)
@@ -41,54 +44,53 @@ static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t
     console_address(ask->request, address);
     const struct bytes from = bytes_of_text(address), shown = bytes_of(device, known ? sizeof device : 0),
                        proof = bytes_of(key, key ? USERS_SECRET_BYTES : 0);
+    const struct bytes code = key ? console_text(ask, "code") : bytes_of(NULL, 0);
     if (!link) {
-        const struct ask_login by_name = {asked_text(key ? "login" : "salt"), console_text(ask, "name"), from, shown, proof};
+        const struct ask_login by_name = {asked_text(key ? "login" : "salt"), console_text(ask, "name"), from, shown, proof, code};
         return console_engine_alone(ask, QUESTION_OF(USER, ask_login, &by_name), done, out);
     }
-    const struct ask_welcome by_link = {asked_text(key ? "passphrase" : "welcome"), bytes_of(link, USERS_SECRET_BYTES), from, shown,
-                                        proof};
+    const struct ask_welcome by_link = {
+        asked_text(key ? "passphrase" : "welcome"), bytes_of(link, USERS_SECRET_BYTES), from, shown, proof, code};
     return console_engine_alone(ask, QUESTION_OF(USER, ask_welcome, &by_link), done, out);
 }
 
-/* Asks the engine for the user's salt and, when logging in by one-time link, the user's name. Sets *known if the browser has a
-   valid link, or has logged in to this account before. */
-static bool salt_ask(struct console_ask *ask, const uint8_t *link, struct buf *salt, struct buf *name, bool *known,
-                     struct buf *out) {
+/* Derives the key from the request's passphrase, with the salt that the engine has for the user. */
+static bool key_derive(struct console_ask *ask, const uint8_t *link, uint8_t key[static USERS_SECRET_BYTES], struct buf *out) {
     struct buf done = {0};
     if (!question(ask, link, NULL, &done, out)) return false;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&done));
     pack_read_array(&reader);
-    if (link) buf_put(name, pack_read_str(&reader));
-    buf_put(salt, pack_read_bin(&reader));
-    *known = link || pack_read_bool(&reader);
+    if (link) pack_read_str(&reader);
+    const struct bytes salt = pack_read_bin(&reader);
+    const bool known = link || pack_read_bool(&reader); /* the browser has a valid link, or has logged in to this account before */
+    enum err err = key_make(key, console_field(ask, "passphrase"), salt, known);
     buf_free(&done);
-    return true;
+    if (err != OK)
+        console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, err, "somebody else is logging in at this moment: try again");
+    return err == OK;
 }
 
-static void session_set(struct console_ask *ask, struct bytes done, struct buf *out) {
-    struct pack_reader reader = pack_reader_of(done);
+void console_session_set(struct console_ask *ask, struct buf *done, struct buf *out) {
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(done));
     pack_read_array(&reader);
     console_cookie_write(ask, CONSOLE_SESSION, pack_read_bin(&reader), SESSION_SECONDS);
     console_cookie_write(ask, CONSOLE_DEVICE, pack_read_bin(&reader), DEVICE_SECONDS);
     buf_put_text(out, "{}");
+    if (done->data) sodium_memzero(done->data, done->size);
 }
 
 static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out) {
     uint8_t key[USERS_SECRET_BYTES];
-    struct buf salt = {0}, name = {0}, done = {0};
-    bool known;
-    if (!salt_ask(ask, link, &salt, &name, &known, out)) return;
-    enum err err = key_make(key, console_field(ask, "passphrase"), bytes_of_buf(&salt), known);
-    buf_free(&salt);
-    buf_free(&name);
-    if (err != OK) {
-        console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, err, "somebody else is logging in at this moment: try again");
-        return;
-    }
-    if (question(ask, link, key, &done, out)) session_set(ask, bytes_of_buf(&done), out);
+    struct buf done = {0};
+    if (key_derive(ask, link, key, out) && question(ask, link, key, &done, out)) console_session_set(ask, &done, out);
     sodium_memzero(key, sizeof key);
-    if (done.data) sodium_memzero(done.data, done.size);
     buf_free(&done);
+}
+
+/* Responds with what the login page says to strangers. */
+void console_front(struct console_ask *ask, struct buf *out) {
+    struct json_out json = json_out_of(out);
+    json_out_map(&json, KEY("agency", ask->web->settings.agency_name));
 }
 
 void console_login(struct console_ask *ask, struct buf *out) { enter(ask, NULL, out); }
@@ -105,16 +107,19 @@ static bool link_read(struct console_ask *ask, uint8_t link[static USERS_SECRET_
     return false;
 }
 
-/* Responds with the name of the user to whom a one-time login link belongs. */
+/* Responds with the name of the user to whom a one-time login link belongs, and whether that user has to give a code. */
 void console_welcome(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
-    struct buf salt = {0}, name = {0};
+    struct buf done = {0};
     struct json_out json = json_out_of(out);
-    bool known;
-    if (!link_read(ask, link, out) || !salt_ask(ask, link, &salt, &name, &known, out)) return;
-    json_out_map(&json, KEY("name", bytes_of_buf(&name)));
-    buf_free(&salt);
-    buf_free(&name);
+    if (!link_read(ask, link, out) || !question(ask, link, NULL, &done, out)) return;
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&done));
+    pack_read_array(&reader);
+    const struct bytes name = pack_read_str(&reader);
+    pack_read_bin(&reader);
+    const bool coded = pack_read_bool(&reader);
+    json_out_map(&json, KEY("name", name), KEY_IF(coded, KEY("code", coded)));
+    buf_free(&done);
 }
 
 static size_t characters(struct bytes text) {
@@ -136,4 +141,37 @@ void console_passphrase(struct console_ask *ask, struct buf *out) {
 void console_logout(struct console_ask *ask, struct buf *out) {
     const struct ask_verb_number logout = {asked_text("logout"), console_number(ask, "number", 0)};
     if (console_engine(ask, QUESTION_OF(USER, ask_verb_number, &logout), NULL, out)) buf_put_text(out, "{}");
+}
+
+/* --- one-time codes --- */
+
+void console_enrol(struct console_ask *ask, struct buf *out) {
+    char address[CONSOLE_ADDRESS_BYTES];
+    struct buf done = {0};
+    console_address(ask->request, address);
+    struct ask_enrol enrol = {.code = console_text(ask, "code"), .address = bytes_of_text(address)};
+    if (key_derive(ask, NULL, enrol.key, out) && console_engine(ask, QUESTION_OF(FACTOR, ask_enrol, &enrol), &done, out))
+        console_session_set(ask, &done, out);
+    sodium_memzero(enrol.key, sizeof enrol.key);
+    buf_free(&done);
+}
+
+/* Responds with the QR code of the field `text`: a string for each row, in which 1 is a dark module. */
+void console_qr(struct console_ask *ask, struct buf *out) {
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* libqrencode may be built without locks for its tables */
+    const struct bytes text = console_field(ask, "text");
+    QRcode *code = NULL;
+    pthread_mutex_lock(&lock);
+    if (text.size > 0 && text.size <= QR_BYTES_MAX) code = QRcode_encodeData((int)text.size, text.data, 0, QR_ECLEVEL_L);
+    pthread_mutex_unlock(&lock);
+    if (!code) {
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "a QR code holds 1 to 600 bytes");
+        return;
+    }
+    for (int y = 0; y < code->width; y++) {
+        buf_put_text(out, y == 0 ? "[\"" : "\",\"");
+        for (int x = 0; x < code->width; x++) buf_put_u8(out, (uint8_t)('0' + (code->data[y * code->width + x] & 1)));
+    }
+    buf_put_text(out, "\"]");
+    QRcode_free(code);
 }

@@ -65,18 +65,19 @@ static const struct {
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
     {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,"},
-    {BY_READER, ",user self,user logout,today,look value,look newest,matter list,"},
-    {BY_ANALYST, ",user self,user logout,today,look value,look newest,matter list,look readers,why,peers,links,work,"},
-    {BY_OFFICER,
-     ",user self,user logout,today,look value,look newest,matter list,look readers,why,peers,links,work,ledger newest,"},
-    {BY_OPERATOR,
-     ",user self,user logout,today,look value,look newest,matter list,look readers,why,peers,links,work,ledger newest,"},
+    {BY_READER, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,"},
+    {BY_ANALYST, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
+                 "readers,why,peers,links,work,"},
+    {BY_OFFICER, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
+                 "readers,why,peers,links,work,ledger newest,"},
+    {BY_OPERATOR, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
+                  "readers,why,peers,links,work,ledger newest,"},
     {0, ","},
 };
 /* Internal requests of the processes, which a command line user may not make. */
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
-    "user passphrase,misp search,";
+    "user passphrase,factor offer,factor enrol,factor show,misp search,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];
