@@ -15,6 +15,7 @@ enum access_file {
     ACCESS_TOKENS = 1,
     ACCESS_CLIENTS = 2,
     ACCESS_USERS = 3,
+    ACCESS_RIGHTS = 4,
     ACCESS_FILE_END,
     /* not a file: the kind of grant under which the pinning of a partner is recorded (node/engine/sharing/origins.h) */
     ACCESS_PIN = 127,

@@ -22,6 +22,7 @@ enum order {
     /* a comma-separated list of the collections that may be read; it is compared like ORDER_NAMES, except that "all" includes the
        collection of each TLP label */
     ORDER_COLLECTIONS,
+    ORDER_NONE, /* the field grants nothing, and is never taken back */
 };
 
 struct column {
@@ -55,6 +56,7 @@ static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
                       {ORDER_SECRET, "a passphrase"},
                       {ORDER_LINK, "a link"},
                       {ORDER_NUMBER, NULL}},
+    [ACCESS_RIGHTS] = {{ORDER_NONE, NULL}, {ORDER_NONE, NULL}, {ORDER_NAMES, "may"}, {ORDER_NONE, NULL}},
 };
 
 bool rights_label_parse(enum tlp *out, struct bytes text) {
@@ -66,7 +68,8 @@ unsigned rights_labels(enum tlp label_max) { return (1u << (label_max + 1)) - (1
 /* One field of an access line: as it is now, and before and after the change that is being undone. */
 struct versions {
     struct bytes now, before, after;
-    bool link_made; /* the change being undone gave the user a new one-time login link */
+    bool link_made;  /* the change being undone gave the user a new one-time login link */
+    bool line_stays; /* the line is kept even if its list of names becomes empty */
 };
 
 /* Compares two hexadecimal secrets, ignoring case, because a node that rewrites the access file changes upper case to lower
@@ -137,6 +140,7 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
     const bool changed = !bytes_equal(field->before, field->after);
     struct bytes kept = field->now;
     switch (order) {
+    case ORDER_NONE: break;
     case ORDER_END:
     case ORDER_IDENTITY:
         if (changed) return false;
@@ -162,8 +166,8 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
     case ORDER_COLLECTIONS:
         if (includes_each(order, field->before, field->after) || includes_each(order, field->before, field->now)) break;
         names_common(out, order, field->now, field->before);
-        if (out->size > start || !bytes_equal_text(field->before, "-")) return out->size > start;
-        kept = field->before;
+        if (out->size > start || !(field->line_stays || bytes_equal_text(field->before, "-"))) return out->size > start;
+        kept = bytes_of_text("-");
         break;
     }
     buf_put(out, kept);
@@ -172,9 +176,11 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
 
 void rights_take_back(struct buf *out, enum access_file file, struct bytes now, struct bytes before, struct bytes after) {
     const size_t start = out->size;
+    /* A user without a line of rights has none, and so has the user of a line that was written for an earlier account. */
+    if (file == ACCESS_RIGHTS && !bytes_equal(access_key(before, 2), access_key(after, 2))) before = bytes_of_text("-\t-\t-\t-");
     if (after.size == 0) buf_put(out, now);
     if (after.size == 0 || before.size == 0) return;
-    struct versions field = {.link_made = link_made(file, before, after)};
+    struct versions field = {.link_made = link_made(file, before, after), .line_stays = file == ACCESS_RIGHTS};
     for (const struct column *column = columns[file]; column->order != ORDER_END && now.size > 0; column++) {
         field.now = fields_split(&now, '\t');
         field.before = fields_split(&before, '\t');

@@ -7,6 +7,7 @@
 #define NODE_USERS_H
 
 #include "node/access/tokens.h"
+#include "node/access/user_rights.h"
 
 #define USERS_MAX            1024
 #define USERS_FILE_BYTES_MAX (2 * 1024 * 1024)
@@ -38,6 +39,8 @@ struct user {
     uint8_t key[HASH_BYTES];  /* hash (user_key_hash) of the key that is derived from the passphrase */
     uint8_t link[HASH_BYTES]; /* hash (user_link_hash) of the one-time login link */
     uint64_t link_ends_ms;
+    unsigned rights;                      /* bits of enum user_right */
+    char set_up_by[USER_SET_UP_BY_BYTES]; /* see user_set_up_note */
 };
 
 /* All console users, sorted by name. Zero-initialise. */

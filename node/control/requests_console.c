@@ -3,7 +3,7 @@
 
 #include "gossip/codec/schema_table.h"
 
-SCHEMA(ask_user, STR(verb), STR(name), STR(role), STR(label), STR(collections));
+SCHEMA_SHORT(ask_user, 5, NULL, STR(verb), STR(name), STR(role), STR(label), STR(collections), STR(rights));
 SCHEMA(ask_user_end, WORD("end"), STR(name), UINT(number));
 
 static bool ask_login_sound(const void *record) {

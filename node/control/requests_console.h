@@ -20,7 +20,7 @@ VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accoun
 /* Reply: a document that describes the user who is logged in to this session. */
 VERB(ASK_USER, "self", "user self", TABLE(ask_verb), BY_USERS, 0, accounts_ask_self)
 /* Ends one or all of the calling user's own sessions. Reply: [number of sessions ended]. */
-VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGES, accounts_ask_logout)
+VERB(ASK_USER, "logout", "user logout", TABLE(ask_verb_number), BY_USERS, CHANGES | OWN_ACCOUNT, accounts_ask_logout)
 /* A login with name and passphrase has two steps. "salt" replies with [salt bin, whether the browser is known]. "login" takes the
    key that Argon2id derives from the passphrase, and replies with [session bin, device bin, ends_ms uint]. */
 VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_salt)
@@ -67,6 +67,7 @@ struct ask_user {
     struct bytes role;
     struct bytes label;
     struct bytes collections;
+    struct bytes rights;
 };
 SCHEMA_FOR(ask_user);
 

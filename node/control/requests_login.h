@@ -7,7 +7,7 @@ VERBS(215, ASK_FACTOR)
 VERB(ASK_FACTOR, "offer", "factor offer", TABLE(ask_verb), BY_USERS, 0, factors_ask_offer)
 /* Gives the user the offered secret, against the passphrase and a first code. A user who has codes already must have shown one just
    now. Ends all sessions of the user, and replies like "user login". */
-VERB(ASK_FACTOR, "enrol", "factor enrol", TABLE(ask_enrol), BY_USERS, CHANGES, factors_ask_enrol)
+VERB(ASK_FACTOR, "enrol", "factor enrol", TABLE(ask_enrol), BY_USERS, CHANGES | OWN_ACCOUNT, factors_ask_enrol)
 /* Shows a code, for the actions that need a fresh one. */
 VERB(ASK_FACTOR, "show", "factor show", TABLE(ask_named), BY_USERS, 0, factors_ask_show)
 

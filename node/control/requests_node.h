@@ -79,11 +79,11 @@ VERB(ASK_MATTER, "show", "matter show", TABLE(ask_named), BY_LOGIN | BY_TOKEN | 
 VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, matters_ask_acknowledge)
 /* Shows an action that waits for a second person's approval (node/engine/admin/second_person.h). Reply: a document {about, at_ms,
    by, name}, plus reason and value for an erasure, or text for an agreement. */
-VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
+VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS_TO_READ(CONFIRM), second_person_ask)
 /* Approves and carries out an action that waited for a second person. The reply is that action's own. */
-VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
+VERB(ASK_MATTER, "confirm", "matter confirm", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
 /* Refuses an action that waited for a second person's approval. Reply: empty. */
-VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN, 0, second_person_ask)
+VERB(ASK_MATTER, "refuse", "matter refuse", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS(CONFIRM), second_person_ask)
 
 #elif !defined NODE_REQUESTS_NODE_H
 #define NODE_REQUESTS_NODE_H

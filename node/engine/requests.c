@@ -11,6 +11,11 @@
 #define NAMES   REQUEST_NAMES
 #define READERS (BY_LOGIN | BY_TOKEN | BY_CLIENT | BY_HOOK)
 
+#define NEEDS(right)         (RIGHT_##right << REQUEST_RIGHT_SHIFT)
+#define NEEDS_TO_READ(right) (NEEDS(right) | REQUEST_TO_READ)
+#define OWN_ROW              REQUEST_OWN_ROW
+#define OWN_ACCOUNT          REQUEST_OWN_ACCOUNT
+
 #define ANY          NULL
 #define TABLE(table) table##_schema
 

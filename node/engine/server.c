@@ -2,6 +2,7 @@
 
 #include "node/process/program_mark.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/admin/factors.h"
 #include "node/engine/admin/recovery.h"
 #include "node/engine/admin/second_person.h"
 #include "node/engine/policy/principals.h"
@@ -120,20 +121,29 @@ void server_link(struct engine *engine, const struct frame *frame) {
 
 /* --- frames --- */
 
-/* Checks that this principal may make the request now, and that the request is well formed. */
-static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
+/* Checks the principal's role and, for a console user, the right that the request's row names, and the second factor. */
+static enum err rights_good(struct engine *engine, struct client *client, const struct request *request) {
+    const struct principal *principal = &client->principal;
+    const bool of_role = (request->roles & principal->role) != 0;
+    const unsigned right = principal->role & BY_USERS ? request_right(request) : 0;
     char who[PRINCIPAL_TEXT_BYTES];
-    principal_text(who, &client->principal);
+    if (of_role && (right & ~principal->rights) == 0)
+        return right != 0 && request_acts(request) ? second_factor_check(engine, client, (right & RIGHTS_FRESH) != 0) : OK;
+    principal_text(who, principal);
+    engine_tell(engine, LOG_CONTROL_REFUSED,
+                LOG_FIELDS(LOG_TEXT("by", who), LOG_TEXT("request", request->name), LOG_NUMBER("pid", client->pid)),
+                "%s may not ask for '%s': refused", who, request->name);
+    if (!of_role) return server_refuse(client, ERR_DENIED, "%s may not ask the node for '%s'", who, request->name);
+    return server_refuse(client, ERR_DENIED, "%s lacks the right '%s': an operator gives it with `comity user change %s --may`",
+                         who, user_right_name(right), principal->name);
+}
+
+/* Checks that the request is known and well formed, and that the node can answer it now. */
+static enum err request_good(struct engine *engine, struct client *client, struct frame *frame, const struct request *request) {
     if (!request)
         return server_refuse(
             client, ERR_FORMAT,
             "the running node does not know this request: was it started before a newer version was installed? Restart it");
-    if ((request->roles & client->principal.role) == 0) {
-        engine_tell(engine, LOG_CONTROL_REFUSED,
-                    LOG_FIELDS(LOG_TEXT("by", who), LOG_TEXT("request", request->name), LOG_NUMBER("pid", client->pid)),
-                    "%s may not ask for '%s': refused", who, request->name);
-        return server_refuse(client, ERR_DENIED, "%s may not ask the node for '%s'", who, request->name);
-    }
     if (!request_record(request, frame)) {
         struct buf body = {0};
         schema_describe(&body, request->table());
@@ -149,7 +159,8 @@ static enum err request_good(struct engine *engine, struct client *client, struc
 }
 
 static enum err carry_out(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request) {
-    if (request->flags & REQUEST_CHANGES) {
+    const bool user_acts = (client->principal.role & BY_USERS) != 0 && request_acts(request);
+    if ((request->flags & REQUEST_CHANGES) || (user_acts && !(request->flags & REQUEST_OWN_ROW))) {
         char about[REQUEST_ABOUT_BYTES];
         request_about(about, request, frame->body);
         ledger_act(engine, NULL, client, request->name, about);
@@ -163,6 +174,7 @@ enum err second_person_ask(struct engine *engine, struct client *client, const s
     bool confirmed = false;
     enum err err = second_person_confirms(engine, client, frame, &act, &kept, &confirmed);
     if (confirmed) {
+        /* The right to confirm stands in for the right to make the request, which the first person had. */
         struct frame again = {.type = (enum frame_type)act.type, .tag = frame->tag, .body = act.body, .fd = -1};
         const struct request *request = request_find(requests, &again);
         err = request_good(engine, client, &again, request);
@@ -179,7 +191,8 @@ static void dispatch(struct engine *engine, struct client *client, struct frame 
     }
     const struct request *request = request_find(requests, frame);
     engine->counters.questions++;
-    enum err err = request_good(engine, client, frame, request);
+    enum err err = request ? rights_good(engine, client, request) : OK;
+    if (err == OK) err = request_good(engine, client, frame, request);
     if (err == OK) err = second_person_reason(client, &engine->policy, request);
     if (err == OK) err = second_person_waits(engine, client, frame, request);
     if (err == OK) err = carry_out(engine, client, frame, request);

@@ -282,7 +282,7 @@ void upkeep_tick(struct engine *engine) {
     /* Before the services hear of the files, so that a stolen node's late grant is never in force. */
     if (suspensions_review(engine)) written |= access_look(engine);
     watch_files(engine, written);
-    if (written & 1u << ACCESS_USERS) accounts_again(engine);
+    if (written & (1u << ACCESS_USERS | 1u << ACCESS_RIGHTS)) accounts_again(engine);
     bool ordered = orders_pump(engine), told = common_records_tick(engine, monotonic_ms);
     bool settled = done && certified && !engine->replaying && told && ordered && !access_due(engine) && !engine->room.full;
     engine->upkeep_due_ms = settled ? engine->upkeep_minute_ms : monotonic_ms + UPKEEP_SOON_MS;

@@ -2,6 +2,7 @@
 
 #include "node/base/dir.h"
 #include "node/control/page_record.h"
+#include "node/control/request_json.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
@@ -12,6 +13,7 @@
 #include <inttypes.h>
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -200,6 +202,9 @@ bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, str
         else
             value_put(asker->world, out, &in, bytes_of(NULL, 0), skipped);
     } while (frame.tag != TAG || (frame.type != FRAME_ANSWER_DONE && frame.type != FRAME_ANSWER_ERROR));
+    struct told_error told = {OK, {0}};
+    if (frame.type == FRAME_ANSWER_ERROR) assert_true(told_error_read(&told, frame.body));
+    asker->err = told.err;
     return frame.type == FRAME_ANSWER_DONE;
 }
 
@@ -213,3 +218,22 @@ const char *asker_text(struct asker *asker, enum frame_type type, const struct s
     buf_free(&body);
     return (const char *)text.data;
 }
+
+static struct buf said;
+
+enum err asker_do(struct asker *asker, const char *request, const char *json, ...) {
+    char text[4096];
+    struct request_json made;
+    va_list arguments;
+    va_start(arguments, json);
+    vsnprintf(text, sizeof text, json, arguments);
+    va_end(arguments);
+    if (request_json_read(&made, bytes_of_text(request), bytes_of_text(text)) != OK) fail_msg("%s", made.problem);
+    buf_clear(&said);
+    (void)asker_ask(asker, made.type, bytes_of_buf(&made.body), &said);
+    buf_put_u8(&said, 0);
+    buf_free(&made.body);
+    return asker->err;
+}
+
+const char *asker_said(void) { return (const char *)said.data; }

@@ -11,6 +11,7 @@ struct asker {
     struct world *world;
     struct channel channel;
     struct principal principal;
+    enum err err; /* how the last request ended */
 };
 
 /* Connects as this console user. The engine derives the rights from the node's files, as it does for the web process. The
@@ -29,5 +30,10 @@ void asker_close(struct asker *asker);
 bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, struct buf *out);
 /* Like asker_ask, with a record as the request's body. Returns the answer's text, valid until the next call. */
 const char *asker_text(struct asker *asker, enum frame_type type, const struct schema *schema, const void *record);
+
+/* Makes a request by its name and a JSON body, as the console's pages do. Returns the engine's error; asker_said() then has the
+   answer's text. */
+enum err asker_do(struct asker *asker, const char *request, const char *json, ...) __attribute__((format(printf, 3, 4)));
+const char *asker_said(void);
 
 #endif

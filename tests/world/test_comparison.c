@@ -22,6 +22,8 @@
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define ID(digit)    "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
+#define EVERY_RIGHT "act,records,evidence,groups,pin,accounts,confirm"
+
 /* Roles that no TLP label limits: a local login, another node of the agency, and the web and hook processes, which serve all their
    users. */
 #define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS)
@@ -326,7 +328,8 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     enum tlp ceiling;
     assert_true(tlp_parse(&ceiling, bytes_of_text(story->ceiling)));
     for (size_t i = 0; i < COUNT(users); i++) {
-        world_must(world, A, "user add %s --role %s --max-label %s --groups daylight", users[i], users[i], story->ceiling);
+        world_must(world, A, "user add %s --role %s --max-label %s --groups daylight --may %s", users[i], users[i], story->ceiling,
+                   i == COUNT(users) - 1 ? EVERY_RIGHT : "none");
         asker_of_user(&out[count++], world, A, users[i]);
     }
     world_must(world, A, "token add tool --max-label %s --collections all,group:daylight --read --write --publish-to b",
@@ -346,7 +349,9 @@ static size_t askers_open(const struct story *story, struct asker *out) {
 /* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
-    return is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") || is(request, "factor show");
+    /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
+    return is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") || is(request, "factor show") ||
+           request_right(request) == RIGHT_CONFIRM;
 }
 
 static void everything_ask(const struct story *story, struct buf *out) {

@@ -108,18 +108,22 @@ static enum outcome change(const struct invocation *invocation, const struct lin
 static enum outcome facts_change(const struct invocation *invocation) {
     const bool fresh = strcmp(invocation->arguments[0], "add") == 0;
     const char *role = command_value(invocation, "role"), *label = command_value(invocation, "tlp-max"),
-               *groups = command_value(invocation, "groups");
+               *groups = command_value(invocation, "groups"), *rights = command_value(invocation, "may");
+    unsigned parsed;
+    if (rights && !user_rights_parse(&parsed, bytes_of_text(rights)))
+        return command_usage(invocation, "--may %s: the rights are " USER_RIGHTS_WORDS, rights);
     if (fresh && !role)
         return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
-    if (!fresh && !role && !label && !groups)
-        return command_usage(invocation, "specify what to change: --role, --tlp-max or --groups");
+    if (!fresh && !role && !label && !groups && !rights)
+        return command_usage(invocation, "specify what to change: --role, --tlp-max, --groups or --may");
     char *collections = collections_of(groups ? groups : "*");
     if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
                                  .name = asked_text(invocation->arguments[1]),
                                  .role = asked_text(role),
                                  .label = asked_text(!label && fresh ? "TLP:AMBER" : label),
-                                 .collections = asked_text(groups || fresh ? collections : NULL)};
+                                 .collections = asked_text(groups || fresh ? collections : NULL),
+                                 .rights = asked_text(rights)};
     enum outcome outcome =
         change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
     free(collections);
@@ -159,18 +163,23 @@ static const struct command_option options[] = {
     {"role", "ROLE", "add, change: reader, analyst, officer or operator; each role includes the ones before it"},
     {"tlp-max", "LABEL", "add, change: the most restrictive label that the user sees (default: TLP:AMBER); never TLP:RED"},
     {"groups", "NAME[,NAME...]", "add, change: the groups whose objects the user sees; * for all (the default), - for none"},
+    {"may", "RIGHT[,RIGHT...]",
+     "add, change: all that the user may do besides reading (default: none); the rights are listed above"},
     {0},
 };
 
 const struct command cmd_user = {
     .name = "user",
-    .synopsis =
-        "add NAME --role ROLE [--tlp-max LABEL] [--groups NAME,...] | list | link NAME | reset NAME | change NAME [--role ROLE] "
-        "[--tlp-max LABEL] [--groups NAME,...] | remove NAME | sessions | end NAME [NUMBER]",
+    .synopsis = "add NAME --role ROLE [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...] | list | link NAME | reset NAME | "
+                "change NAME [--role ROLE] [--tlp-max LABEL] [--groups NAME,...] [--may RIGHT,...] | remove NAME | sessions | end "
+                "NAME [NUMBER]",
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
-        "also sees the ledger, and an operator also this node's own state. The console is read-only.\n"
+        "also sees the ledger, and an operator also this node's own state.\n"
+        "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
+        "answer), decide (permissions, quarantine, matters), act (these three), records (see own records), evidence, groups, pin\n"
+        "(invite partners), accounts (users and tokens), confirm (as second person), or none.\n"
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
         "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
         "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"

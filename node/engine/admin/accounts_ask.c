@@ -37,12 +37,29 @@ static enum err user_named(struct engine *engine, struct client *client, struct 
 static enum err save(struct engine *engine, struct client *client) {
     enum err err = accounts_keep(engine);
     if (err == OK) origins_asked_by(engine, ACCESS_USERS, client);
+    if (err == OK) origins_asked_by(engine, ACCESS_RIGHTS, client);
     return err == OK ? OK : server_refuse(client, err, DIR_USERS " cannot be written: %s; nothing was changed", err_text(err));
 }
 
 /* --- users --- */
 
-/* Copies the role, label and groups from the request into the user. An empty text leaves its field unchanged. */
+/* Gives the user the rights that `text` names. Nobody gives or takes a right that they lack, and only a login gives the right to
+   confirm as second person. */
+static enum err rights_read(struct client *client, struct bytes text, struct user *user) {
+    unsigned rights = user->rights;
+    if (text.size > 0 && !user_rights_parse(&rights, text))
+        return server_refuse(client, ERR_FORMAT, "the rights are " USER_RIGHTS_WORDS);
+    if (user->role == USER_READER && (rights & ~(unsigned)RIGHT_RECORDS))
+        return server_refuse(client, ERR_FORMAT, "a reader only reads: the rights to act need the role analyst or a higher one");
+    if ((rights | user->rights) & ~client->principal.rights)
+        return server_refuse(client, ERR_DENIED, "the account would have, or has, a right that you lack");
+    if (rights & ~user->rights & RIGHT_CONFIRM && client->principal.role != BY_LOGIN)
+        return server_refuse(client, ERR_DENIED, "only the command line gives the right 'confirm'");
+    user->rights = rights;
+    return OK;
+}
+
+/* Copies the role, label, groups and rights from the request into the user. An empty text leaves its field unchanged. */
 static enum err facts_read(struct client *client, const struct ask_user *ask, struct user *out) {
     const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
     struct token token;
@@ -55,15 +72,17 @@ static enum err facts_read(struct client *client, const struct ask_user *ask, st
         wrong = "the groups are names with commas between, or * for all";
     if (wrong) return server_refuse(client, ERR_FORMAT, "%s", wrong);
     if (scope.size > 0) snprintf(out->scope, sizeof out->scope, "%.*s", (int)scope.size, (const char *)scope.data);
-    return OK;
+    return rights_read(client, ask->rights, out);
 }
 
 /* Makes a one-time link with which the user sets a passphrase. Once it is on disk, answers with [link str]. */
 static enum err link_make(struct engine *engine, struct client *client, const struct frame *frame, struct user *user,
                           const struct user *before) {
     uint8_t secret[USERS_SECRET_BYTES];
-    char text[64];
+    char text[64], by[PRINCIPAL_TEXT_BYTES];
     struct buf body = {0};
+    principal_text(by, &client->principal);
+    user_set_up_note(user, by, users_of_name(accounts_users(engine), bytes_of_text(client->principal.name)));
     random_bytes(&engine->random, secret, sizeof secret);
     (factor_find(engine, user, &(struct factor){0}) ? user_coded_link_hash : user_link_hash)(user->link, secret);
     user->linked = true;
@@ -227,10 +246,15 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
     for (size_t i = 0; i < users->count; i++) {
         const struct user *user = &users->items[i];
         bool open = user->linked && user->link_ends_ms > now_ms;
+        struct buf names = {0};
+        const uint32_t count = user_rights_pack(&names, user->rights);
         document_row(&rows, KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
                      KEY("label", tlp_name(user->label_max)), KEY("link_ends_ms", open ? user->link_ends_ms : 0),
                      KEY("made_ms", user->made_ms), KEY("name", user->name), KEY("passphrase", user->keyed),
-                     KEY("role", user_role_name(user->role)), KEY("sessions", sessions_open(engine, user->name)));
+                     KEY("rights", ((struct schema_list){count, bytes_of_buf(&names)})), KEY("role", user_role_name(user->role)),
+                     KEY("sessions", sessions_open(engine, user->name)));
+        rows.values.failed |= names.failed;
+        buf_free(&names);
     }
     reply(client, frame, KEY("users", &rows));
     buf_free(&rows.values);
@@ -244,10 +268,13 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     if (err != OK) return err;
     const struct session *session = accounts_session_numbered(engine, client->principal.session);
     struct document_rows sessions = sessions_of(engine, user->name);
+    struct document_rows rights = {0};
+    rights.count = user_rights_pack(&rights.values, user->rights);
     reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
           KEY("factor_ms", session ? session->factor_ms : 0), KEY("label", tlp_name(user->label_max)), KEY("name", user->name),
-          KEY("now_ms", engine_wall_ms(engine)), KEY("role", user_role_name(user->role)), KEY("session", client->principal.session),
-          KEY("sessions", &sessions));
+          KEY("now_ms", engine_wall_ms(engine)), KEY("rights", &rights), KEY("role", user_role_name(user->role)),
+          KEY("session", client->principal.session), KEY("sessions", &sessions));
+    buf_free(&rights.values);
     buf_free(&sessions.values);
     return OK;
 }

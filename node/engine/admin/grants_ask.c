@@ -53,7 +53,7 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
     struct origin_row row;
     /* skip a suspended partner: it is already listed among the suspended grants */
     if (kind == ACCESS_PIN && partner_suspended(engine, key.data)) return;
-    bool created = kind == ACCESS_LIMIT || (kind == ACCESS_POLICY && text.size == 0);
+    bool created = kind == ACCESS_LIMIT || kind == ACCESS_RIGHTS || (kind == ACCESS_POLICY && text.size == 0);
     for (size_t i = 0; (i = origin_next(engine, i, kind, key, &row)) != SIZE_MAX; i++) {
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
         listed.origin = &row.origin;
@@ -66,7 +66,7 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
 }
 
 static enum err list_go_on(struct engine *engine, struct client *client) {
-    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS, ACCESS_POLICY, ACCESS_LIMIT};
+    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS, ACCESS_RIGHTS, ACCESS_POLICY, ACCESS_LIMIT};
     struct access_line line;
     struct suspension held;
     if (suspensions_due(engine) || access_due(engine)) {

@@ -3,6 +3,8 @@
 #include "node/engine/admin/second_person.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/formats/json/document_map.h"
@@ -144,7 +146,7 @@ enum err second_person_waits(struct engine *engine, struct client *client, const
     ledger_act(engine, NULL, client, "ask for a second person", row);
     moment_text(until, act.at_ms + WAITING_MS);
     return server_refuse(
-        client, ERR_DENIED,
+        client, client->principal.role == BY_LOGIN ? ERR_DENIED : ERR_UNCONFIRMED,
         "nothing is done yet: the policy file (two_persons: [%.*s]) asks for a second person. Somebody else confirms it with "
         "`comity matter confirm " ID_PREFIX "%s`, until %.10s",
         (int)acts.size, (const char *)acts.data, number, until);
@@ -173,11 +175,48 @@ enum err second_person_for_node(struct engine *engine, struct store_batch *batch
 
 /* --- confirming --- */
 
-/* Did this person ask for the act? For an act from another node, `by` reads "node 1a2b3c4d login 1000"; the same login here counts
+/* The person who asked for the act. For an act from another node, `by` reads "node 1a2b3c4d login 1000"; the same login here counts
    as the same person. */
-static bool asked_by(const struct waiting_act *act, const char *person) {
-    const size_t size = strlen(act->by), own = strlen(person);
-    return size >= own && strcmp(act->by + size - own, person) == 0;
+static struct bytes first_person(const struct waiting_act *act) {
+    struct bytes person = bytes_of_text(act->by);
+    if (strncmp(act->by, "node ", strlen("node ")) != 0) return person;
+    (void)fields_split(&person, ' ');
+    (void)fields_split(&person, ' ');
+    return person;
+}
+
+/* Refuses a client who may be the first person: by the same name, or because one of the two set up the other's account. */
+static enum err other_person_check(struct engine *engine, struct client *client, const struct waiting_act *act) {
+    const struct users *users = accounts_users(engine);
+    const struct bytes first = first_person(act);
+    struct bytes name = first;
+    char second[PRINCIPAL_TEXT_BYTES];
+    principal_text(second, &client->principal);
+    if (bytes_equal_text(first, second))
+        return server_refuse(client, ERR_DENIED, "%s asked for it: another person has to confirm it", second);
+    if (bytes_equal_text(fields_split(&name, ' '), "user")) {
+        const struct user *asker = users ? users_of_name(users, name) : NULL;
+        if (!asker || asker->made_ms > act->at_ms)
+            return server_refuse(client, ERR_DENIED, "the account that asked for it was removed: refuse it, and ask again");
+        if (user_set_up_by(asker, bytes_of_text(second)))
+            return server_refuse(client, ERR_DENIED, "%s created or reset the account of %s: another person has to confirm it",
+                                 second, act->by);
+    }
+    if (client->principal.role == BY_LOGIN) return OK;
+    const struct user *own = users ? users_of_name(users, bytes_of_text(client->principal.name)) : NULL;
+    if (own && !user_set_up_by(own, first)) return OK;
+    return server_refuse(client, ERR_DENIED, "%s created or reset the account of %s: another person has to confirm it", act->by,
+                         second);
+}
+
+/* Who may see the act, and so confirm it. */
+static struct secrecy act_secrecy(const struct waiting_act *act) {
+    struct secrecy secrecy = secrecy_of_agency();
+    /* The value to erase may occur in objects of any label. */
+    if (act->type == FRAME_ASK_ERASE || act->type == FRAME_ASK_ERASE_FOR_NODE || act->type == FRAME_ASK_NODES)
+        return secrecy_unknown();
+    secrecy.any_group = act->type == FRAME_ASK_GROUP;
+    return secrecy;
 }
 
 static const char *party_name(const struct engine *engine, const struct agreement *agreement, uint8_t party) {
@@ -224,19 +263,19 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
                                 struct buf *kept, bool *confirmed) {
     const struct ask_named *ask = frame->record;
     const struct bytes id = ask->name;
-    char by[PRINCIPAL_TEXT_BYTES], key[STORE_META_KEY_BYTES_MAX + 1], row[REQUEST_ABOUT_BYTES + PRINCIPAL_TEXT_BYTES + 96];
+    char key[STORE_META_KEY_BYTES_MAX + 1], row[REQUEST_ABOUT_BYTES + PRINCIPAL_TEXT_BYTES + 96];
     const bool refuses = bytes_equal_text(ask->verb, "refuse"), looks = bytes_equal_text(ask->verb, "act");
     const size_t begin = strlen(ID_PREFIX);
     const bool named = id.size == begin + 16 && memcmp(id.data, ID_PREFIX, begin) == 0;
     snprintf(key, sizeof key, META_PENDING_ACT "%.*s", named ? 16 : 0, named ? (const char *)id.data + begin : "");
     bool found = named && store_meta(engine->store, key, kept) == OK && waiting_act_read(out, bytes_of_buf(kept));
-    if (!found || over(out, engine_wall_ms(engine)))
+    const struct secrecy secrecy = found ? act_secrecy(out) : secrecy_unknown();
+    if (!found || over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse(client, ERR_NOT_FOUND,
                              "no such action waits for a second person: `comity matter list` shows those that do");
     if (looks) return act_answer(engine, client, frame, out);
-    principal_text(by, &client->principal);
-    if (!refuses && asked_by(out, by))
-        return server_refuse(client, ERR_DENIED, "%s asked for it: another person has to confirm it", by);
+    enum err err = refuses ? OK : other_person_check(engine, client, out);
+    if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
     store_batch_meta_delete(batch, key);
@@ -260,8 +299,15 @@ static bool shows(const struct request *request) {
 }
 
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) {
-    client->reasoned |= strcmp(request->name, "reason") == 0;
-    if (!policy->reason_for_looking || client->reasoned || client->principal.role != BY_LOGIN || !shows(request)) return OK;
+    const struct principal *principal = &client->principal;
+    const bool gives = strcmp(request->name, "reason") == 0, login = principal->role == BY_LOGIN;
+    /* The web process shares its connections among users, so a user's reason holds for one request. */
+    const bool given = login ? client->reasoned : client->reason_session == principal->session;
+    client->reasoned |= gives && login;
+    client->reason_session = gives ? principal->session : 0;
+    if (!policy->reason_for_looking || given || !shows(request)) return OK;
+    if (!login && ((principal->role & BY_USERS) == 0 || request_right(request) == 0)) return OK;
+    if (!login) return server_refuse(client, ERR_DENIED, "the policy file (reason_for_looking: yes) requires a reason");
     return server_refuse(client, ERR_DENIED,
                          "the policy file (reason_for_looking: yes) requires a reason: give --reason TEXT, or set COMITY_REASON to "
                          "it. The ledger keeps it");
@@ -280,16 +326,10 @@ static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiti
 
 static bool matter_tell(void *context, const char *key, struct bytes value) {
     const struct matter_visitor *visitor = context;
-    struct matter matter = {.source = secrecy_of_agency()};
     struct waiting_act act;
     if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
-    if (act.type == FRAME_ASK_ERASE || act.type == FRAME_ASK_ERASE_FOR_NODE) {
-        /* the subject to erase may occur in objects of any label, so only readers who may see everything get this matter */
-        matter.source = secrecy_unknown();
-        erase_words(act.about, &act);
-    }
-    /* the waiting act names a group, so only readers who may see all groups get this matter */
-    if (act.type == FRAME_ASK_GROUP) matter.source.any_group = true;
+    struct matter matter = {.source = act_secrecy(&act)};
+    erase_words(act.about, &act);
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));

@@ -24,19 +24,27 @@ struct accounts {
     struct login_limits limits;
 };
 
-/* Loads DIR/web.users. If the file cannot be read, nobody can log in. */
+/* Loads DIR/web.users and DIR/web.rights. If either cannot be read, nobody can log in. */
 static void file_read(struct engine *engine) {
     struct accounts *accounts = accounts_of(engine);
     struct buf file = {0};
+    const char *name = DIR_USERS;
     size_t line = 0;
     users_free(&accounts->users);
     enum err err = dir_read(&file, engine->settings.dir, DIR_USERS, USERS_FILE_BYTES_MAX);
     if (err == OK) err = users_parse(&accounts->users, bytes_of_buf(&file), &line);
+    if (err == OK) {
+        name = USER_RIGHTS_FILE;
+        line = 0;
+        buf_clear(&file);
+        err = dir_read(&file, engine->settings.dir, name, USERS_FILE_BYTES_MAX);
+    }
+    if (err == OK && !user_rights_read(&accounts->users, bytes_of_buf(&file), &line)) err = ERR_SYNTAX;
     buf_free(&file);
     accounts->unreadable = err != OK && err != ERR_NOT_FOUND;
     if (accounts->unreadable)
         engine_event(engine, LOG_TOKENS_BAD, NULL,
-                     DIR_USERS ":%zu: %s: nobody can log in to the console until it is corrected and the node started again", line,
+                     "%s:%zu: %s: nobody can log in to the console until it is corrected and the node started again", name, line,
                      err_text(err));
 }
 
@@ -118,12 +126,16 @@ struct login_limits *accounts_limits(struct engine *engine) {
 }
 
 enum err accounts_save(struct engine *engine) {
-    struct buf file = {0};
+    struct buf file = {0}, rights = {0};
     users_write(&file, &accounts_of(engine)->users);
-    enum err err = buf_result(&file);
+    user_rights_write(&rights, &accounts_of(engine)->users);
+    enum err err = rights.failed ? ERR_MEMORY : buf_result(&file);
+    /* The rights come first, so that no crash leaves a new link without the note of who made it. */
+    if (err == OK) err = dir_write(engine->settings.dir, USER_RIGHTS_FILE, bytes_of_buf(&rights), 0600);
     if (err == OK) err = dir_write(engine->settings.dir, DIR_USERS, bytes_of_buf(&file), 0600);
     if (file.data) sodium_memzero(file.data, file.size);
     buf_free(&file);
+    buf_free(&rights);
     return err;
 }
 

@@ -143,13 +143,15 @@ static void token_take(struct engine *engine, struct principal *out, const struc
     if (groups && !out->scope.any) groups_take(engine, &out->scope, token, out->group_names);
 }
 
-/* A console user has the rights of a token with the same label and collections, but may read only through the console. */
+/* A console user reads what a token with the same label and collections reads, but only through the console. */
 static void user_take(struct engine *engine, struct principal *out, const struct user *user) {
     static const enum principal_role roles[USER_ROLE_COUNT] = {BY_READER, BY_ANALYST, BY_OFFICER, BY_OPERATOR};
     const struct token token = user_token(user);
     token_take(engine, out, &token);
     out->role = roles[user->role];
     out->exits = 1u << POLICY_CONSOLE;
+    out->rights = user->rights;
+    out->writes = (user->rights & RIGHT_SHARE) != 0;
 }
 
 static const struct live_client *client_of(const struct engine *engine, struct bytes key) {

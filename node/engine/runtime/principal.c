@@ -22,6 +22,7 @@ void principal_of_login(struct principal *out, uint32_t uid) {
                               .group_labels = ~0u,
                               .exits = ~0u,
                               .scope.any = true,
+                              .rights = RIGHTS_ALL,
                               .writes = true,
                               .write_max = TLP_RED};
 }

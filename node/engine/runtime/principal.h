@@ -5,6 +5,7 @@
 #define NODE_PRINCIPAL_H
 
 #include "gossip/policy/policy_facts.h"
+#include "node/access/user_rights.h"
 #include "node/base/fields.h"
 #include "node/control/scope.h"
 
@@ -41,6 +42,7 @@ struct principal {
     /* for BY_TOKEN: key for looking up which group each of the token's group names means (policy/group_names.h) */
     uint64_t group_names;
     uint64_t session; /* a console user's session number (node/engine/policy/accounts.h) */
+    unsigned rights;  /* bits of enum user_right; only console users and logins have any */
     bool writes;      /* the principal may publish and recall */
     /* if `writes` is set: the principal may replace stored objects up to this label with new versions, even objects that it may not
        read */

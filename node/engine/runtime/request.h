@@ -23,7 +23,14 @@ enum request_flags {
     /* the ledger also records the names that the request is about: all strings at the start of its body, or after its verb, such as
        "add" */
     REQUEST_NAMES = 8,
+    /* The ledger records every request in which a console user acts, as with REQUEST_CHANGES, unless this flag says that the handler
+       writes the row. */
+    REQUEST_OWN_ROW = 1 << 13,
+    REQUEST_OWN_ACCOUNT = 1 << 14, /* changes nothing but the console user's own account, and so needs no right */
+    REQUEST_TO_READ = 1 << 15,     /* only reads, so the right that it needs comes without a second factor */
 };
+/* The bits of a request's flags from this one on are the right (enum user_right) that a console user needs for it. */
+#define REQUEST_RIGHT_SHIFT 16
 
 struct request {
     enum frame_type type; /* the request's frame type; 0 ends a table */
@@ -36,6 +43,14 @@ struct request {
     unsigned flags;                      /* bits of enum request_flags */
     request_answer *answer;
 };
+
+/* The right that a console user needs for the request; 0: none. */
+static inline unsigned request_right(const struct request *request) { return request->flags >> REQUEST_RIGHT_SHIFT; }
+
+/* Is the request an action when a console user makes it? */
+static inline bool request_acts(const struct request *request) {
+    return request_right(request) != 0 && (request->flags & REQUEST_TO_READ) == 0;
+}
 
 /* Returns the entry of `table` that describes the request in this frame, or null. */
 const struct request *request_find(const struct request *table, const struct frame *frame);

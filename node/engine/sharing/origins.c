@@ -88,6 +88,7 @@ const char *origin_kind_name(uint64_t kind) {
     case ACCESS_TOKENS: return "token";
     case ACCESS_CLIENTS: return "client";
     case ACCESS_USERS: return "user";
+    case ACCESS_RIGHTS: return "user-rights";
     case ACCESS_PIN: return "partner";
     case ACCESS_LIMIT: return "label-limit";
     case ACCESS_POLICY: return "policy";

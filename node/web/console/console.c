@@ -3,6 +3,7 @@
 #include "node/access/users.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/web/console/console_act.h"
 
 #include <stdlib.h>
 
@@ -21,7 +22,7 @@ bool console_takes(const char *url) {
 
 /* --- the engine --- */
 
-static unsigned status_of(enum err err) {
+unsigned console_status(enum err err) {
     switch (err) {
     case ERR_NOT_FOUND: return MHD_HTTP_NOT_FOUND;
     case ERR_FORMAT:
@@ -49,7 +50,7 @@ static enum err engine_ask(struct console_ask *ask, const struct web_proof *proo
                            struct buf *done, struct buf *out) {
     struct link_end end = {0};
     enum err err = web_ask(ask->web, proof, question, &end, done);
-    if (err != OK) console_refuse(ask, out, status_of(err), err, end.why[0] ? end.why : err_text(err));
+    if (err != OK) console_refuse(ask, out, console_status(err), err, end.why[0] ? end.why : err_text(err));
     return err;
 }
 
@@ -59,9 +60,13 @@ static bool session_lasts(struct console_ask *ask) {
     return web_ask(ask->web, &ask->proof, &question, NULL, NULL) == OK;
 }
 
+void console_session_check(struct console_ask *ask, struct buf *out) {
+    if (!session_lasts(ask)) console_refuse(ask, out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
+}
+
 bool console_engine(struct console_ask *ask, const struct link_question *question, struct buf *done, struct buf *out) {
     enum err err = engine_ask(ask, &ask->proof, question, done, out);
-    if (err == ERR_DENIED && !session_lasts(ask)) console_refuse(ask, out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
+    if (err == ERR_DENIED) console_session_check(ask, out);
     return err == OK;
 }
 
@@ -97,6 +102,7 @@ static const struct {
     {"readers", console_readers, false},
     {"why", console_why, false},
     {"work", console_work, false},
+    {"do", console_do, false},
     /* clang-format on */
 };
 
@@ -142,6 +148,8 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
     if (strcmp(request->method, "POST") != 0 || !web_header(request, "Comity-Console")) {
         console_refuse(&ask, &out, MHD_HTTP_METHOD_NOT_ALLOWED, ERR_FORMAT,
                        "requests are sent by POST, with the header Comity-Console");
+    } else if (console_cross_site(request)) {
+        console_refuse(&ask, &out, MHD_HTTP_FORBIDDEN, ERR_DENIED, "requests from other sites' pages are refused");
     } else if (at == count) {
         console_refuse(&ask, &out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "there is no such request");
     } else if (request->refused) {

@@ -57,6 +57,9 @@ bool console_engine_alone(struct console_ask *ask, const struct link_question *q
 /* Sends a request like console_engine, and responds with the one document that the engine returns, or with an array of all. */
 void console_document(struct console_ask *ask, const struct link_question *question, struct buf *out);
 void console_documents(struct console_ask *ask, const struct link_question *question, struct buf *out);
+/* After a refusal: if the reason is that the session has ended, the response becomes "log in first". */
+void console_session_check(struct console_ask *ask, struct buf *out);
+unsigned console_status(enum err err); /* the HTTP status for an error of the engine */
 void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, enum err err, const char *text);
 
 /* An API handler. It writes its response to `out`. */
@@ -79,6 +82,8 @@ void console_cookie_write(struct console_ask *ask, enum console_cookie which, st
 enum MHD_Result console_file_answer(struct web_request *request, const struct console_file *file);
 enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body);
 enum MHD_Result console_redirect(struct web_request *request, const char *to);
+/* True if the browser says that the request comes from a page of another origin. */
+bool console_cross_site(const struct web_request *request);
 #define CONSOLE_ADDRESS_BYTES 46
 void console_address(const struct web_request *request, char out[static CONSOLE_ADDRESS_BYTES]);
 

@@ -110,6 +110,21 @@ void console_cookie_write(struct console_ask *ask, enum console_cookie which, st
 
 /* --- the client --- */
 
+/* Does `origin` name this host, or the origin of this address? */
+static bool origin_is(const char *origin, const char *host, const char *url) {
+    const size_t size = strlen(origin), scheme = strlen("https://");
+    if (size <= scheme || strncmp(origin, "https://", scheme) != 0) return false;
+    return (host && strcmp(origin + scheme, host) == 0) ||
+           (strncmp(url, origin, size) == 0 && (url[size] == 0 || url[size] == '/'));
+}
+
+/* Sec-Fetch-Site stays true behind a proxy that changes Host. A browser that is too old to send it sends Origin with every POST. */
+bool console_cross_site(const struct web_request *request) {
+    const char *site = web_header(request, "Sec-Fetch-Site"), *origin = web_header(request, "Origin");
+    if (site) return strcmp(site, "same-origin") != 0;
+    return origin && !origin_is(origin, web_header(request, "Host"), request->web->settings.url);
+}
+
 void console_address(const struct web_request *request, char out[static CONSOLE_ADDRESS_BYTES]) {
     const union MHD_ConnectionInfo *info = MHD_get_connection_info(request->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
     const struct sockaddr *from = info ? info->client_addr : NULL;

@@ -192,6 +192,7 @@ static int teardown(void **state) {
     principals_free(engine);
     fixture_teardown(&fixture);
     enum err gone = dir_remove(engine->settings.dir, DIR_USERS);
+    (void)!dir_remove(engine->settings.dir, USER_RIGHTS_FILE);
     int removed = rmdir(engine->settings.dir);
     fixture_client_end(&client);
     fixture_engine_end(engine);

@@ -53,6 +53,11 @@ static int teardown(void **state) {
 
 /* --- who may ask what --- */
 
+/* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
+#define FOR_READERS  ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,"
+#define FOR_ANALYSTS "look readers,why,peers,links,work,"
+#define FOR_OFFICERS "ledger newest,"
+
 /* The requests that the network-facing processes may make, for themselves and for their users. */
 static const struct {
     enum principal_role role;
@@ -65,13 +70,10 @@ static const struct {
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
     {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,"},
-    {BY_READER, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,"},
-    {BY_ANALYST, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
-                 "readers,why,peers,links,work,"},
-    {BY_OFFICER, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
-                 "readers,why,peers,links,work,ledger newest,"},
-    {BY_OPERATOR, ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,look "
-                  "readers,why,peers,links,work,ledger newest,"},
+    {BY_READER, FOR_READERS},
+    {BY_ANALYST, FOR_READERS FOR_ANALYSTS},
+    {BY_OFFICER, FOR_READERS FOR_ANALYSTS FOR_OFFICERS},
+    {BY_OPERATOR, FOR_READERS FOR_ANALYSTS FOR_OFFICERS},
     {0, ","},
 };
 /* Internal requests of the processes, which a command line user may not make. */
@@ -112,7 +114,8 @@ static void every_request_with_every_role(void **state) {
     for (const struct request *request = requests; request->type != 0; request++, count++) {
         for (size_t i = 0; i < sizeof permitted / sizeof *permitted; i++) {
             bool may = listed(permitted[i].names, request->name);
-            if (((request->roles & permitted[i].role) != 0) != may)
+            const bool needs_right = (permitted[i].role & BY_USERS) != 0 && request_right(request) != 0;
+            if (((request->roles & permitted[i].role) != 0 && !needs_right) != may)
                 fail_msg("'%s' by %s", request->name, principal_role_name(permitted[i].role));
             client->principal = (struct principal){.role = permitted[i].role};
             if (!may) assert_true(refused(request));

@@ -1,0 +1,50 @@
+/* user_rights: what a console user may do besides reading objects, and who set up the account. Pure.
+   Both are kept in DIR/web.rights rather than in DIR/web.users, because a node of release 0.2.0 drops further fields when it
+   rewrites that file. A line has these tab-separated fields: the user's name; the user's salt, so that a later user of the same name
+   inherits nothing; the rights; the persons who set up the account. The lists have commas between their parts; "-" is none. */
+#ifndef NODE_USER_RIGHTS_H
+#define NODE_USER_RIGHTS_H
+
+#include "crypto/bytes.h"
+
+enum user_right {
+    RIGHT_RECORDS = 1,    /* see the agency's own records */
+    RIGHT_SHARE = 2,      /* publish, correct and recall objects, report sightings, send alerts */
+    RIGHT_REQUESTS = 4,   /* ask partners and answer them */
+    RIGHT_DECIDE = 8,     /* grant permissions, decide on the quarantine, acknowledge matters */
+    RIGHT_EVIDENCE = 16,  /* export evidence */
+    RIGHT_GROUPS = 32,    /* manage groups */
+    RIGHT_PIN = 64,       /* invite and pin partners */
+    RIGHT_ACCOUNTS = 128, /* manage users and tokens */
+    RIGHT_CONFIRM = 256,  /* confirm as second person */
+};
+#define RIGHTS_ALL (2u * RIGHT_CONFIRM - 1)
+#define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
+/* Using one of these rights needs a second factor from the last few minutes. */
+#define RIGHTS_FRESH (RIGHT_PIN | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
+
+#define USER_RIGHTS_FILE     "web.rights"
+#define USER_RIGHTS_WORDS    "act (share, requests and decide), records, evidence, groups, pin, accounts, confirm, or none"
+#define USER_SET_UP_BY_BYTES 512
+
+const char *user_right_name(enum user_right right);
+/* Reads names with commas between them, "act" or "none". False: a name is unknown. */
+bool user_rights_parse(unsigned *out, struct bytes text) MUST_USE;
+/* Appends the names as MessagePack strings, and returns how many there are. */
+uint32_t user_rights_pack(struct buf *out, unsigned rights);
+
+struct user;
+struct users;
+
+/* Gives the users their lines of DIR/web.rights. Lines of unknown users are skipped, and so are rights that only a later release
+   knows. False: line *line is damaged, and nobody has a right. */
+bool user_rights_read(struct users *users, struct bytes file, size_t *line) MUST_USE;
+void user_rights_write(struct buf *out, const struct users *users);
+
+/* Notes that `person` ("login 1000", "user anna") created the account or reset its credentials, and so could log in to it. The same
+   goes for everybody who set up that person's own account, `own` (null: the person has none). */
+void user_set_up_note(struct user *user, const char *person, const struct user *own);
+/* Did this person set up the account, directly or through other accounts? True for everybody once the list has overflowed. */
+bool user_set_up_by(const struct user *user, struct bytes person);
+
+#endif

@@ -1,0 +1,18 @@
+// Words of all pages that act, in English and German.
+import { words } from "./words.js";
+
+words({
+  "act.reason.title": ["Give a reason", "Grund angeben"],
+  "act.reason": ["Reason", "Grund"],
+  "act.reason.note": [
+    "Your agency's policy asks for one. The ledger keeps it under your name.",
+    "Die Richtlinie Ihrer Behörde verlangt ihn. Das Protokoll hält ihn unter Ihrem Namen fest.",
+  ],
+  "act.reason.go": ["Continue", "Weiter"],
+  "act.reason.none": ["This needs a reason. Nothing was done.", "Dafür ist ein Grund nötig. Es wurde nichts getan."],
+  "act.refused": ["Refused: {why}", "Abgelehnt. Der Knoten meldet: {why}"],
+  "error.SECOND_PERSON": [
+    "Nothing is done yet: a second person has to confirm it. It is now among the open matters.",
+    "Noch ist nichts geschehen: Eine zweite Person muss bestätigen. Der Vorgang steht nun bei den offenen Aufgaben.",
+  ],
+});

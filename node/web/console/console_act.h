@@ -1,0 +1,19 @@
+/* console_act: the console's requests that change something. This process only puts them into the engine's form: the engine checks
+   session, right and second factor (node/engine/server.c). */
+#ifndef NODE_CONSOLE_ACT_H
+#define NODE_CONSOLE_ACT_H
+
+#include "node/web/console/console.h"
+
+/* "do": makes any request of node/control/requests.h. The fields are `request` (its name), `body` (JSON: see
+   node/control/request_json.h) and, where the policy wants one, `reason`. Responds with {"documents": [...], "done": ...}. */
+console_answer console_do;
+
+/* Sends a request on a connection that the caller took from the pool for the session. A refusal becomes the response, as in
+   console_engine; call console_link_give afterwards. */
+bool console_link_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,
+                      struct buf *out);
+/* Gives the connection back, and turns a refusal into "log in first" if the session has ended. */
+void console_link_give(struct console_ask *ask, struct link *link, struct buf *out);
+
+#endif
