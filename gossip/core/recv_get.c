@@ -105,7 +105,8 @@ enum err recv_entries(struct gossip *gossip, struct link *link, struct message *
     struct bytes entries = message->entries.entries;
     enum err err;
     if (dispute_answer(gossip, link, (size_t)index, message->entries.seq, entries, &err)) return err;
-    if (log->get_link == link->number) {
+    const bool asked = log->get_link == link->number;
+    if (asked) {
         log->get_link = 0;
         if (link->gets_passed_ms < log->get_ms) link->gets_passed_ms = log->get_ms;
         link->answered_ms = gossip->monotonic_ms;
@@ -125,8 +126,11 @@ enum err recv_entries(struct gossip *gossip, struct link *link, struct message *
         sync_pump_others(gossip, (size_t)index);
         return OK;
     }
-    if (!bucket_take(&link->signatures, gossip->monotonic_ms, 1, LIMIT_RATE_SIGNATURES_PER_S, LIMIT_RATE_SIGNATURES_BURST))
-        return ERR_LIMIT;
+    if (!bucket_take(&link->signatures, gossip->monotonic_ms, 1, LIMIT_RATE_SIGNATURES_PER_S, LIMIT_RATE_SIGNATURES_BURST)) {
+        /* An answer is no misdeed. The tick asks again, other links first, and gets more entries on one signature. */
+        link->broken_answers += asked;
+        return asked ? OK : ERR_LIMIT;
+    }
     err = accept_entries(gossip, (size_t)index, entries, &last);
     /* Who gave the wrong branch comes last next time. */
     if ((err == ERR_FORK || err == ERR_REVOKED) && log_settling(log)) link->broken_answers++;

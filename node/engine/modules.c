@@ -86,7 +86,7 @@ static const struct module list[] = {
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "narrow", STATE(narrowing), .load = narrow_load, .free = narrow_free, .work = recall_ask_pump},
-    {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .stored = outbox_stored},
+    {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},

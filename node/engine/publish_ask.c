@@ -9,6 +9,7 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/publish/publishing.h"
+#include "node/engine/publish/route.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/sources/renewals.h"
 #include "node/control/requests_publish.h"
@@ -89,9 +90,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         recipients_close(engine, publication);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
-        /* The items are queued in the outbox if the node cannot write to its log yet, or if it can encrypt for no recipient at all.
-           That happens while even this node's own key is due for renewal; the items then wait until the key is renewed. */
-        publication->boxed = !publication->lint && (outbox_takes(engine) || publication->audience.count == 0);
+        route_open(engine, client);
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
         server_answer(client, FRAME_ANSWER_AUDIENCE, frame->tag, bytes_of_buf(&body));
@@ -181,7 +180,7 @@ static enum err items_done(struct engine *engine, struct client *client) {
     enum err err = publication->boxed ? outbox_put(engine, publication) : owed_keep(engine, publication);
     if (err != OK) {
         const char *full =
-            "256 MB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
+            "256 MiB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
             "`comity peers` shows a link";
         stop(engine, client, STOPPED);
         return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
@@ -200,8 +199,12 @@ static enum err items_done(struct engine *engine, struct client *client) {
     return OK;
 }
 
-static enum err item_take(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
+static enum err item_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                           struct item_verdict *verdict) {
+    struct publication *publication = &publishing_of(client)->publication;
+    const enum err waiting = route_item(engine, client, encoded);
+    if (waiting == ERR_EXISTS) *verdict = ITEMS_KNOWN;
+    if (waiting != OK) return waiting == ERR_EXISTS ? OK : waiting;
     if (publication->lint) {
         items_lint(engine, publication, encoded, flags, verdict);
         return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
@@ -210,12 +213,21 @@ static enum err item_take(struct engine *engine, struct publication *publication
                               : items_publish(engine, publication, encoded, flags, verdict);
 }
 
+static enum err items_go_on(struct engine *engine, struct client *client);
+
+static enum err items_pause(struct client *client) {
+    publishing_of(client)->stalled = true;
+    server_later(client, publishing_of(client)->frame.tag, items_go_on);
+    return OK;
+}
+
 /* Publishes items until the frame ends or too many log entries are in progress. In that case the client is paused, and its socket
    is not read. */
 static enum err items_go_on(struct engine *engine, struct client *client) {
     struct publishing *publishing = publishing_of(client);
     struct publication *publication = &publishing->publication;
     const uint8_t *group_id = publication->group_set ? publication->group_id : NULL;
+    if (!route_ready(engine, client)) return items_pause(client);
     while (publishing->items.left > 0) {
         struct cursor before = publishing->items;
         struct item_verdict verdict;
@@ -228,19 +240,17 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         publication->answers = row.answers;
         const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &groups_of(engine)->marked);
         bool barred = item_barred(engine, client, encoded, &verdict);
-        enum err err = barred ? OK : item_take(engine, publication, encoded, row.flags, &verdict);
+        enum err err = barred ? OK : item_take(engine, client, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY && !publication->lint ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;
-            publishing->stalled = true;
-            server_later(client, publishing->frame.tag, items_go_on);
-            return OK;
+            return items_pause(client);
         }
         if (err != OK) {
             stop(engine, client, STOPPED);
             return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
         }
-        if (verdict.repeats && !publication->boxed) renewals_note(engine, publication);
+        if (verdict.repeats && !publishing->route.queued) renewals_note(engine, publication);
         item_counted(engine, client, &verdict);
         items_source(engine, client);
         if (verdict.err == OK) marking_answers_boxed(engine, client);
@@ -265,6 +275,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
     publishing->item_index = publishing->frame_accepted = publishing->frame_known = publishing->frame_refused = 0;
     publishing->answer_count = 0;
     buf_clear(&publishing->answer);
+    route_frame(engine, client, frame->body.size);
     return items_go_on(engine, client);
 }
 
@@ -275,7 +286,7 @@ void publish_left(struct engine *engine, struct client *client) {
 
 static enum err commit_go_on(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing_of(client)->publication;
-    enum err err = publisher_flush(engine, publication);
+    enum err err = outbox_flush(engine, publication);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
     if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
@@ -302,6 +313,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     struct publication *publication = &publishing_of(client)->publication;
+    publishing_of(client)->route.bytes = 0;
     renewals_send(engine);
     if (publication->accepted > 0 && !publication->lint) {
         char about[48];

@@ -14,6 +14,7 @@
 #include "node/engine/query/turns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/publish/publishing.h"
+#include "node/engine/publish/route.h"
 #include "node/engine/server.h"
 
 #include <errno.h>
@@ -184,12 +185,14 @@ enum err second_person_ask(struct engine *engine, struct client *client, const s
     return err;
 }
 
-static void dispatch(struct engine *engine, struct client *client, struct frame *frame) {
+/* False: the request must wait, and is to be read again in a later round. */
+static bool dispatch(struct engine *engine, struct client *client, struct frame *frame) {
     if (frame->type == FRAME_ASK_AS && client->process != 0) {
         principal_ask(engine, client, frame);
-        return;
+        return true;
     }
     const struct request *request = request_find(requests, frame);
+    if (request && route_holds(engine, client, request)) return false;
     engine->counters.questions++;
     enum err err = request ? rights_good(engine, client, request) : OK;
     if (err == OK) err = request_good(engine, client, frame, request);
@@ -197,6 +200,7 @@ static void dispatch(struct engine *engine, struct client *client, struct frame 
     if (err == OK) err = second_person_waits(engine, client, frame, request);
     if (err == OK) err = carry_out(engine, client, frame, request);
     server_end(client, frame->tag, err);
+    return true;
 }
 
 /* One request at a time: answers come in order, and a client that waits for the disk does not run ahead of it. */
@@ -207,7 +211,15 @@ static bool waiting(const struct client *client) {
 static void frames_go_on(struct engine *engine, struct client *client) {
     struct frame frame;
     enum err err = OK;
-    while (!waiting(client) && (err = channel_next(&client->channel, &frame)) == OK) dispatch(engine, client, &frame);
+    while (!waiting(client)) {
+        const size_t unread = client->channel.in_used;
+        err = channel_next(&client->channel, &frame);
+        if (err != OK) break;
+        if (!dispatch(engine, client, &frame)) {
+            client->channel.in_used = unread;
+            break;
+        }
+    }
     ledger_access_turn(engine, client);
     if (err != OK && err != ERR_NOT_FOUND) client->closing = true;
 }

@@ -1,6 +1,7 @@
 /* bench_control: clients of running nodes' control sockets, for measuring. Prints one line "name value" per figure.
    bench_control latency DIR-A DIR-B COUNT CURSOR   one indicator at a time, published at A on an open connection, until B's feed
                                                     (followed from CURSOR on) shows it: microseconds
+   bench_control singles DIR COUNT CONNECTIONS      COUNT publications of one indicator; each connection waits for its acknowledgement
    bench_control search DIR COUNT FILE              look-ups, 64 on the way: values of FILE ("KIND VALUE" lines, KIND as in
                                                     gossip/records/item.h), or values that nobody has when FILE is -
    bench_control turns DIR COUNT FILE               one publication, then one look-up, COUNT times, each alone on an open connection:
@@ -19,12 +20,13 @@
 #include <time.h>
 #include <unistd.h>
 
-#define DEPTH       64
-#define ANSWER_MS   20000
-#define VALUES_MAX  100000
-#define LATENCY_MAX 20000
-#define PAUSE_US    2000 /* between indicators, so that each is alone */
-#define ID_CHARS    47
+#define DEPTH           64
+#define ANSWER_MS       20000
+#define VALUES_MAX      100000
+#define LATENCY_MAX     20000
+#define PAUSE_US        2000 /* between indicators, so that each is alone */
+#define CONNECTIONS_MAX 32
+#define ID_CHARS        47
 
 static struct item item;
 
@@ -161,6 +163,38 @@ static int latency(const char *dir_a, const char *dir_b, size_t count, uint64_t 
     return 0;
 }
 
+/* --- many, each alone --- */
+
+static int singles(const char *dir, size_t count, size_t connections) {
+    static const uint8_t nothing = 0x90;
+    static struct channel channels[CONNECTIONS_MAX];
+    struct buf body = {0};
+    const uint64_t run = clock_wall_ms() * 1000;
+    if (connections == 0 || connections > CONNECTIONS_MAX) must(ERR_RANGE, "connections");
+    for (size_t i = 0; i < connections; i++) {
+        must(control_connect(&channels[i], dir), dir);
+        publication_open(&channels[i]);
+    }
+    const uint64_t began_us = now_us();
+    for (size_t i = 0; i < count + connections; i++) {
+        struct channel *channel = &channels[i % connections];
+        if (i >= connections) {
+            (void)expect(channel, FRAME_ANSWER_ITEMS);
+            (void)expect(channel, FRAME_ANSWER_DONE);
+            (void)expect(channel, FRAME_ANSWER_DONE);
+        }
+        if (i >= count) continue;
+        buf_clear(&body);
+        item_put(&body, run, i);
+        must(channel_queue(channel, FRAME_ASK_ITEMS, 2, bytes_of_buf(&body)), "items");
+        must(channel_send(channel, FRAME_ASK_COMMIT, 3, bytes_of(&nothing, 1)), "commit");
+    }
+    printf("acknowledged_us %" PRIu64 "\n", now_us() - began_us);
+    for (size_t i = 0; i < connections; i++) channel_close(&channels[i]);
+    buf_free(&body);
+    return 0;
+}
+
 /* --- look-ups --- */
 
 /* Questions packed beforehand, so that the client costs little. */
@@ -285,8 +319,12 @@ static int turns(const char *dir, size_t count, const char *path) {
 int main(int argc, char **argv) {
     if (argc == 6 && strcmp(argv[1], "latency") == 0)
         return latency(argv[2], argv[3], strtoul(argv[4], NULL, 10), strtoull(argv[5], NULL, 10));
+    if (argc == 5 && strcmp(argv[1], "singles") == 0)
+        return singles(argv[2], strtoul(argv[3], NULL, 10), strtoul(argv[4], NULL, 10));
     if (argc == 5 && strcmp(argv[1], "search") == 0) return search(argv[2], strtoull(argv[3], NULL, 10), argv[4]);
     if (argc == 5 && strcmp(argv[1], "turns") == 0) return turns(argv[2], strtoul(argv[3], NULL, 10), argv[4]);
-    fprintf(stderr, "usage: bench_control latency DIR-A DIR-B COUNT CURSOR | search DIR COUNT FILE|- | turns DIR COUNT FILE|-\n");
+    fprintf(stderr,
+            "usage: bench_control latency DIR-A DIR-B COUNT CURSOR | singles DIR COUNT CONNECTIONS | search DIR COUNT FILE|- |"
+            "  turns DIR COUNT FILE|-\n");
     return 2;
 }

@@ -1,4 +1,4 @@
-/* bench_nats: the same indicators through NATS JetStream, TLS and file store, for comparison. Built only where libnats is.
+/* bench_nats: the same objects through NATS JetStream, TLS and file store, for comparison. Built only where libnats is.
    bench_nats PORT CA-FILE JSON-LINES-FILE COUNT   one process publishes asynchronously (an acknowledgement for each message),
                                                           another consumes by pull and acknowledges; prints "name value" lines
    The stream is made anew; the server must know no stream of that name. */
@@ -17,7 +17,7 @@
 #define FETCH         500 /* libnats 3.4.1 ruins its heap with 2,000 */
 #define PENDING_MAX   8000
 #define WAIT_MS       60000
-#define LINE_BYTES    4096
+#define LINE_BYTES    65536
 #define CONSUMER_NAME "subscriber"
 
 static uint64_t now_us(void) {
@@ -99,7 +99,7 @@ static void publish(jsCtx *stream, const char *path, size_t count) {
         if (!fgets(line, sizeof line, file)) must(NATS_ERR, "the file ends early");
         size_t size = strlen(line);
         while (size > 0 && (line[size - 1] == '\n' || line[size - 1] == ',')) size--;
-        if (size < 2 || strncmp(line, "{\"type\":\"indicator\"", 19) != 0) continue;
+        if (size < 2 || strncmp(line, "{\"type\":\"bundle\"", 16) == 0) continue;
         must(js_PublishAsync(stream, SUBJECT, line, (int)size, NULL), "publishing");
         i++;
     }

@@ -38,7 +38,25 @@ static void more_nodes_than_links(void **state) {
     story_end(world);
 }
 
+/* An author of an earlier release does not pace itself. Its entries arrive, and its link stays. */
+static void a_thousand_entries_a_second(void **state) {
+    struct world *world = &story_world;
+    (void)state;
+    world_open(world, 52, 2);
+    world_pin(world, 0, 1), world_pin(world, 1, 0);
+    world_start(world, 0), world_start(world, 1);
+    world_run(world, 10 * SECONDS);
+    for (size_t i = 0; i < 5000; i++) {
+        world_publish_all(world, 0, 300);
+        world_run(world, 1);
+    }
+    assert_true(world_run_until(world, check_converged, 30 * SECONDS));
+    assert_int_equal(world->nodes[1].notices[NOTICE_PEER_RATE], 0);
+    story_end(world);
+}
+
 int test_many(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_hundred_logs_from_one), cmocka_unit_test(more_nodes_than_links)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_hundred_logs_from_one), cmocka_unit_test(a_thousand_entries_a_second),
+                                       cmocka_unit_test(more_nodes_than_links)};
     return cmocka_run_group_tests_name("many", tests, NULL, NULL);
 }

@@ -114,6 +114,24 @@ static void test_entries(void **state) {
     world_close(world);
 }
 
+/* B is told when A has used half of its quota, and anew at nine tenths, while A's objects still arrive. */
+static void test_warned(void **state) {
+    struct world *world = *state = world_open(2, 12);
+    world_publish(world, A, "first.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    const uint64_t used = figure(world, "a", "payload_bytes");
+    uint64_t *quota = &world->nodes[B].engine->settings.payload_quota_bytes;
+    *quota = 2 * used + 10;
+    assert_null(strstr(world_must(world, B, "matter list --json"), "delivery-room"));
+    *quota = 2 * used;
+    assert_non_null(strstr(world_must(world, B, "matter list --json"), "delivery-room50-"));
+    assert_non_null(strstr(world_said(world), "payload_quota"));
+    world->nodes[B].engine->settings.allowance_disk_bytes = figure(world, "a", "disk_bytes") + 1;
+    assert_non_null(strstr(world_must(world, B, "matter list --json"), "delivery-room90-"));
+    assert_non_null(strstr(world_said(world), "allowance.disk"));
+    world_close(world);
+}
+
 /* The disk usage recorded for a partner grows with its objects, survives a crash, and shrinks with a recall. */
 static void test_disk(void **state) {
     struct world *world = *state = world_open(3, 3);
@@ -270,10 +288,9 @@ static void test_restored_says_so(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_time),         world_test(test_removals),
-                                       world_test(test_entries),      world_test(test_disk),
-                                       world_test(test_recount),      world_test(test_once),
-                                       world_test(test_share_once),   world_test(test_prekeys_go),
+    const struct CMUnitTest tests[] = {world_test(test_time),         world_test(test_removals),        world_test(test_entries),
+                                       world_test(test_disk),         world_test(test_warned),          world_test(test_recount),
+                                       world_test(test_once),         world_test(test_share_once),      world_test(test_prekeys_go),
                                        world_test(test_erasures_end), world_test(test_restored_says_so)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

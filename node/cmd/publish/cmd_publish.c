@@ -555,6 +555,7 @@ const struct command cmd_publish = {
         "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without their own label\n"
         "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
         "objects are not duplicated.\n"
+        "An object may have 1,000 KiB, and must fit into 256 KiB when compressed: a report may list about 12,000 objects.\n"
         "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
         "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
         "counts the objects that stay recalled. Exit 3 when anything was refused.\n"

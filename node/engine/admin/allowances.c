@@ -6,6 +6,7 @@
 #include "node/engine/sharing/reply.h"
 #include "node/store/keys.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define LOOK_MS 5000
@@ -97,13 +98,38 @@ static const char *limit_reached(const struct engine *engine, const struct gossi
     return disk ? "allowance.disk" : "payload_quota";
 }
 
+static uint64_t percent_of(uint64_t used, uint64_t limit) { return limit > 0 ? used * 100 / limit : 0; }
+
+/* Warns when a partner has filled half of the room that it has here, and anew at three quarters and at nine tenths. */
+static void room_matter(struct engine *engine, const struct matter_visitor *visitor, const uint8_t *id,
+                        const struct gossip_account *account) {
+    const struct engine_settings *settings = &engine->settings;
+    const uint64_t stored = account->entry_bytes + account->payload_bytes + account->object_bytes;
+    const uint64_t of_quota = percent_of(account->payload_bytes, settings->payload_quota_bytes);
+    const uint64_t of_disk = percent_of(stored, settings->allowance_disk_bytes);
+    const uint64_t percent = of_disk > of_quota ? of_disk : of_quota;
+    if (percent < 50) return;
+    struct matter matter = {.source = secrecy_of_agency()};
+    char hex[17];
+    hex_encode(hex, bytes_of(id, 8));
+    memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
+    matter_id(&matter, MATTER_DELIVERY, "room%d-%s", percent < 75 ? 50 : percent < 90 ? 75 : 90, hex);
+    matter_cause(&matter,
+                 "%s has used %" PRIu64 " %% of its share of the disk, at whose end its new objects are not fetched. If it goes on "
+                 "growing, raise %s in comity.yaml and restart this node",
+                 engine_agency_name(engine, id), percent, of_disk > of_quota ? "allowance.disk" : "payload_quota");
+    matter_command(&matter, "comity peers --accounts");
+    visitor->visit(visitor->context, &matter);
+}
+
 void allowances_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         struct gossip_account account;
         gossip_account(engine->gossip, i, &account);
         const char *setting = limit_reached(engine, &account);
-        if (!setting[0]) continue;
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        if (account.payloads_refused == 0) room_matter(engine, visitor, id, &account);
+        if (!setting[0]) continue;
         const char *effect = account.entries_spent ? "its daily allowance of entries: its new objects and its recalls arrive slowly"
                              : account.work_spent
                                  ? "its daily allowance of processor time: its new objects and its recalls arrive slowly"

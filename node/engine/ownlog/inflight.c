@@ -28,6 +28,12 @@ uint64_t inflight_mark(const struct inflight *inflight, const struct item *item,
     return get_be64(out) | 1;
 }
 
+uint64_t inflight_mark_of(const struct inflight *inflight, struct bytes text) {
+    uint8_t out[crypto_shorthash_BYTES];
+    crypto_shorthash(out, text.data, text.size, inflight->key);
+    return get_be64(out) | 1;
+}
+
 static size_t slot_of(const uint64_t *slots, size_t capacity, uint64_t mark) {
     size_t at = mark & (capacity - 1);
     while (slots[at] && slots[at] != mark) at = (at + 1) & (capacity - 1);
@@ -45,6 +51,10 @@ static bool grow(struct inflight *inflight) {
     huge_pages_free(inflight->slots, inflight->capacity * sizeof *inflight->slots);
     inflight->slots = grown, inflight->capacity = capacity;
     return true;
+}
+
+bool inflight_has(const struct inflight *inflight, uint64_t mark) {
+    return inflight->capacity > 0 && inflight->slots[slot_of(inflight->slots, inflight->capacity, mark)] == mark;
 }
 
 bool inflight_add(struct inflight *inflight, uint64_t mark) {

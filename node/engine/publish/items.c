@@ -3,12 +3,16 @@
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/returning.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/publish/sender.h"
 
+#include <stdio.h>
 #include <string.h>
+
+#define SURELY_FITS_BYTES (250 * 1024) /* an item of this size fits into a block even if it does not compress */
 
 static void refuse(struct item_verdict *verdict, enum err err, const char *rule, const char *reason) {
     *verdict = (struct item_verdict){.err = err, .rule = rule, .reason = reason};
@@ -17,6 +21,23 @@ static void refuse(struct item_verdict *verdict, enum err err, const char *rule,
 bool items_key_missing(const struct item_verdict *verdict) {
     return verdict->err == ERR_DENIED && verdict->rule &&
            (strcmp(verdict->rule, SEALING_RULE_ML_KEM) == 0 || strcmp(verdict->rule, SEALING_RULE_PRESHARED) == 0);
+}
+
+/* Refuses an item that does not fit into a block when it is compressed. */
+static void size_judge(struct engine *engine, const struct item *item, struct bytes encoded, struct item_verdict *verdict) {
+    static char reason[POLICY_REASON_BYTES];
+    struct buf packed = {0};
+    struct block *block = encoded.size > SURELY_FITS_BYTES ? publisher_block_take(engine) : NULL;
+    const bool too_big = block && block_add(block, encoded) == ERR_TOO_BIG;
+    publisher_block_give(engine, block);
+    if (!too_big) return;
+    if (block_frame_pack(engine->codec, &packed, encoded) != OK) packed.size = encoded.size;
+    snprintf(reason, sizeof reason, "compressed, it has %zu KiB, and a block holds %d KiB: %s", (packed.size + 1023) / 1024,
+             BLOCK_PAYLOAD_BYTES_MAX / 1024,
+             jsonpick_exists(item->text, "object_refs") ? "split it into objects that list at most 10,000 others each"
+                                                        : "split it, or publish its content with `comity publish --file`");
+    buf_free(&packed);
+    refuse(verdict, ERR_TOO_BIG, "size", reason);
 }
 
 /* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
@@ -50,7 +71,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     if (!decision->allow)
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
     else if (known)
-        refuse(verdict, ERR_EXISTS, "known", "published before, to these recipients");
+        *verdict = ITEMS_KNOWN;
     else if (publisher_of(engine)->unmarked_change && publisher_of(engine)->same.size == 0)
         refuse(verdict, ERR_DENIED, "modified",
                "it differs from what was published under this id and `modified`, so that readers would keep the old one: set "
@@ -61,6 +82,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "it was recalled, and stays so until it is changed or published with --again");
     else
         items_look(engine, publication, item, flags, verdict);
+    if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
     /* Items converted from MISP are not renewed: a MISP event describes its own day, so fetching it again does not say that its
        values are still in use. */
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
@@ -82,6 +104,7 @@ void items_lint(struct engine *engine, struct publication *publication, struct b
     if (!decision->allow) return;
     publisher_find(engine, &item);
     items_look(engine, publication, &item, flags, verdict);
+    if (verdict->err == OK) size_judge(engine, &item, encoded, verdict);
 }
 
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
@@ -98,7 +121,7 @@ static enum err item_put(struct engine *engine, struct publication *publication,
     struct builder *builder = &publication->builders[carriage];
     uint64_t mark = inflight_mark(&publisher_of(engine)->inflight, item, flags, publication->audience.key);
     if (!inflight_add(&publisher_of(engine)->inflight, mark)) {
-        refuse(verdict, ERR_EXISTS, "known", "published before, to these recipients");
+        *verdict = ITEMS_KNOWN;
         return OK;
     }
     enum err err = publisher_block_put(engine, publication, carriage, item, encoded);
@@ -109,9 +132,8 @@ static enum err item_put(struct engine *engine, struct publication *publication,
     } else {
         inflight_remove(&publisher_of(engine)->inflight, mark);
     }
-    if (err != ERR_TOO_BIG) return err;
-    refuse(verdict, err, "size", "the object does not fit into a block of 256 KiB when packed");
-    return OK;
+    if (err == ERR_TOO_BIG) size_judge(engine, item, encoded, verdict);
+    return verdict->err == ERR_TOO_BIG ? OK : err;
 }
 
 /* For a new version of an object that was generated from a plain value: copies the item to `out`, and gives the copy's JSON text

@@ -12,6 +12,7 @@ struct item_verdict {
        it */
     bool repeats;
 };
+#define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 /* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */

@@ -6,8 +6,20 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/state.h"
 
+/* The state of route.h for one connection. Its numbers are those of records in the outbox. */
+struct route {
+    bool queued;     /* the log could not be written when the publication began, so all its items go through the outbox */
+    bool decided;    /* publication.boxed is set for the current frame */
+    uint64_t bytes;  /* of the frames since the last commit */
+    uint64_t before; /* the records below this number are older than the current frame */
+    uint64_t label_ends[TLP_RED + 1];   /* the same, up to the last record with each label */
+    bool asked;                         /* a question of this client has waited for the outbox already */
+    uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
+};
+
 struct publishing {
     struct publication publication;
+    struct route route;
     const char *over;    /* why the publication ended before the client ended it; null: it did not */
     bool stalled;        /* processing is paused in the middle of an ASK_ITEMS frame */
     struct frame frame;  /* the ASK_ITEMS frame being processed */

@@ -1,0 +1,35 @@
+/* outbox_record: one record of the outbox: the items of one client frame, after a head that says who publishes them to whom. Records
+   with equal heads can share a block. Pure. */
+#ifndef NODE_OUTBOX_RECORD_H
+#define NODE_OUTBOX_RECORD_H
+
+#include "crypto/hash.h"
+#include "gossip/records/label.h"
+#include "node/engine/runtime/principal.h"
+
+#define OUTBOX_NAME_BYTES 40
+
+enum outbox_recipients {
+    OUTBOX_NAMED = 1,
+    OUTBOX_EVERYBODY = 2, /* all pinned agencies, none excluded; earlier versions wrote 0 */
+};
+
+struct outbox_record {
+    uint8_t version;
+    uint8_t recipients; /* enum outbox_recipients, or 0 */
+    enum tlp tlp;
+    bool group_set;
+    uint8_t group_id[HASH_BYTES];
+    struct bytes agencies;         /* ids, one after the other */
+    struct bytes withheld;         /* node/engine/ownlog/exclusion.h */
+    char by[PRINCIPAL_TEXT_BYTES]; /* the publisher's name for the ledger; "": the node itself, or an earlier version's record */
+    uint32_t uid;
+    struct bytes items; /* node/control/items_body.h; always the last bytes of the record */
+};
+
+void outbox_record_name(char out[static OUTBOX_NAME_BYTES], uint64_t number);               /* its key in the store */
+enum err outbox_record_write(struct buf *out, const struct outbox_record *record) MUST_USE; /* ignores record->version */
+bool outbox_record_read(struct outbox_record *out, struct bytes bytes) MUST_USE;
+uint64_t outbox_record_count(const struct outbox_record *record); /* the number of its items */
+
+#endif

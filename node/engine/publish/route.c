@@ -1,0 +1,89 @@
+#include "node/engine/publish/route.h"
+
+#include "node/engine/publish/outbox.h"
+#include "node/engine/publish/publishing.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <string.h>
+
+#define QUESTION_WAIT_MS 2000 /* after so long a question is answered from what is stored */
+
+void route_open(struct engine *engine, struct client *client) {
+    struct publishing *publishing = publishing_of(client);
+    /* A node can encrypt for nobody while even its own key is due for renewal. */
+    publishing->route.queued = publishing->publication.audience.count == 0 || (outbox_takes(engine) && !outbox_flows(engine));
+    publishing->route.bytes = 0;
+}
+
+void route_frame(struct engine *engine, struct client *client, size_t bytes) {
+    struct route *route = &publishing_of(client)->route;
+    route->decided = false;
+    route->bytes += bytes;
+    route->before = outbox_of(engine)->next;
+    memcpy(route->label_ends, outbox_of(engine)->recent.label_ends, sizeof route->label_ends);
+}
+
+static bool block_begun(const struct publication *publication) {
+    return publication->builders[CARRIAGE_RELAY].block || publication->builders[CARRIAGE_DIRECT].block;
+}
+
+bool route_ready(struct engine *engine, struct client *client) {
+    struct publication *publication = &publishing_of(client)->publication;
+    struct route *route = &publishing_of(client)->route;
+    const struct outbox *outbox = outbox_of(engine);
+    if (route->decided) return true;
+    if (publication->lint || block_begun(publication)) {
+        publication->boxed = false;
+    } else if (route->queued) {
+        publication->boxed = true;
+    } else if (route->bytes > OUTBOX_BULK_BYTES && outbox_flows(engine)) {
+        /* A large publication fills blocks of its own, after those that were acknowledged before it. */
+        if (outbox_awaits(engine, route->before)) return false;
+        publication->boxed = false;
+    } else {
+        publication->boxed = outbox->first < outbox->next || !pace_allows(&outbox->pace, engine_monotonic_ms(engine));
+    }
+    route->decided = !publication->boxed || !outbox_crowded(engine);
+    return route->decided;
+}
+
+enum err route_item(struct engine *engine, struct client *client, struct bytes encoded) {
+    struct publication *publication = &publishing_of(client)->publication;
+    const struct route *route = &publishing_of(client)->route;
+    const struct outbox *outbox = outbox_of(engine);
+    struct item item;
+    if (outbox->recent.queue.size == 0 || publication->lint || item_decode(&item, encoded) != OK) return OK;
+    const enum outbox_match match = outbox_recent_find(&outbox->recent, &item, encoded, publication->audience.key);
+    if (match == OUTBOX_SAME_ITEM) {
+        publication->box_ticket = outbox->tickets; /* its record may not be on disk yet */
+        return ERR_EXISTS;
+    }
+    if (match == OUTBOX_SAME_ID && outbox_flows(engine)) return ERR_BUSY;
+    /* The item may mention what an earlier one marks more strictly (stricter.h). */
+    for (unsigned tlp = item.tlp + 1; tlp <= TLP_RED; tlp++)
+        if ((publication->user.labels >> tlp & 1) && outbox_awaits(engine, route->label_ends[tlp])) return ERR_BUSY;
+    return OK;
+}
+
+bool route_holds(struct engine *engine, struct client *client, const struct request *request) {
+    struct route *route = &publishing_of(client)->route;
+    struct outbox *outbox = outbox_of(engine);
+    const bool recalls = request->type == FRAME_ASK_RECALL;
+    if (!recalls && (route->asked || client->process != 0 || !(request->flags & REQUEST_SHOWS))) return false;
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (route->awaited == 0) {
+        route->awaited = outbox->next;
+        route->awaited_until_ms = recalls ? UINT64_MAX : now_ms + QUESTION_WAIT_MS;
+        if (recalls && outbox_awaits(engine, route->awaited)) {
+            outbox->urgent_end = route->awaited;
+            outbox_wake_at(engine, now_ms);
+        }
+    }
+    if (now_ms < route->awaited_until_ms && outbox_awaits(engine, route->awaited)) {
+        outbox_wake_at(engine, route->awaited_until_ms);
+        return true;
+    }
+    route->awaited = 0;
+    route->asked = true;
+    return false;
+}
