@@ -103,9 +103,14 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     return err;
 }
 
+/* The client will send the item again. */
+static bool item_early(const struct item_verdict *verdict) {
+    return verdict->err == ERR_DENIED && verdict->rule && strcmp(verdict->rule, CONTROL_RULE_EARLY) == 0;
+}
+
 static void item_counted(struct engine *engine, struct client *client, const struct item_verdict *verdict) {
     struct publication *publication = &publishing_of(client)->publication;
-    if (publication->lint) return;
+    if (publication->lint || item_early(verdict)) return;
     if (verdict->err == OK)
         engine->counters.published++;
     else if (verdict->err == ERR_EXISTS)
@@ -133,7 +138,7 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
     publishing->answer_count++;
     if (verdict->err == ERR_EXISTS)
         publishing->frame_known++;
-    else if (verdict->err != OK)
+    else if (verdict->err != OK && !item_early(verdict))
         publishing->frame_refused++;
 }
 

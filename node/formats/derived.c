@@ -16,6 +16,7 @@
 void derived_free(struct derived *derived) {
     intake_free(derived->intake);
     strictest_free(&derived->strictest);
+    buf_free(&derived->packed);
     *derived = (struct derived){0};
 }
 
@@ -82,7 +83,7 @@ enum err derived_begin(struct derived *derived, const struct intake_options *opt
     derived->intake = NULL;
     derived->options = *options;
     derived->prescan = (struct prescan){0};
-    derived->active = derived->values = derived->full = derived->unlabelled = false;
+    derived->active = derived->values = derived->full = derived->put_off = derived->unlabelled = false;
     randombytes_buf(derived->strictest.key, sizeof derived->strictest.key);
     return format_find(derived, head);
 }
@@ -108,6 +109,8 @@ bool derived_wants_full_pass(struct derived *derived) {
     return derived->active;
 }
 
+bool derived_put_off(struct derived *derived) { return derived->put_off = !derived->values; }
+
 enum err derived_feed(struct derived *derived, struct bytes chunk) {
     if (!derived->intake && !(derived->intake = reader_new(derived, NULL))) return ERR_MEMORY;
     return intake_feed(derived->intake, chunk);
@@ -117,6 +120,7 @@ enum err derived_finish(struct derived *derived) {
     enum err err = derived->intake ? intake_finish(derived->intake) : OK;
     intake_free(derived->intake);
     derived->intake = NULL;
+    derived->put_off = false;
     return err;
 }
 
@@ -130,7 +134,6 @@ bool derived_containers(const struct derived *derived) {
 struct found {
     struct derived *derived;
     const struct item *item;
-    struct buf packed;
     uint32_t count;
     /* if the object being checked refers to objects with a stricter label than its own: the label of the first of them; otherwise
        TLP_NONE */
@@ -149,7 +152,7 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
         found->id[id.size] = 0;
     }
     if (kind == REFERENCE_CREATOR || found->count == REFERENCES_MAX) return;
-    reference_write(&found->packed, &(struct reference){id, tlp != TLP_NONE});
+    reference_write(&found->derived->packed, &(struct reference){id, tlp != TLP_NONE});
     found->count++;
 }
 
@@ -176,19 +179,20 @@ static const char *value_refuses(const struct derived *derived, const struct ite
     return NULL;
 }
 
-const char *derived_refuses(struct derived *derived, const struct item *item, struct buf *out,
+const char *derived_refuses(struct derived *derived, const struct item *item, const struct intake_place *place, struct buf *out,
                             char reason[static DERIVED_REASON_BYTES]) {
     struct found found = {.derived = derived, .item = item};
     if (!derived->active || item->tlp == TLP_NONE) return NULL;
     const char *rule = value_refuses(derived, item, reason);
-    if (!rule && references_each(item->text, on_reference, &found) == OK) {
+    buf_clear(&derived->packed);
+    if (!rule && place->listed) references_list_each(place->references, on_reference, &found);
+    if (!rule && (place->listed || references_each(item->text, on_reference, &found) == OK)) {
         rule = reference_refuses(&found, reason);
         if (!rule && found.count > 0) {
             pack_write_array(out, found.count);
-            buf_put(out, bytes_of_buf(&found.packed));
+            buf_put(out, bytes_of_buf(&derived->packed));
         }
     }
-    if (found.packed.failed) out->failed = out->memory_failed = true;
-    buf_free(&found.packed);
+    if (derived->packed.failed) out->failed = out->memory_failed = true;
     return rule;
 }

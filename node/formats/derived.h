@@ -32,6 +32,10 @@ struct derived {
     bool active;
     /* the input is too large for the check for more strictly marked objects and values, so none of it may be published */
     bool full;
+    /* The full pass is put off, so no reference is known to lead inside the input. That matters only if the node holds the object
+       under a stricter label; the engine then asks for the item again (CONTROL_ITEM_EARLY). */
+    bool put_off;
+    struct buf packed; /* scratch for derived_refuses */
 };
 
 void derived_free(struct derived *derived);
@@ -48,6 +52,9 @@ size_t derived_prescan(struct derived *derived, struct bytes window, bool last);
 /* True if the quick scan of the input was not enough to rule out that an object mentions a more strictly labelled one. The caller
    must then pass the whole input through derived_feed and derived_finish before publishing. */
 bool derived_wants_full_pass(struct derived *derived);
+/* Call instead of making the full pass that derived_wants_full_pass has asked for. True: all objects have one label, so none can be
+   refused for what the input says, and the pass may wait until the engine needs it. */
+bool derived_put_off(struct derived *derived);
 /* derived_feed and derived_finish parse the whole input once before it is published, to find what it marks more strictly. They work
    like intake_feed and intake_finish, but report no objects and skip bad ones. The caller must handle an error only if it is
    ERR_MEMORY, or if derived->full is set (the input is too large to check); any other error is a fault in the input, which
@@ -61,8 +68,8 @@ bool derived_containers(const struct derived *derived);
 
 /* Checks whether the item mentions something that the same input marks more strictly. Returns the rule that refuses the item, or
    null. The item's references, if any, are written to `out` in the form in which they are sent to the engine after the item
-   (protocol.h). An unreadable item passes here, because the engine makes the same check. */
-const char *derived_refuses(struct derived *derived, const struct item *item, struct buf *out,
+   (protocol.h). An unreadable item passes here, because the engine makes the same check. `place` may list the references already. */
+const char *derived_refuses(struct derived *derived, const struct item *item, const struct intake_place *place, struct buf *out,
                             char reason[static DERIVED_REASON_BYTES]);
 
 #endif

@@ -176,7 +176,7 @@ static const char *label_problem(const struct post *post, const struct item *ite
     return NULL;
 }
 
-static enum err item_take(struct work *work, const struct item *item) {
+static enum err item_take(struct work *work, const struct item *item, const struct intake_place *place) {
     struct post *post = work->post;
     const char *problem = label_problem(post, item);
     size_t row = row_add(post, item->id, item->modified_ms, problem);
@@ -184,7 +184,7 @@ static enum err item_take(struct work *work, const struct item *item) {
     if (problem || work->failed) return OK;
     char reason[DERIVED_REASON_BYTES];
     buf_clear(&work->references);
-    const char *rule = derived_refuses(&work->derived, item, &work->references, reason);
+    const char *rule = derived_refuses(&work->derived, item, place, &work->references, reason);
     if (rule) {
         row_refuse(post, row, bytes_of_text(rule), bytes_of_text(reason));
         return OK;
@@ -199,7 +199,7 @@ static enum err item_take(struct work *work, const struct item *item) {
         err = items_body_put(&work->frame, 0, item, references, answers);
     }
     if (err != OK) {
-        row_refuse(post, row, bytes_of(NULL, 0), bytes_of_text(err_text(err)));
+        row_refuse(post, row, bytes_of(NULL, 0), bytes_of_text(items_body_why(err)));
         return OK;
     }
     work->rows[work->items++] = row;
@@ -208,8 +208,7 @@ static enum err item_take(struct work *work, const struct item *item) {
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct work *work = context;
-    (void)place;
-    enum err err = item_take(work, item);
+    enum err err = item_take(work, item, place);
     buf_clear(&work->markings.used);
     return err;
 }

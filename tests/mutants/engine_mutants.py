@@ -360,7 +360,7 @@ MUTANTS = [
      "->awaited; buf_free(&file);    if (err != OK && err != ERR_NOT_FOUND) {", "->awaited; buf_free(&file);    if (!engine) {"),
     ("test_module", "a request to wake lasts for ever", "    engine->wake_ms = UINT64_MAX;\n    for", "    for"),
     ("test_jsonpick", "a nested property counts as a top-level one", "pick->left || pick->depth != pick->entered", "pick->left"),
-    ("test_jsonpick", "an escape hides a property", ' || memmem(text.data, text.size, "\\\\u", 2);', ";"),
+    ("test_jsonpick", "an escape hides a property", ' || has_escape(text);', ";"),
     ("test_prescan", "a list of references is taken for a creator", '"_by") || at[4] == \'s\')', '"_by"))'),
     ("test_module", "the last module's due time counts, not the earliest",
      "        if (due_ms < earliest_ms) earliest_ms = due_ms;", "        if (module->due_ms) earliest_ms = due_ms;"),

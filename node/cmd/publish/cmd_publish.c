@@ -5,6 +5,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
+#include "node/control/items_body.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/publish/neverblock_warning.h"
 #include "node/cmd/publish/follow.h"
@@ -240,7 +241,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     if (talk) marking_talk_next(talk);
     if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
     work->refused_here++;
-    on_engine_refused(context, &here, item->id, bytes_of(NULL, 0), bytes_of_text(err_text(err)));
+    on_engine_refused(context, &here, item->id, bytes_of(NULL, 0), bytes_of_text(items_body_why(err)));
     return OK;
 }
 
@@ -276,9 +277,10 @@ static enum outcome input_read(struct work *work, int fd) {
     const char *path = work->folder ? "an event of the feed" : work->path;
     enum err err = source_open(&source, fd, work->task->data, work->invocation->dir);
     if (err != OK) return command_fail(work->invocation, command_outcome(err), "%s: %s", path, source.reason);
-    enum outcome outcome = preview(&work->derived, work->invocation, &work->options, &source, path);
-    publication_derived(work->publication, &work->derived);
+    enum outcome outcome = preview(&work->derived, work->invocation, &work->options, &source, path, true);
+    publication_input_begin(work->publication, &work->derived, &source);
     if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);
+    publication_input_end(work->publication);
     source_close(&source);
     return outcome;
 }

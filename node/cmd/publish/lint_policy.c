@@ -106,7 +106,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct verdict verdict = {.rule = ""};
     struct buf references = {0};
     char reason[DERIVED_REASON_BYTES];
-    const char *rule = derived_refuses(&linting->derived, item, &references, reason);
+    const char *rule = derived_refuses(&linting->derived, item, place, &references, reason);
     buf_free(&references);
     if (!rule) decide(linting, item, &verdict);
     object_tell(linting, place, item->id, !rule && verdict.allow, bytes_of_text(rule ? rule : verdict.rule),
@@ -212,7 +212,7 @@ static enum outcome lint(struct linting *linting, const struct intake_options *o
     if (err != OK)
         outcome = command_fail(linting->invocation, command_outcome(err), "%s: %s", path, source.reason);
     else
-        outcome = preview(&linting->derived, linting->invocation, options, &source, path);
+        outcome = preview(&linting->derived, linting->invocation, options, &source, path, false);
     if (outcome == OUTCOME_SUCCESS) {
         err = file_read(options, &source, &format);
         report(linting, format, err == OK);

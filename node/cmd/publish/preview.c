@@ -8,22 +8,25 @@
 
 #define WINDOW_BYTES (512 * 1024)
 
-static enum err read_whole(struct derived *derived, struct source *source, uint8_t *window) {
-    enum err err = source_again(source);
+enum err preview_whole(struct derived *derived, const struct source *source) {
+    uint8_t *window = malloc(WINDOW_BYTES);
+    enum err err = window ? OK : ERR_MEMORY;
     ssize_t got = 0;
-    while (err == OK && (got = source_read(source, window, WINDOW_BYTES)) > 0)
+    for (uint64_t at = 0; err == OK && (got = source_read_at(source, at, window, WINDOW_BYTES)) > 0; at += (uint64_t)got)
         err = derived_feed(derived, bytes_of(window, (size_t)got));
+    free(window);
     enum err end = derived_finish(derived);
     return got < 0 ? ERR_IO : err == OK ? end : err;
 }
 
 enum outcome preview(struct derived *derived, const struct invocation *invocation, const struct intake_options *options,
-                     struct source *source, const char *path) {
+                     struct source *source, const char *path, bool may_put_off) {
     uint8_t *window = malloc(WINDOW_BYTES);
     ssize_t got = window ? source_read(source, window, WINDOW_BYTES) : 0;
     enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : derived_begin(derived, options, bytes_of(window, (size_t)got));
     if (err == OK && derived_wants_prescan(derived)) err = prescan_source(&derived->prescan, source, PRESCAN_HALVED_MIN);
-    if (err == OK && derived_wants_full_pass(derived)) err = read_whole(derived, source, window);
+    if (err == OK && derived_wants_full_pass(derived) && !(may_put_off && derived_put_off(derived)))
+        err = preview_whole(derived, source);
     int error = errno;
     free(window);
     if (derived->full)

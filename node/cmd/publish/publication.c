@@ -1,10 +1,12 @@
 #include "node/cmd/publish/publication.h"
 
+#include "node/cmd/publish/preview.h"
 #include "node/control/requests_publish.h"
 #include "node/control/items_body.h"
 #include "node/formats/stix/references.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 /* Sent items are kept until their answer, so that a refusal finds its object. */
 struct batch {
@@ -24,8 +26,10 @@ struct publication {
     size_t first, sent;
     struct publication_counts counts;
     struct derived *derived; /* null: the input was not looked at */
-    struct buf references;   /* of the item that is being added */
-    struct buf answers;      /* by which it may go */
+    const struct source *source;
+    struct buf early;      /* items that the engine wants again (CONTROL_RULE_EARLY): for each its place, then its row */
+    struct buf references; /* of the item that is being added */
+    struct buf answers;    /* by which it may go */
     uint64_t refused_here;
     enum outcome outcome; /* of a failure that was said already */
     struct item *item;    /* scratch for refusals */
@@ -48,13 +52,17 @@ void publication_free(struct publication *publication) {
     free(publication->batches);
     free(publication->item);
     buf_free(&publication->references);
+    buf_free(&publication->early);
     buf_free(&publication->answers);
     free(publication);
 }
 
 void publication_tell_allowed(struct publication *publication, publication_refused *allowed) { publication->allowed = allowed; }
 
-void publication_derived(struct publication *publication, struct derived *derived) { publication->derived = derived; }
+void publication_input_begin(struct publication *publication, struct derived *derived, const struct source *source) {
+    publication->derived = derived;
+    publication->source = source;
+}
 
 void publication_tell_recalled(struct publication *publication, publication_refused *recalled) { publication->recalled = recalled; }
 
@@ -82,6 +90,12 @@ static struct bytes batch_item(const struct batch *batch, size_t index) {
     return cursor_take(&cursor, cursor_u32(&cursor));
 }
 
+static void early_keep(struct publication *publication, const struct batch *batch, size_t index) {
+    const size_t end = index + 1 < batch->count ? batch->offsets[index + 1] : batch->items.size;
+    buf_put_raw(&publication->early, &batch->places[index], sizeof *batch->places);
+    buf_put_raw(&publication->early, batch->items.data + batch->offsets[index], end - batch->offsets[index]);
+}
+
 /* The engine's verdicts on items of the oldest batch. */
 static enum err verdicts_take(void *context, const struct frame *frame) {
     struct publication *publication = context;
@@ -91,6 +105,10 @@ static enum err verdicts_take(void *context, const struct frame *frame) {
     if (frame->type != FRAME_ANSWER_ITEMS) return ERR_FORMAT;
     for (uint32_t left = pack_read_array(&reader); left > 0; left--) {
         if (!schema_next(&told, told_item_schema(), &reader) || told.index >= batch->count) return ERR_FORMAT;
+        if (bytes_equal_text(told.rule, CONTROL_RULE_EARLY)) {
+            early_keep(publication, batch, told.index);
+            continue;
+        }
         publication_refused *tell = told.err == OK ? publication->allowed : publication->refused;
         if (told.err == ERR_EXISTS) tell = bytes_equal_text(told.rule, CONTROL_RULE_RECALLED) ? publication->recalled : NULL;
         if (!tell) continue;
@@ -98,7 +116,7 @@ static enum err verdicts_take(void *context, const struct frame *frame) {
         tell(publication->context, &batch->places[told.index], err == OK ? publication->item->id : bytes_of(NULL, 0), told.rule,
              told.reason);
     }
-    return pack_done(&reader);
+    return publication->early.failed ? ERR_MEMORY : pack_done(&reader);
 }
 
 static enum err failed(struct publication *publication, enum outcome outcome) {
@@ -144,7 +162,9 @@ static enum err batch_send(struct publication *publication) {
 }
 
 static unsigned flags_of(const struct publication *publication, const struct item *item, const struct intake_place *place) {
-    return (place->generated ? CONTROL_ITEM_GENERATED : 0) | (place->converted ? CONTROL_ITEM_CONVERTED : 0) |
+    const bool early = publication->derived && publication->derived->put_off;
+    return (early ? CONTROL_ITEM_EARLY : 0) | (place->generated ? CONTROL_ITEM_GENERATED : 0) |
+           (place->converted ? CONTROL_ITEM_CONVERTED : 0) |
            (publication->again && publication->again(publication->context, item->id) ? CONTROL_ITEM_AGAIN : 0);
 }
 
@@ -155,7 +175,9 @@ static enum err batch_append(struct batch *batch, unsigned flags, const struct i
     if (err != OK) return err;
     batch->offsets[batch->count] = (uint32_t)start;
     batch->places[batch->count] = *place;
-    batch->places[batch->count].from = bytes_of(NULL, 0); /* it ends with the call */
+    /* These views end with the call. */
+    batch->places[batch->count].from = batch->places[batch->count].references = bytes_of(NULL, 0);
+    batch->places[batch->count].listed = false;
     batch->count++;
     return OK;
 }
@@ -164,7 +186,8 @@ static enum err batch_append(struct batch *batch, unsigned flags, const struct i
 static bool refused_here(struct publication *publication, const struct item *item, const struct intake_place *place) {
     char reason[DERIVED_REASON_BYTES];
     buf_clear(&publication->references);
-    const char *rule = publication->derived ? derived_refuses(publication->derived, item, &publication->references, reason) : NULL;
+    const char *rule =
+        publication->derived ? derived_refuses(publication->derived, item, place, &publication->references, reason) : NULL;
     if (!rule && place->from.size > 0) {
         pack_write_array(&publication->references, 1);
         reference_write(&publication->references, &(struct reference){place->from, false});
@@ -175,14 +198,14 @@ static bool refused_here(struct publication *publication, const struct item *ite
     return true;
 }
 
-enum err publication_add(struct publication *publication, const struct item *item, const struct intake_place *place) {
+static enum err item_add(struct publication *publication, const struct item *item, const struct intake_place *place,
+                         struct bytes answers) {
     struct batch *batch = batch_at(publication, publication->sent);
     if (publication->outcome != OUTCOME_SUCCESS) return ERR_CLOSED;
     if (refused_here(publication, item, place)) return OK;
-    struct bytes references = bytes_of_buf(&publication->references), answers = bytes_of_buf(&publication->answers);
+    struct bytes references = bytes_of_buf(&publication->references);
     unsigned flags = flags_of(publication, item, place);
     enum err err = buf_result(&publication->references);
-    if (err == OK) err = buf_result(&publication->answers);
     if (err == OK) err = batch_append(batch, flags, item, place, references, answers);
     if (err == ERR_TOO_BIG && batch->count > 0) {
         /* The item did not fit behind the others; alone it may. */
@@ -195,11 +218,50 @@ enum err publication_add(struct publication *publication, const struct item *ite
     return batch_send(publication);
 }
 
+/* Reads the whole input, if that was put off, and sends the items again that the engine could not judge without it. */
+static enum err early_send(struct publication *publication) {
+    struct buf early = publication->early;
+    struct cursor rows = cursor_of(bytes_of_buf(&early));
+    struct intake_place place;
+    struct items_row row;
+    struct item item;
+    enum err err = OK;
+    publication->early = (struct buf){0};
+    if (publication->derived && publication->derived->put_off) (void)preview_whole(publication->derived, publication->source);
+    while (err == OK && rows.left > 0) {
+        memcpy(&place, cursor_take(&rows, sizeof place).data, sizeof place);
+        err = items_body_next(&row, &rows) ? item_decode(&item, row.encoded) : ERR_FORMAT;
+        if (err == OK) err = item_add(publication, &item, &place, row.answers);
+    }
+    buf_free(&early);
+    return err == OK || err == ERR_CLOSED ? err : failed(publication, client_lost(publication->client, err));
+}
+
+enum err publication_add(struct publication *publication, const struct item *item, const struct intake_place *place) {
+    enum err err = buf_result(&publication->answers);
+    if (err == OK && publication->early.size > 0) err = early_send(publication);
+    return err == OK ? item_add(publication, item, place, bytes_of_buf(&publication->answers)) : err;
+}
+
+/* Sends all that is queued, and waits for all answers. */
+static enum err all_answered(struct publication *publication) {
+    enum err err = publication->outcome == OUTCOME_SUCCESS ? OK : ERR_CLOSED;
+    do {
+        if (err == OK && publication->early.size > 0) err = early_send(publication);
+        if (err == OK) err = batch_send(publication);
+        while (err == OK && publication->sent > 0) err = answer_take(publication, true);
+    } while (err == OK && publication->early.size > 0);
+    return err;
+}
+
+void publication_input_end(struct publication *publication) {
+    if (publication->derived->put_off) (void)all_answered(publication); /* publication_commit returns a failure */
+    publication->source = NULL;
+}
+
 enum outcome publication_commit(struct publication *publication, struct publication_counts *counts) {
     uint64_t told[4];
-    enum err err = publication->outcome == OUTCOME_SUCCESS ? batch_send(publication) : ERR_CLOSED;
-    while (err == OK && publication->sent > 0) err = answer_take(publication, true);
-    if (err == OK) {
+    if (all_answered(publication) == OK) {
         publication->outcome = client_counts(publication->client, QUESTION(COMMIT, ask_nothing), NULL, NULL, told, 4);
         if (publication->outcome == OUTCOME_SUCCESS)
             publication->counts =

@@ -4,6 +4,7 @@
 #define NODE_PUBLICATION_H
 
 #include "node/cmd/cli/client.h"
+#include "node/cmd/publish/source.h"
 #include "node/formats/derived.h"
 
 #define PUBLICATION_BATCHES         16 /* on the way at once: what may stand in the engine's buffers */
@@ -27,9 +28,11 @@ void publication_ask_again(struct publication *publication, publication_again *a
 /* Of a dry run (FRAME_ASK_LINT): also tell of those that may go. */
 void publication_tell_allowed(struct publication *publication, publication_refused *allowed);
 
-/* The facts that the whole input gives about its objects (borrowed; null: nothing): an object that tells of a stricter one is refused here, and its
+/* The facts that the whole input gives about its objects (borrowed, as is the source): an object that tells of a stricter one is refused here, and its
    references go to the engine with it. */
-void publication_derived(struct publication *publication, struct derived *derived);
+void publication_input_begin(struct publication *publication, struct derived *derived, const struct source *source);
+/* Call before the source is closed: the engine's answers may still make a second pass over it necessary. */
+void publication_input_end(struct publication *publication);
 
 /* The operator's word on markings by which the next item may go, for the ledger. */
 void publication_answers(struct publication *publication, struct bytes answers);

@@ -1,5 +1,6 @@
 #include "node/engine/publish/stricter.h"
 
+#include "node/control/items_body.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/origin.h"
 #include "node/formats/derived.h"
@@ -39,6 +40,7 @@ struct look {
     bool listed;
     unsigned above; /* labels stricter than the item's that the user may read, as bits of enum tlp */
     char *reason;
+    bool early; /* CONTROL_ITEM_EARLY */
 };
 
 /* --- stored objects --- */
@@ -186,6 +188,10 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
         /* The item may refer to this agency's object with a stricter label in two cases: that object is published in the same
            input, so the label given there applies; or the user declared that the information also came from a source other than
            that object. */
+        if (strict.own && !inside && look->early) {
+            snprintf(look->reason, STRICTER_REASON_BYTES, "send it again when the whole input is read");
+            return CONTROL_RULE_EARLY;
+        }
         if (strict.own && (inside || source_said(look))) return NULL;
         snprintf(look->reason, STRICTER_REASON_BYTES, "it refers to %s of %s, which is stored here under %s: %s", strict.id,
                  strict.author, tlp_name(strict.tlp),
@@ -196,9 +202,28 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
     return value ? valueid_judge(look, id, busy) : NULL;
 }
 
+/* The references of an item that came without a list of them. None counts as inside the input. */
+struct unlisted {
+    const struct look *look;
+    const char *rule;
+    bool busy;
+};
+
+static void on_unlisted(void *context, struct bytes id, enum reference_kind kind) {
+    struct unlisted *unlisted = context;
+    if (unlisted->rule || unlisted->busy || kind != REFERENCE_PROPERTY || id.size > ITEM_ID_BYTES_MAX) return;
+    if (!bytes_equal(id, unlisted->look->item->id)) unlisted->rule = reference_judge(unlisted->look, id, false, &unlisted->busy);
+}
+
 const char *stricter_refuses(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                              struct bytes references, char reason[static STRICTER_REASON_BYTES], bool *busy) {
-    struct look look = {engine, publication, item, flags & CONTROL_ITEM_GENERATED, labels_above(engine, publication, item), NULL};
+    struct look look = {engine,
+                        publication,
+                        item,
+                        flags & CONTROL_ITEM_GENERATED,
+                        labels_above(engine, publication, item),
+                        NULL,
+                        flags & CONTROL_ITEM_EARLY};
     look.reason = reason;
     struct pack_reader reader = pack_reader_of(references);
     const char *rule = NULL;
@@ -207,6 +232,11 @@ const char *stricter_refuses(struct engine *engine, struct publication *publicat
     *busy = publication->user.exit != POLICY_LOCAL && !held_known(engine) && versions_busy(engine);
     if (look.above == 0 || *busy) return NULL;
     for (size_t i = 0; !rule && i < item->observable_count; i++) rule = value_judge(&look, item->observables[i]);
+    if (!rule && (flags & CONTROL_ITEM_UNLISTED)) {
+        struct unlisted unlisted = {.look = &look};
+        *busy = references_each(item->text, on_unlisted, &unlisted) == ERR_MEMORY || unlisted.busy;
+        return unlisted.rule;
+    }
     uint32_t count = references.size > 0 ? pack_read_array(&reader) : 0;
     struct reference reference;
     for (; !rule && !*busy && count > 0 && schema_next(&reference, reference_schema(), &reader); count--)

@@ -75,11 +75,15 @@ static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes n
     if (value_begin(pick)) pick->is_true = scalar == JSONWALK_TRUE;
 }
 
+/* Most texts have no backslash at all, which memchr finds out many times faster than memmem. */
+static bool has_escape(struct bytes text) { return memchr(text.data, '\\', text.size) && memmem(text.data, text.size, "\\u", 2); }
+
 /* A quick check that saves parsing most texts: false if the JSON text cannot contain the string. JSON writes letters, digits, '_'
    and '-' literally or as \u escapes. Other strings have more spellings, so the result for them is true. */
 static bool may_contain(struct bytes text, const char *string, size_t size) {
-    if (strspn(string, "abcdefghijklmnopqrstuvwxyz0123456789_-") < size) return true;
-    return memmem(text.data, text.size, string, size) || memmem(text.data, text.size, "\\u", 2);
+    for (const char *at = string; at < string + size; at++)
+        if (!(*at >= 'a' && *at <= 'z') && !(*at >= '0' && *at <= '9') && *at != '_' && *at != '-') return true;
+    return memmem(text.data, text.size, string, size) || has_escape(text);
 }
 
 static bool pick_run(struct pick *pick, struct bytes text, const char *path) {

@@ -1,7 +1,6 @@
 #include "node/formats/stix/references.h"
 
 #include "gossip/codec/schema_table.h"
-#include "node/formats/json/jsonwalk.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/values/valueset.h"
@@ -22,23 +21,15 @@ static bool ends(struct bytes text, const char *tail) {
 
 /* --- finding all ids in a text --- */
 
-struct walking {
-    references_visit *visit;
-    void *context;
-    size_t depth, list_depth; /* the current nesting depth, and that of the open list of references (0: none is open) */
-    /* next: the value of the last JSON key is a reference or a list of references; creator: that key ends in _by_ref */
-    bool next, creator;
-};
-
 static void on_open(void *context, bool object) {
-    struct walking *walking = context;
+    struct references_walk *walking = context;
     walking->depth++;
     if (walking->next && !object && walking->list_depth == 0) walking->list_depth = walking->depth;
     walking->next = false;
 }
 
 static void on_close(void *context, bool object) {
-    struct walking *walking = context;
+    struct references_walk *walking = context;
     (void)object;
     if (walking->list_depth == walking->depth) walking->list_depth = 0;
     walking->depth--;
@@ -46,35 +37,49 @@ static void on_close(void *context, bool object) {
 }
 
 static void on_key(void *context, struct bytes key) {
-    struct walking *walking = context;
+    struct references_walk *walking = context;
     walking->next = (ends(key, "_ref") || ends(key, "_refs")) && !ends(key, "marking_ref") && !ends(key, "marking_refs");
     if (walking->next) walking->creator = ends(key, "_by_ref");
-    if (stixid_type(key).size > 0) walking->visit(walking->context, key, REFERENCE_OTHER);
+    if (walking->others && stixid_type(key).size > 0) walking->visit(walking->context, key, REFERENCE_OTHER);
 }
 
 static void on_string(void *context, struct bytes value) {
-    struct walking *walking = context;
+    struct references_walk *walking = context;
     const bool announced = walking->next || (walking->list_depth != 0 && walking->list_depth == walking->depth);
     const enum reference_kind kind = walking->creator ? REFERENCE_CREATOR : REFERENCE_PROPERTY;
-    if (stixid_type(value).size > 0) walking->visit(walking->context, value, announced ? kind : REFERENCE_OTHER);
+    if ((announced || walking->others) && stixid_type(value).size > 0)
+        walking->visit(walking->context, value, announced ? kind : REFERENCE_OTHER);
     walking->next = false;
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    struct walking *walking = context;
+    struct references_walk *walking = context;
     (void)scalar;
     (void)number;
     walking->next = false;
 }
 
+const struct jsonwalk_events references_events = {on_open, on_close, on_key, on_string, on_scalar};
+
 enum err references_each(struct bytes text, references_visit *visit, void *context) {
-    static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
-    struct walking walking = {.visit = visit, .context = context};
+    struct references_walk walking = {.visit = visit, .context = context, .others = true};
     struct jsonwalk_fault fault;
-    struct jsonwalk *walk = jsonwalk_new(&events);
+    struct jsonwalk *walk = jsonwalk_new(&references_events);
     const enum err err = walk ? jsonwalk_run(walk, text, &walking, &fault) : ERR_MEMORY;
     jsonwalk_free(walk);
     return err;
+}
+
+void references_list_add(void *list, struct bytes id, enum reference_kind kind) {
+    if (id.size > ITEM_ID_BYTES_MAX) return;
+    buf_put_u8(list, (uint8_t)kind);
+    buf_put_u8(list, (uint8_t)id.size);
+    buf_put(list, id);
+}
+
+void references_list_each(struct bytes list, references_visit *visit, void *context) {
+    for (size_t at = 0; at < list.size; at += 2u + list.data[at + 1])
+        visit(context, bytes_of(list.data + at + 2, list.data[at + 1]), (enum reference_kind)list.data[at]);
 }
 
 /* --- the ids that the store indexes --- */

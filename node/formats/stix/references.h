@@ -4,6 +4,7 @@
 
 #include "gossip/codec/schema.h"
 #include "gossip/records/item.h"
+#include "node/formats/json/jsonwalk.h"
 #include "node/formats/text/uuid.h"
 
 #define REFERENCES_MAX         65536 /* limit on the references of one object; even an object of the largest size has fewer */
@@ -44,6 +45,23 @@ enum reference_kind {
 typedef void references_visit(void *context, struct bytes id, enum reference_kind kind);
 /* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
 enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
+
+/* The state of a search for ids in the events of a jsonwalk. references_events needs it as its context; a reader that walks the text
+   anyway passes its events on, and so saves a second walk. Zero-initialise all but the first three members. */
+struct references_walk {
+    references_visit *visit;
+    void *context;
+    bool others;              /* also visit the ids of the kind REFERENCE_OTHER */
+    size_t depth, list_depth; /* the current nesting depth, and that of the open list of references (0: none is open) */
+    /* next: the value of the last JSON key is a reference or a list of references; creator: that key ends in _by_ref */
+    bool next, creator;
+};
+extern const struct jsonwalk_events references_events;
+
+/* A references_visit that appends the id and its kind to the struct buf `list`, and the function that reads such a list. An id that is
+   longer than any item's is left out. */
+void references_list_add(void *list, struct bytes id, enum reference_kind kind);
+void references_list_each(struct bytes list, references_visit *visit, void *context);
 
 /* Visits the ids under which the store's index finds the object: its MISP event, the hosts of its URLs and, unless it is an
    indicator, all ids in its text. Its own id, identities, markings and extension definitions are left out, because nearly every

@@ -115,6 +115,8 @@ static enum err finish(struct stix *stix, const struct intake_place *place) {
     struct intake_place shaped = *place;
     if (unknown_markings_report(&stix->unclear, place, stix->item.id)) return OK;
     shaped.shape = jsonwalk_shape(stix->walk);
+    shaped.references = bytes_of_buf(&stix->object.references);
+    shaped.listed = !stix->object.references.failed;
     stix->item.tlp = tlp_stricter(stix->item.tlp, stix->options->tlp);
     alert_index(stix);
     item_sort_observables(&stix->item);

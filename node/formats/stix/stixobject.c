@@ -127,10 +127,15 @@ void stixobject_init(struct stixobject *object, struct bytes text, struct arena 
     object->granular_marked = object->granular_selected = false;
     object->naming = (struct stixnaming){0};
     buf_clear(&object->refs);
+    buf_clear(&object->references);
+    object->references_walk = (struct references_walk){.visit = references_list_add, .context = &object->references};
     item->observable_count = 0;
 }
 
-void stixobject_free(struct stixobject *object) { buf_free(&object->refs); }
+void stixobject_free(struct stixobject *object) {
+    buf_free(&object->refs);
+    buf_free(&object->references);
+}
 
 struct bytes stixobject_hold(struct stixobject *object, struct bytes value) {
     if (value.size == 0 || jsonwalk_borrowed(object->text, value)) return value;
@@ -187,6 +192,7 @@ static bool is_other(enum where where, int pending) {
 
 static void on_key(void *context, struct bytes key) {
     struct stixobject *object = context;
+    references_events.key(&object->references_walk, key);
     object->pending = NOTHING;
     if (object->naming.depth == 0) object->naming.name = SCHEME_NAME_NONE, object->naming.closed = false;
     switch (here(object)) {
@@ -277,6 +283,7 @@ static struct stix_value *slot(struct stixobject *object) {
 
 static void on_string(void *context, struct bytes value) {
     struct stixobject *object = context;
+    references_events.string(&object->references_walk, value);
     struct stix_value *into = slot(object);
     if (into != NULL) *into = (struct stix_value){STIX_STRING, stixobject_hold(object, value)};
     if (object->naming.name != SCHEME_NAME_NONE) stixnaming_string(object, value);
@@ -318,6 +325,7 @@ static void on_string(void *context, struct bytes value) {
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
     struct stixobject *object = context;
+    references_events.scalar(&object->references_walk, scalar, number);
     if (object->naming.name != SCHEME_NAME_NONE) stixnaming_scalar(object, scalar, number);
     struct stix_value *into = slot(object);
     if (into != NULL) into->form = scalar == JSONWALK_TRUE ? STIX_TRUE : scalar == JSONWALK_FALSE ? STIX_FALSE : STIX_OTHER;
@@ -355,6 +363,7 @@ static enum where inside(struct stixobject *object, bool is_object) {
 
 static void on_open(void *context, bool is_object) {
     struct stixobject *object = context;
+    references_events.open(&object->references_walk, is_object);
     struct stix_value *into = slot(object);
     if (into != NULL) into->form = is_object ? STIX_OBJECT : STIX_ARRAY;
     enum where where = inside(object, is_object);
@@ -393,7 +402,7 @@ static void definition_end(struct stixobject *object) {
 
 static void on_close(void *context, bool is_object) {
     struct stixobject *object = context;
-    (void)is_object;
+    references_events.close(&object->references_walk, is_object);
     enum where left = here(object);
     stixnaming_close(object);
     if (left == ROOT && bytes_equal_text(object->values[STIX_TYPE].text, "marking-definition")) definition_end(object);

@@ -5,6 +5,7 @@
 
 #include "gossip/records/marks.h"
 #include "node/formats/text/arena.h"
+#include "node/formats/stix/references.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/formats/text/memo.h"
 #include "node/formats/markings/scheme.h"
@@ -92,7 +93,10 @@ struct stixobject {
     struct buf refs;                /* keys (container_labels.h) of its object_refs, 8 bytes each; freed by stixobject_free */
     struct memo names, free_labels; /* enum scheme_name of properties; labels that follow no scheme */
 
+    struct buf references; /* all its references (references_list_add); freed by stixobject_free */
+
     /* Walking state. */
+    struct references_walk references_walk;
     size_t depth;
     uint8_t where[STIX_WHERE_LEVELS];
     int pending;                                                  /* the value expected after the key */

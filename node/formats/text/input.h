@@ -32,6 +32,9 @@ struct intake_place {
     struct bytes from;
     /* hash of the structure of a STIX object's text (node/formats/json/jsonwalk.h); 0 if it was generated here */
     uint64_t shape;
+    /* the object's references (references_list_each), if `listed`; valid until the `accept` callback returns */
+    struct bytes references;
+    bool listed;
     /* the object was generated here from a value in a list or CSV file. Its id depends only on the agency and the value with its
        kind, so an object whose id is already stored is not new, whatever its timestamps say */
     bool generated;

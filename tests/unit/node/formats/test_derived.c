@@ -53,7 +53,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct buf references = {0};
     for (size_t i = 0; i < OBJECT_COUNT && !place->generated; i++) {
         if (item->id.data[item->id.size - 1] != (uint8_t)objects[i].digit) continue;
-        const char *rule = derived_refuses(&looked->derived, item, &references, reason);
+        const char *rule = derived_refuses(&looked->derived, item, place, &references, reason);
         struct pack_reader reader = pack_reader_of(bytes_of_buf(&references));
         if (!looked->read_whole) assert_null(rule);
         if (looked->read_whole && !objects[i].rule) assert_null(rule);
