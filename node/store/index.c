@@ -1,6 +1,7 @@
 #include "node/store/index.h"
 
 #include "node/store/index_file.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -17,6 +18,7 @@ struct index {
     size_t table_terms;
     int event_fd;
     struct index_lengths lengths; /* of everything completed */
+    uint32_t terms_version;       /* of the files */
     uint64_t mark;                /* of `live` */
     struct terms *live;
     struct rocks_walk walk;
@@ -82,6 +84,7 @@ enum err index_open(struct index **out, struct rocks *rocks, const struct keyrin
     *index = (struct index){.rocks = rocks, .vault = vault, .table_terms = table_terms, .event_fd = event_fd};
     index->mark = mark.cursor;
     index->lengths = mark.lengths;
+    index->terms_version = mark.terms_version;
     index->path = strdup(path);
     index->live = terms_new(table_terms, mark.cursor);
     if (index->path == NULL || index->live == NULL || !thread_start(index)) {
@@ -111,6 +114,8 @@ void index_close(struct index *index) {
 }
 
 uint64_t index_mark(const struct index *index) { return index->mark; }
+
+bool index_outdated(const struct index *index) { return index->terms_version != particular_terms_version(); }
 
 uint64_t index_terms_in_memory(const struct index *index) {
     return index->live->count + (index->sealed != NULL ? index->sealed->count : 0);
@@ -162,7 +167,7 @@ static enum err table_seal(struct index *index, uint64_t mark) {
     if (error != OK) return error;
     struct terms *fresh = terms_new(index->table_terms, mark);
     if (fresh == NULL) return ERR_MEMORY;
-    index->next = (struct index_mark){.cursor = mark, .lengths = index->lengths};
+    index->next = (struct index_mark){.cursor = mark, .lengths = index->lengths, .terms_version = index->terms_version};
     index->sealed = index->live;
     index->live = fresh;
     index->mark = mark;
@@ -303,7 +308,8 @@ enum err index_clear(struct index *index) {
     index->mark = 0;
     char why[ROCKS_WHY_BYTES];
     /* First the mark, synced: a crash in between then leaves an index that is made again at the next opening. */
-    struct index_mark none = {0};
+    index->terms_version = particular_terms_version();
+    struct index_mark none = {.terms_version = index->terms_version};
     error = index_mark_write(index->rocks, &none, true, why);
     if (error == OK) error = rocks_family_clear(index->rocks, ROCKS_INDEX, why);
     if (error != OK) {

@@ -29,6 +29,8 @@ void index_close(struct index *index); /* waits for an ingestion under way; the 
 
 /* Terms of all items below it are in the files, or in the table that is being written. */
 uint64_t index_mark(const struct index *index);
+/* Were the files written by a version that derives other terms from an object? index_clear ends that. */
+bool index_outdated(const struct index *index);
 
 /* The hash of a term; for networks, also notes the length in `lengths` when not null. */
 uint64_t index_hash_id(const struct keyring *vault, struct bytes id);

@@ -1,6 +1,7 @@
 #include "node/store/index_file.h"
 
 #include "node/store/keys.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -8,7 +9,7 @@
 
 #define FILE_NAME       "terms.ingest"
 #define FILE_PATH_BYTES 4200
-#define MARK_BYTES      40
+#define MARK_BYTES      44 /* the last four are absent while the version is 0 */
 
 static void file_path(char out[static FILE_PATH_BYTES], const char *path) { snprintf(out, FILE_PATH_BYTES, "%s/" FILE_NAME, path); }
 
@@ -69,9 +70,10 @@ enum err index_mark_write(struct rocks *rocks, const struct index_mark *mark, bo
     put_be64(record, mark->cursor);
     put_be64(record + 8, mark->lengths.ipv4);
     for (size_t i = 0; i < 3; i++) put_be64(record + 16 + 8 * i, mark->lengths.ipv6[i]);
+    put_be32(record + 40, mark->terms_version);
     char *error = NULL;
     rocksdb_put_cf(rocks->db, rocks->write, rocks->families[ROCKS_META], META_INDEX_MARK, sizeof META_INDEX_MARK - 1,
-                   (const char *)record, sizeof record, &error);
+                   (const char *)record, sizeof record - (mark->terms_version ? 0 : 4), &error);
     if (error == NULL && sync) rocksdb_flush_wal(rocks->db, 1, &error);
     return rocks_err(error, why);
 }
@@ -81,12 +83,13 @@ enum err index_mark_read(struct rocks *rocks, struct index_mark *out) {
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
     enum err error = rocks_get(rocks, ROCKS_META, bytes_of_text(META_INDEX_MARK), &slice, &value);
-    if (error == ERR_NOT_FOUND) return OK;
-    if (error != OK) return error;
+    if (error == ERR_NOT_FOUND) out->terms_version = particular_terms_version();
+    if (error != OK) return error == ERR_NOT_FOUND ? OK : error;
     struct cursor cursor = cursor_of(value);
     out->cursor = cursor_u64(&cursor);
     out->lengths.ipv4 = cursor_u64(&cursor);
     for (size_t i = 0; i < 3; i++) out->lengths.ipv6[i] = cursor_u64(&cursor);
+    if (cursor.left > 0) out->terms_version = cursor_u32(&cursor);
     bool whole = cursor_done(&cursor);
     rocksdb_pinnableslice_destroy(slice);
     return whole ? OK : ERR_CORRUPT;

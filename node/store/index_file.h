@@ -10,6 +10,7 @@
 struct index_mark {
     uint64_t cursor;
     struct index_lengths lengths;
+    uint32_t terms_version; /* particular_terms_version of the files; 0: a release before 0.3.0 wrote them */
 };
 
 /* Writes `terms` as a file in `path` and moves it into the index, durable when this returns. */
@@ -20,7 +21,7 @@ enum err index_file_ingest(struct rocks *rocks, const char *path, const struct t
 void index_file_clean(const char *path);
 
 enum err index_mark_write(struct rocks *rocks, const struct index_mark *mark, bool sync, char why[static ROCKS_WHY_BYTES]) MUST_USE;
-/* Zeros when there is none yet. */
+/* If there is none yet: zeros, and the present version. */
 enum err index_mark_read(struct rocks *rocks, struct index_mark *out) MUST_USE;
 
 #endif

@@ -6,6 +6,7 @@
 #include "node/formats/values/search_key.h"
 #include "node/store/waltail.h"
 #include "node/store/keys.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -178,6 +179,8 @@ static enum err parts_open(struct store *store, const struct store_options *opti
     size_t table_terms = options->table_terms > 0 ? options->table_terms : STORE_TABLE_TERMS;
     error = index_open(&store->index, &store->rocks, store->vault, store->path, table_terms, store->event_fd);
     if (error != OK) return error;
+    /* An index that lacks today's terms is made anew, by the replay below. */
+    if (options->upgrade && index_outdated(store->index) && (error = index_clear(store->index)) != OK) return error;
     store->committer = committer_new(&store->rocks, options->sync, store->event_fd);
     store->eraser = eraser_new(&store->rocks, store->event_fd);
     if (store->committer == NULL || store->eraser == NULL) return ERR_MEMORY;
@@ -302,12 +305,26 @@ struct referring {
     struct buf hashes; /* 8 bytes each */
 };
 
+static void on_term(void *context, struct bytes term) {
+    struct referring *referring = context;
+    buf_put_u64(&referring->hashes,
+                index_hash_observable(referring->store->vault, (struct observable){OBSERVABLE_TEXT, term}, NULL));
+}
+
+/* Indexes the item under its identifiers and persons. False: out of memory. */
+static bool particulars_add(struct referring *referring, const struct item *item, uint64_t cursor) {
+    char room[PARTICULAR_SPAN_BYTES];
+    const size_t before = referring->hashes.size;
+    if (!particular_terms(item, on_term, referring)) return false;
+    if (referring->hashes.size > before) on_term(referring, particular_span_term(cursor, room).value);
+    return true;
+}
+
 /* Indexes the item under the id of another object, as if that id were one of its values. A search for an id then finds the objects
    that refer to it. */
 static void on_reference(void *context, struct bytes id, enum reference_kind kind) {
-    struct referring *referring = context;
     (void)kind;
-    buf_put_u64(&referring->hashes, index_hash_observable(referring->store->vault, (struct observable){OBSERVABLE_TEXT, id}, NULL));
+    on_term(context, id);
 }
 
 static bool terms_reserve(struct term **terms, size_t *capacity, size_t needed) {
@@ -327,7 +344,8 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
     /* A re-shared object is indexed as the original object. */
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     struct referring referring = {.store = store};
-    if (!references_indexed(item, on_reference, &referring) || referring.hashes.failed ||
+    if (!references_indexed(item, on_reference, &referring) || !particulars_add(&referring, item, cursor) ||
+        referring.hashes.failed ||
         !terms_reserve(terms, capacity, *count + 1 + 2 * item->observable_count + referring.hashes.size / 8)) {
         buf_free(&referring.hashes);
         return false;

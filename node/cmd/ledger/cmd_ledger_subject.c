@@ -50,6 +50,8 @@ static void held_json(struct json_out *json, const struct held *held) {
     json_out_bool(json, held->kept);
     json_out_key(json, "similar"); /* a name like the value stands in it, not the value itself */
     json_out_bool(json, !held->named);
+    json_out_keys(json, KEY("closeness", person_closeness_name(held->named ? PERSON_EXACT : held->match.closeness)));
+    if (held->match.birth != BIRTH_NOT_ASKED) json_out_keys(json, KEY("born", particular_birth_name(held->match.birth)));
     if (held->at[0]) json_out_key(json, "at"), json_out_text(json, held->at);
     struct buf scratch = {0};
     json_out_key(json, "text"); /* as its author wrote it, whatever that is */
@@ -72,6 +74,7 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
     for (size_t i = 0; i < subject->held_count; i++) held_json(&json, &subject->held[i]);
     json_out_array_end(&json);
     json_out_keys(&json, KEY("more", subject->more), KEY("texts_read", subject->read));
+    if (person_caveat(&subject->wanted)) json_out_keys(&json, KEY("note", person_caveat(&subject->wanted)));
     json_out_key(&json, "not_searched");
     json_out_array(&json);
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) json_out_text(&json, place);
@@ -118,13 +121,20 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
         if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
         moment_text(moment, held->arrived_ms);
         buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, entry %" PRIu64 "%s%.8s\n", held->personal ? "PERSONAL " : "",
-                       held->kept ? "KEPT BY A COURT'S ORDER " : "", held->named ? "" : "SIMILAR NAME ", (int)item.id.size,
-                       (const char *)item.id.data, tlp_name(item.tlp), moment, held->author, held->seq,
+                       held->kept ? "KEPT BY A COURT'S ORDER " : "",
+                       held->named             ? ""
+                       : subject->wanted.named ? "SIMILAR NAME "
+                                               : "SIMILAR ",
+                       (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author, held->seq,
                        held->at[0] ? ", at node " : "", held->at);
+        if (!held->named)
+            buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
+                           particular_birth_text(held->match.birth));
     }
     if (subject->more) buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
                    subject->read);
+    if (person_caveat(&subject->wanted)) buf_put_format(out, "note: %s\n", person_caveat(&subject->wanted));
     buf_put_text(out, "not searched: ");
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, "\n");
@@ -230,7 +240,8 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && similar > 0 && !all)
         buf_put_format(&out,
-                       "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
+                       "%" PRIu64
+                       " with a similar name or number stay: read them (`comity ledger subject`); if all are about this person, "
                        "--similar erases them, too\n",
                        similar);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);

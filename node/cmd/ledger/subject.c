@@ -25,12 +25,13 @@ static bool personal_is(struct bytes encoded) {
     return item_decode(&item, encoded) == OK && marks_decode(&marks, item.marks) == OK && (marks.personal || marks.police);
 }
 
-static bool named_is(struct bytes encoded, struct bytes value) {
+static struct particular_match match_of(const struct subject *subject, struct bytes encoded) {
     struct item item;
     struct buf scratch = {0};
-    bool named = item_decode(&item, encoded) == OK && person_exact_in(ledger_words(&item, &scratch), value);
+    struct particular_match match = {0};
+    if (item_decode(&item, encoded) == OK) match = ledger_match(&subject->wanted, &item, &scratch);
     buf_free(&scratch);
-    return named;
+    return match;
 }
 
 /* Sort order of the objects found: those with personal data first, then the oldest first. */
@@ -75,7 +76,8 @@ static void held_take(struct subject *subject, struct bytes body) {
     buf_put(&held->encoded, told.encoded);
     held->personal = personal_is(told.encoded);
     held->by_text = subject->scanning;
-    held->named = !subject->scanning || named_is(told.encoded, bytes_of_text(subject->value));
+    if (subject->scanning) held->match = match_of(subject, told.encoded);
+    held->named = !subject->scanning || held->match.closeness == PERSON_EXACT;
     subject->memory_failed |= held->encoded.failed;
     subject->held_count++;
 }
@@ -127,6 +129,7 @@ static enum err kept_take(void *context, const struct frame *frame) {
     const enum subject_match match = subject_in_kept(&item, bytes_of_text(subject->value));
     if (match == SUBJECT_ABSENT) return OK;
     held.named = match == SUBJECT_EXACT;
+    held.match = match_of(subject, encoded);
     held.arrived_ms = document_number(frame->body, "received_ms");
     held.personal = personal_is(encoded);
     snprintf(held.author, sizeof held.author, "%.*s", (int)author.size, (const char *)author.data);
@@ -185,20 +188,25 @@ static enum outcome held_ask(struct subject *subject) {
 
 /* --- the ledger rows about the subject --- */
 
-static bool row_concerns(const struct subject *subject, const struct disclosure_row *row, const struct disclosure_record *record) {
+/* A row concerns the subject through its hashes, or by naming the block of an object that is still stored. */
+static enum subject_match row_match(const struct subject *subject, const struct disclosure_row *row,
+                                    const struct disclosure_record *record) {
     const struct bytes details = bytes_of_buf(&record->details);
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
-    if (subject_in_row(&subject->meanings, details, record->salt)) return true;
-    if (!subject_row_block(row, details, node_id, &seq)) return false;
-    for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].seq == seq && memcmp(subject->held[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
+    enum subject_match match = subject_in_row(&subject->meanings, details, record->salt);
+    if (!subject_row_block(row, details, node_id, &seq)) return match;
+    for (size_t i = 0; i < subject->held_count && match != SUBJECT_EXACT; i++)
+        if (subject->held[i].seq == seq && memcmp(subject->held[i].node_id, node_id, NODE_ID_BYTES) == 0)
+            match = subject->held[i].named ? SUBJECT_EXACT : SUBJECT_SIMILAR_NAME;
+    return match;
 }
 
-static void found_line(struct subject *subject, struct buf *out, const struct disclosure_row *row,
+static void found_line(struct subject *subject, struct found *found, const struct disclosure_row *row,
                        const struct disclosure_record *record) {
+    struct buf *out = &found->line;
     if (!subject->invocation->json) {
+        if (found->similar) buf_put_text(out, "SIMILAR NAME ");
         ledger_row_line(out, row, record, &subject->names);
         if (subject->at[0]) buf_put_format(out, "\tat node %.8s", subject->at);
         return;
@@ -207,6 +215,8 @@ static void found_line(struct subject *subject, struct buf *out, const struct di
     ledger_put_row(&json, row);
     json_out_key(&json, "details");
     ledger_put_details(&json, record);
+    json_out_key(&json, "similar");
+    json_out_bool(&json, found->similar);
     if (subject->at[0]) {
         json_out_key(&json, "at");
         json_out_text(&json, subject->at);
@@ -247,7 +257,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     if (subject->readers_wanted && row.kind == DISCLOSURE_OUT) readers_note(subject, record);
     /* skip a row of this node's own ledger unless it concerns the subject; rows from a sibling node need no check, because the
        sibling sends only rows that do */
-    if (!subject->at[0] && !row_concerns(subject, &row, record)) return true;
+    const enum subject_match match = row_match(subject, &row, record);
+    if (!subject->at[0] && match == SUBJECT_ABSENT) return true;
     if (subject->found_count == subject->found_capacity) {
         size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
         struct found *grown = realloc(subject->found, capacity * sizeof *grown);
@@ -257,8 +268,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
         subject->found_capacity = capacity;
     }
     struct found *found = &subject->found[subject->found_count++];
-    *found = (struct found){.number = row.number, .kind = row.kind};
-    found_line(subject, &found->line, &row, record);
+    *found = (struct found){.number = row.number, .kind = row.kind, .similar = match == SUBJECT_SIMILAR_NAME};
+    found_line(subject, found, &row, record);
     subject->memory_failed |= found->line.failed;
     return true;
 }
@@ -337,9 +348,14 @@ enum outcome subject_nodes(struct subject *subject) {
 }
 
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index) {
-    static const char *const places[] = {"the outbox", "titles of groups and agreements", "reasons of permissions and recalls",
-                                         "files that were exported, and backups", "what partners hold"};
-    const size_t count = sizeof places / sizeof *places;
+    static const char *const places[] = {
+        "the outbox",
+        "titles of groups and agreements",
+        "reasons of permissions and recalls",
+        "files that were exported, and backups",
+        "what partners hold",
+        "objects that are gone, if they were sent before version 0.3.0 or named the person only in prose"};
+    const size_t count = sizeof places / sizeof *places - !subject->wanted.named;
     (void)snprintf(out, SUBJECT_PLACE_BYTES, "%s", index < count ? places[index] : "");
     for (size_t i = 0, at = count; i < subject->nodes.count && index >= count; i++) {
         char name[AGENCY_NODE_TEXT_BYTES];
@@ -357,6 +373,7 @@ enum outcome subject_open(struct subject *subject, const struct invocation *invo
     subject->source.lock = subject->source.client.link.channel.fd = -1;
     if (!subject_meanings_guess(&subject->meanings, bytes_of_text(value)))
         return command_usage(invocation, "invalid value: it is empty, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
+    person_wanted_of(&subject->wanted, bytes_of_text(value));
     enum outcome outcome = ledger_source_open(&subject->source, invocation, true);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     ledger_names_read(&subject->names, &subject->source);

@@ -7,6 +7,7 @@
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/ledger/ledger_row.h"
 #include "node/engine/ledger/subject_rules.h"
+#include "node/formats/stix/particular_terms.h"
 
 #define SUBJECT_HELD_MAX 10000 /* the most objects listed; with more, the name is too common to mean one person */
 
@@ -15,11 +16,12 @@ struct held {
     uint64_t cursor, seq, arrived_ms;
     uint8_t node_id[NODE_ID_BYTES];
     char author[TRUST_NAME_BYTES_MAX + 1];
-    bool personal; /* the object is marked as personal or police data */
-    bool by_text;  /* found by the text scan, not by the index */
-    bool named;    /* the object contains the value itself, not just a similar name */
-    bool on_hold;  /* a court order will keep a copy even after an erasure */
-    bool kept;     /* no longer searchable, but kept under a court order */
+    bool personal;                 /* the object is marked as personal or police data */
+    bool by_text;                  /* found by the text scan, not by the index */
+    bool named;                    /* the object contains the value itself, not just a similar name */
+    struct particular_match match; /* how close it is, if the text scan found it */
+    bool on_hold;                  /* a court order will keep a copy even after an erasure */
+    bool kept;                     /* no longer searchable, but kept under a court order */
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;
@@ -30,6 +32,7 @@ struct held {
 struct found {
     uint64_t number;
     enum disclosure_kind kind;
+    bool similar; /* it has only the hash of a name that sounds like the one asked for */
     bool details; /* the details of this ledger row have not been erased */
     struct buf line;
 };
@@ -38,6 +41,7 @@ struct subject {
     const struct invocation *invocation;
     const char *value;
     struct subject_meanings meanings;
+    struct person_wanted wanted;
     struct ledger_source source;
     struct ledger_names names;
     struct held *held;

@@ -14,6 +14,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/observable.h"
 #include "node/control/verdict_told.h"
+#include "node/formats/text/term.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -41,12 +42,31 @@ struct matching {
     struct match_tell tell;
 };
 
+static enum term_kind term_of(struct observable value) {
+    return value.kind == OBSERVABLE_TEXT ? term_kind_of(value.value) : TERM_NONE;
+}
+
+static const char *kind_name(struct observable value) {
+    const enum term_kind term = term_of(value);
+    if (term == TERM_NONE || term == TERM_PERSON) return term == TERM_PERSON ? "person" : observable_kind_name(value.kind);
+    return identifier_kind_name(term == TERM_NATIONAL ? IDENTIFIER_PHONE : (enum identifier_kind)term);
+}
+
+/* An identifier is shown in its normal form, and a person by the stored name. */
+static void value_put(struct buf *out, struct observable value, const struct match_answer *answer) {
+    const size_t front = term_of(value) == TERM_PERSON ? 0 : strlen(kind_name(value)) + 1;
+    buf_clear(out);
+    if (answer->particular.size <= front) observable_text(out, value);
+    for (size_t i = front; i < answer->particular.size; i++)
+        buf_put_u8(out, answer->particular.data[i] < ' ' ? ' ' : answer->particular.data[i]);
+}
+
 static void hit_json(struct matching *matching, const struct match_log *log, const struct match_hit *hit,
                      const struct match_answer *answer) {
     struct json_out json = json_out_of(&matching->out);
     json_out_object(&json);
     json_out_keys(&json, KEY("file", bytes_of_text(log->name)), KEY("line", log->input.lines + hit->line),
-                  KEY("value", bytes_of_buf(&matching->value)), KEY("kind", observable_kind_name(hit->value.kind)));
+                  KEY("value", bytes_of_buf(&matching->value)), KEY("kind", kind_name(hit->value)));
     json_out_keys(&json, KEY("possible", (bool)(hit->doubt != LOGSCAN_SURE)));
     if (hit->doubt != LOGSCAN_SURE) json_out_keys(&json, KEY("doubt", logscan_doubt_name(hit->doubt)));
     value_verdict_json(&json, &answer->verdict);
@@ -108,17 +128,18 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         if (passed_over(matching, &hit)) continue;
         enum outcome outcome = match_held_answer(&matching->held, hit.value, &answer);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        const bool quiet = !matching->held.all && !verdict_alarms(answer->verdict.reason);
+        const bool quiet = !matching->held.all && !answer->recorded && !verdict_alarms(answer->verdict.reason);
         matching->quiet += quiet && answer->verdict.reason > VERDICT_MENTIONED;
         /* skip the match if its verdict raises no alarm, or if there is no text to print because the value's objects were recalled
            or may not be shown */
         if (quiet || answer->text.size == 0) continue;
-        buf_clear(&matching->value);
-        observable_text(&matching->value, hit.value);
+        value_put(&matching->value, hit.value, answer);
         (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, answer);
         command_print_buf(&matching->out);
         matching->found++;
-        if (matching->tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
+        /* A sighting of a person or an account is for an officer to pass on. */
+        const bool tells = matching->tells && term_of(hit.value) == TERM_NONE;
+        if (tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
             return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
     command_flush();
@@ -317,6 +338,9 @@ const struct command cmd_match = {
         "gzip, zstd, xz, bzip2 or zip. Without FILE, or with -, standard input is read. Input that cannot be read is an error.\n"
         "The command finds listed names and their subdomains, listed addresses and\n"
         "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
+        "It also finds the telephone numbers, IBANs, wallets, plates, VINs and document numbers of indicators and persons, and a\n"
+        "person's name if the line has the date of birth too. A name alone is not looked for; --tell and --remember leave these "
+        "out.\n"
         "Escapes (JSON, CEF, syslog, URLs, terminal colours) are undone first. A line that shows less than a stored URL (no "
         "query,\n"
         "or only the host of a CONNECT), has another query, or can be read in two ways is marked as a possible hit.\n"

@@ -8,6 +8,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/control/verdict_told.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <assert.h>
 #include <sodium.h>
@@ -75,6 +76,7 @@ static void answers_forget(struct match_held *held) {
     for (size_t i = 0; i < PLACES && held->answer_count > 0; i++) {
         free(held->answers[i].value);
         buf_free(&held->answers[i].text);
+        buf_free(&held->answers[i].particular);
         held->answers[i] = (struct match_answer){0};
     }
     held->answer_count = 0;
@@ -98,6 +100,7 @@ enum outcome match_held_again(struct match_held *held) {
 
 struct summary {
     struct match_held *held;
+    struct match_answer *answer;
     struct buf json, authors;
     struct json_out out;
     uint64_t count, author_count, newest_ms, now_ms;
@@ -129,9 +132,15 @@ static enum err object_put(void *context, const struct answer *answer) {
     struct json_out *json = &summary->out;
     const struct item *item = &answer->item;
     const struct blockable *said = &answer->blockable;
+    struct match_answer *kept = summary->answer;
+    const bool term =
+        kept->value[0] == OBSERVABLE_TEXT &&
+        particular_terms_include(item, bytes_of(kept->value + 1, kept->size - 1), kept->particular.size ? NULL : &kept->particular);
+    const bool record = term && person_record_type(item->type) && !item->revoked;
+    kept->recorded |= record;
     /* Unless all matches are wanted, skip objects that do not themselves ask to block or detect the value now, so that their
        authors are not named. */
-    if (!summary->held->all &&
+    if (!summary->held->all && !record &&
         !verdict_alarms(verdict_in_time(verdict_of_text(said), said->from_ms, said->until_ms, summary->now_ms)))
         return OK;
     uint64_t said_ms = item->modified_ms ? item->modified_ms : answer->arrived_ms;
@@ -182,7 +191,7 @@ static struct match_answer *answer_at(struct match_held *held, const uint8_t *ke
 static enum outcome answer_read_next(struct match_held *held, struct match_answer *answer) {
     struct buf *out = &answer->text;
     struct told_verdict told = {0};
-    struct summary summary = {.held = held, .now_ms = clock_wall_ms()};
+    struct summary summary = {.held = held, .answer = answer, .now_ms = clock_wall_ms()};
     struct link_end end = {0};
     struct client_answers answers = {&held->client, object_put, &summary};
     const struct link_question heard = {.part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
@@ -192,7 +201,7 @@ static enum outcome answer_read_next(struct match_held *held, struct match_answe
     json_out_array_end(&summary.out);
     answer->verdict = told.verdict;
     if (outcome == OUTCOME_SUCCESS) summary_put(&summary, told.verdict.reason, held->client.invocation->json, out);
-    bool whole = !summary.json.failed && !summary.authors.failed && !out->failed;
+    bool whole = !summary.json.failed && !summary.authors.failed && !out->failed && !answer->particular.failed;
     buf_free(&summary.json);
     buf_free(&summary.authors);
     if (outcome != OUTCOME_SUCCESS || whole) return outcome;

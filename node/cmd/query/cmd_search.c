@@ -103,7 +103,9 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
         if (texts->requests > 0)
             buf_put_format(&search->out, "%s%" PRIu64 " request%s", count > 0 ? " and " : "", texts->requests,
                            texts->requests == 1 ? "" : "s");
-        buf_put_text(&search->out, mentioned && !found ? " found, only by a word in the text (exit 0 with --texts)\n" : " found\n");
+        const char *only = texts->namesakes > 0 ? "with another date of birth" : "by a word in the text";
+        if (mentioned && !found) buf_put_format(&search->out, " found, only %s (exit 0 with --texts)\n", only);
+        if (!mentioned || found) buf_put_text(&search->out, " found\n");
         command_print_buf(&search->out);
     }
     return found ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
@@ -289,7 +291,8 @@ const struct command cmd_search = {
         "A network also finds the addresses and networks inside it. Several values that are pasted as one\n"
         "VALUE, or that stand in one line of --stdin, are looked up one by one.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
-        "word order, transliterated, without accents or with one typing error.\n"
+        "word order or script, with one typing error or with other vowels; each result says how close it is. A date of birth may\n"
+        "follow the name. Telephone numbers, IBANs, wallets, plates, VINs and document numbers are found however they are spaced.\n"
         "Exit 0 means that an object has the value, or that a person was found: a full name in any text, or one word in the name\n"
         "of an identity, threat actor or account. Other matches in texts are shown, and give exit 0 only with --texts.\n"
         "One line says which data was not searched. --json prints one object per line.",

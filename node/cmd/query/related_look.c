@@ -13,6 +13,7 @@
 #include "node/neverblock/hosted.h"
 #include "node/neverblock/shipped.h"
 #include "node/neverblock/suffixes.h"
+#include "node/engine/ledger/ledger_scan.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,6 +25,9 @@ static const char *const asserting[] = {"malware", "campaign",       "intrusion-
 /* Id prefixes of STIX types that are general reference entries, such as attack patterns, and that unrelated cases therefore have in
    common. */
 static const char *const general[] = {"attack-pattern--", "course-of-action--", "location--", "vulnerability--"};
+
+/* Stands for an observable's kind in an object's neighbours: the term of a person, which leads straight to the other records. */
+#define END_PERSON UINT8_MAX
 
 struct related_held {
     bool known;
@@ -136,6 +140,20 @@ static void on_reference(void *context, struct bytes id, enum reference_kind kin
     if (kind != REFERENCE_HOST) end_put(context, 0, id);
 }
 
+static void on_term(void *context, struct bytes term) {
+    const enum term_kind kind = term_kind_of(term);
+    if (kind != TERM_NATIONAL) end_put(context, kind == TERM_PERSON ? END_PERSON : OBSERVABLE_TEXT, term);
+}
+
+/* Is the value a spelling of an identifier that is among these neighbours already? */
+static bool identifier_among(struct bytes ends, struct observable value) {
+    for (struct cursor in = cursor_of(ends); value.kind == OBSERVABLE_TEXT && in.left > 0 && !in.failed;) {
+        (void)cursor_u8(&in);
+        if (term_spelled(cursor_take(&in, cursor_u16(&in)), value.value)) return true;
+    }
+    return false;
+}
+
 /* Appends an object's display name, such as "malware Emotet (cert.example)". */
 static void label_put(struct related_look *look, struct buf *out, const struct answer *answer) {
     struct jsonwalk_fault fault;
@@ -167,9 +185,13 @@ static uint32_t object_take(struct related_look *look, const struct answer *answ
         read->label = arena_copy(&look->arena, bytes_of_buf(&label));
         for (size_t i = 0; i < sizeof asserting / sizeof *asserting; i++)
             read->asserts |= bytes_equal_text(item->type, asserting[i]);
-        for (size_t i = 0, count = property_uncorrelated(item->text) ? 0 : item->observable_count; i < count; i++) {
+        const bool correlated = !property_uncorrelated(item->text);
+        if (correlated && !particular_terms(item, on_term, &ends)) look->related.failed = true;
+        const size_t terms = ends.size;
+        for (size_t i = 0; correlated && i < item->observable_count; i++) {
             const struct observable *value = &item->observables[i];
-            if (observable_doubles(item, i) || meaningless(look, *value)) continue;
+            if (observable_doubles(item, i) || meaningless(look, *value) || identifier_among(bytes_of(ends.data, terms), *value))
+                continue;
             end_put(&ends, (uint8_t)value->kind, value->value);
             names += value->kind == OBSERVABLE_DOMAIN;
             hosted_names += value->kind == OBSERVABLE_DOMAIN && hosted(suffixes(), value->value);
@@ -202,6 +224,8 @@ struct asking {
         ASKING_URLS
     } wants;
     struct bytes host;
+    uint32_t except;                    /* the node of the object that is being looked up; 0: none */
+    const struct person_wanted *person; /* only records of this person count; null: all objects do */
 };
 
 static void urls_take(const struct asking *asking, const struct item *item) {
@@ -221,8 +245,12 @@ static enum err answer_take(void *context, const struct answer *answer) {
         urls_take(asking, &answer->item);
         return OK;
     }
+    if (asking->person) {
+        const struct particular_match match = particular_match_of(asking->person, &answer->item, answer->item.text);
+        if (!match.own_name || match.birth == BIRTH_DIFFERS || match.closeness < PERSON_CONSONANTS) return OK;
+    }
     const uint32_t node = object_take(asking->look, answer);
-    if (asking->wants != ASKING_ITSELF) end_add(asking->look, node);
+    if (asking->wants != ASKING_ITSELF && node != asking->except) end_add(asking->look, node);
     return OK;
 }
 
@@ -265,12 +293,17 @@ static enum outcome object_look(struct related_look *look, uint32_t number, stru
     held = held_of(look, number);
     if (outcome != OUTCOME_SUCCESS || !held) return outcome;
     struct cursor in = cursor_of(held->ends);
-    while (in.left > 0 && !in.failed) {
-        enum observable_kind kind = (enum observable_kind)cursor_u8(&in);
+    while (in.left > 0 && outcome == OUTCOME_SUCCESS) {
+        const uint8_t kind = cursor_u8(&in);
         struct bytes text = cursor_take(&in, cursor_u16(&in));
-        if (!in.failed) end_add(look, kind == 0 ? id_node(look, text) : value_node(look, (struct observable){kind, text}));
+        if (in.failed) break;
+        if (kind == END_PERSON)
+            outcome = search((struct asking){.look = look, .wants = ASKING_CORRELATED, .except = number},
+                             (struct observable){OBSERVABLE_TEXT, text});
+        else
+            end_add(look, kind == 0 ? id_node(look, text) : value_node(look, (struct observable){kind, text}));
     }
-    return referrers_look(look, id);
+    return outcome == OUTCOME_SUCCESS ? referrers_look(look, id) : outcome;
 }
 
 static void host_link(struct related_look *look, uint32_t number, struct bytes url) {
@@ -287,9 +320,31 @@ static enum outcome host_look(struct related_look *look, uint32_t number, struct
     if (value.kind == OBSERVABLE_URL) host_link(look, number, value.value);
     if (value.kind > OBSERVABLE_DOMAIN) return OUTCOME_SUCCESS;
     look->end_count = 0;
-    const enum outcome outcome =
-        search((struct asking){look, ASKING_URLS, text}, (struct observable){OBSERVABLE_TEXT, references_host(id, text)});
+    const enum outcome outcome = search((struct asking){.look = look, .wants = ASKING_URLS, .host = text},
+                                        (struct observable){OBSERVABLE_TEXT, references_host(id, text)});
     related_urls(&look->related, number, look->ends, look->end_count);
+    return outcome;
+}
+
+/* For a text that the user starts from: adds the objects with an identifier that it may be, and the records of a person so named. */
+static enum outcome typed_look(struct related_look *look, struct bytes text) {
+    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    struct person_wanted wanted;
+    struct asking asking = {.look = look, .wants = ASKING_NEIGHBOURS};
+    struct client_answers answers = {&look->client, answer_take, &asking};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    uint64_t counts[4] = {0};
+    const size_t count = observable_guess(candidates, text, &look->arena);
+    for (size_t i = 1; i < count && outcome == OUTCOME_SUCCESS; i++)
+        if (term_kind_of(candidates[i].value) != TERM_NONE) outcome = search(asking, candidates[i]);
+    person_wanted_of(&wanted, text);
+    asking.person = &wanted;
+    for (bool more = wanted.named && wanted.name_words > 1; more && outcome == OUTCOME_SUCCESS; more = counts[2] != 0) {
+        struct buf list = {0};
+        const struct ask_values ask = {ledger_scan_question(&list, counts[2], text)};
+        outcome = client_counts(&look->client, QUESTION_OF(SEARCH, ask_values, &ask), client_answer, &answers, counts, 4);
+        buf_free(&list);
+    }
     return outcome;
 }
 
@@ -297,8 +352,8 @@ static enum outcome host_look(struct related_look *look, uint32_t number, struct
    its STIX id. */
 static enum outcome value_look(struct related_look *look, struct observable value, bool start) {
     char id[SCOID_BYTES_MAX];
-    const enum outcome outcome =
-        search((struct asking){.look = look, .wants = start ? ASKING_NEIGHBOURS : ASKING_CORRELATED}, value);
+    enum outcome outcome = search((struct asking){.look = look, .wants = start ? ASKING_NEIGHBOURS : ASKING_CORRELATED}, value);
+    if (outcome == OUTCOME_SUCCESS && start && value.kind == OBSERVABLE_TEXT) outcome = typed_look(look, value.value);
     return outcome == OUTCOME_SUCCESS && scoid_of(id, value) ? referrers_look(look, bytes_of_text(id)) : outcome;
 }
 

@@ -4,10 +4,10 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/text/person.h"
+#include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/json/document_put.h"
-#include "node/formats/json/jsontree.h"
+#include "node/formats/json/jsonpick.h"
 
 #define SHOWN_MAX 1000 /* the most results shown; with more, the search words are too common */
 
@@ -34,37 +34,49 @@ bool search_texts_shown(const struct search_texts *search, uint64_t cursor, size
 /* True if the search text has several words that may be a first and a last name. A single word is not taken for a person. */
 static bool full_name(const struct person_wanted *wanted) { return wanted->named && wanted->name_words > 1; }
 
-/* True if the object describes a person or an account, and has the name that is searched for. */
+/* True if the object is an account, or another record without persons, that has the name that is searched for. */
 static bool called_so(const struct person_wanted *wanted, const struct item *item) {
     static const char *const keys[] = {"name", "display_name"};
-    struct jsontree tree;
-    struct jsonwalk_fault fault;
-    uint32_t root;
-    bool called = false;
-    bool person = bytes_equal_text(item->type, "identity") || bytes_equal_text(item->type, "threat-actor") ||
-                  bytes_equal_text(item->type, "user-account");
-    if (!person || jsontree_init(&tree) != OK) return false;
-    if (jsontree_add(&tree, item->text, &root, &fault) == OK)
-        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-            called |= person_mentioned(wanted, jsontree_string(&tree, root, keys[i]));
-    jsontree_free(&tree);
-    return called;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    for (size_t i = 0; person_record_type(item->type) && i < sizeof keys / sizeof *keys; i++)
+        if (person_mentioned(wanted, jsonpick_string(item->text, keys[i], room, sizeof room))) return true;
+    return false;
+}
+
+/* Does the match count as found? A mere word in a text does not, nor a namesake with another date of birth. */
+static bool counts(const struct person_wanted *wanted, struct particular_match match, const struct item *item) {
+    if (!wanted->named && (wanted->evident || person_record_type(item->type)) && wanted->identifier_count > 0) return true;
+    return match.birth != BIRTH_DIFFERS && (full_name(wanted) || match.own_name || called_so(wanted, item));
+}
+
+/* Adds the closeness to the line that answer_json has just written. */
+static void match_json(struct buf *out, struct particular_match match) {
+    if (out->failed) return;
+    out->size -= strlen("}\n");
+    buf_put_format(out, ",\"closeness\":\"%s\"", person_closeness_name(match.closeness));
+    if (match.birth != BIRTH_NOT_ASKED) buf_put_format(out, ",\"born\":\"%s\"", particular_birth_name(match.birth));
+    buf_put_text(out, "}\n");
 }
 
 static enum err object_take(void *context, const struct answer *answer) {
     struct search_texts *search = context;
+    struct buf scratch = {0};
     if (search_texts_shown(search, answer->cursor, search->shown.size / 8)) return OK;
     search->more |= search->found >= SHOWN_MAX;
     if (search->found >= SHOWN_MAX) return OK;
-    struct person_wanted wanted;
-    person_wanted_of(&wanted, bytes_of_text(search->value));
+    const struct particular_match match = ledger_match(&search->wanted, &answer->item, &scratch);
+    buf_free(&scratch);
     search->found++;
-    search->persons += full_name(&wanted) || called_so(&wanted, &answer->item);
+    search->persons += counts(&search->wanted, match, &answer->item);
+    search->namesakes += match.birth == BIRTH_DIFFERS;
     buf_put_u64(&search->shown, answer->cursor);
     if (search->client->invocation->json) {
         answer_json(&search->out, answer);
+        match_json(&search->out, match);
     } else {
-        print_text(&search->out, "it says", person_excerpt(&wanted, answer->item.text));
+        print_text(&search->out, "it says", person_excerpt(&search->wanted, answer->item.text));
+        buf_put_format(&search->out, "%-10s%s%s%s\n", "match", person_closeness_text(match.closeness), match.birth ? "; " : "",
+                       particular_birth_text(match.birth));
         answer_block(&search->out, answer);
     }
     command_print_buf(&search->out);
@@ -136,6 +148,9 @@ static void words_put(struct search_texts *search) {
 }
 
 enum outcome search_texts_run(struct search_texts *search) {
+    person_wanted_of(&search->wanted, bytes_of_text(search->value));
+    const char *caveat = person_caveat(&search->wanted);
+    if (caveat) command_fail(search->client->invocation, OUTCOME_SUCCESS, "note: %s", caveat);
     enum outcome outcome = search->read_objects ? objects_ask(search) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
     if (outcome == OUTCOME_SUCCESS && search->more)

@@ -5,11 +5,13 @@
 
 #include "node/cmd/cli/client.h"
 #include "node/control/answer.h"
+#include "node/formats/text/person.h"
 
 struct search_texts {
     struct client *client;
     const char *value;
-    bool read_objects; /* also scan the texts of objects */
+    struct person_wanted wanted; /* the value, prepared by search_texts_run */
+    bool read_objects;           /* also scan the texts of objects */
     /* cursors of the objects that the search has shown, 8 bytes each: first those found through the index of values, then those
        found by scanning texts */
     struct buf shown;
@@ -17,6 +19,7 @@ struct search_texts {
     size_t indexed;
     uint64_t found;        /* number of objects found only by scanning their text */
     uint64_t persons;      /* how many of the objects and requests found by their text mention a person of this name */
+    uint64_t namesakes;    /* how many of these objects describe a person with another date of birth */
     uint64_t requests;     /* number of requests for information that mention the value */
     bool others;           /* the search value was extracted from a longer argument, whose other words are not searched */
     bool more;             /* there are more results than are shown */

@@ -6,6 +6,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/formats/values/search_key.h"
 #include "node/control/requests_ledger.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -151,7 +152,9 @@ bool ledger_asked_tells(const struct item *item, struct observable asked) {
     if (asked.kind == 0) return bytes_equal(item->id, asked.value);
     for (size_t i = 0; i < item->observable_count; i++)
         if (search_key_equal(item->observables[i], asked)) return true;
-    return false;
+    /* The terms of similar names, and of numbers without their country, do not show that the object is about the same person. */
+    return asked.kind == OBSERVABLE_TEXT && term_kind_of(asked.value) < TERM_NATIONAL &&
+           particular_terms_include(item, asked.value, NULL);
 }
 
 static bool held_answer(struct engine *engine, struct client *client, uint64_t tag, uint64_t cursor, struct observable asked) {

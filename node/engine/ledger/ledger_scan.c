@@ -43,6 +43,13 @@ struct bytes ledger_words(const struct item *item, struct buf *scratch) {
     return bytes_of_buf(scratch);
 }
 
+struct particular_match ledger_match(const struct person_wanted *wanted, const struct item *item, struct buf *scratch) {
+    struct share_facts facts;
+    struct item original;
+    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
+    return particular_match_of(wanted, item, ledger_words(item, scratch));
+}
+
 /* --- one bounded step of the scan --- */
 
 struct schema_list ledger_scan_question(struct buf *out, uint64_t cursor, struct bytes value) {
@@ -81,9 +88,8 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
         bytes += page.plain.size + 1;
         for (cursor = page.head.cursor; block_frame_next(&walk, &encoded); cursor++) {
             if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-            struct bytes words = ledger_words(&item, &scratch);
-            scan->read += words.size > 0;
-            if (person_find(&wanted, words, item.type).closeness == PERSON_ABSENT) continue;
+            scan->read += ledger_words(&item, &scratch).size > 0;
+            if (ledger_match(&wanted, &item, &scratch).closeness == PERSON_ABSENT) continue;
             scan->take(scan->context, &page.head, cursor, encoded);
             scan->found++;
         }

@@ -5,6 +5,7 @@
 
 #include "node/control/bodies.h"
 #include "node/store/store.h"
+#include "node/formats/stix/particular_terms.h"
 
 /* A pseudo-kind of value, which no observable has. A query for values (ASK_SUBJECT) uses it to ask for one step of a full-text
    scan. The value is then the position to start at (8 bytes), followed by the search term. The reply has four counts: matches in
@@ -46,5 +47,7 @@ enum err ledger_scan(struct engine *engine, struct client *client, const struct 
 /* The human-readable text of an item: an object's text, the inner text of a re-shared object, or the wording of a request or its
    answer. Returns views into the item or into `scratch`. Empty: a message between nodes that no person wrote. */
 struct bytes ledger_words(const struct item *item, struct buf *scratch);
+/* Searches that text, and the persons that the item describes. */
+struct particular_match ledger_match(const struct person_wanted *wanted, const struct item *item, struct buf *scratch);
 
 #endif

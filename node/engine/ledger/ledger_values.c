@@ -1,56 +1,120 @@
-#include "gossip/statements/inquiry.h"
-#include "node/engine/runtime/runtime.h"
-#include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_values.h"
 
+#include "gossip/statements/inquiry.h"
+#include "gossip/statements/share.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/text/identifier_scan.h"
+
+#include <stdio.h>
 #include <string.h>
 
-/* Records the personal or police data that a block disclosed, as salted hashes. A search for a value or an id finds the row even
-   after the data is gone, but no value can be read from the row. */
+/* --- names --- */
 
-#define MARKS_MAX 2048 /* most salted hashes in one ledger row */
+struct naming {
+    ledger_name_visit *visit;
+    void *context;
+};
+
+static void on_sound(void *context, const char *key) {
+    const struct naming *naming = context;
+    char text[NAME_KEY_BYTES + 8];
+    snprintf(text, sizeof text, "sound:%s", key);
+    naming->visit(naming->context, LEDGER_NAME_SOUND, bytes_of_text(text));
+}
+
+void ledger_name_texts(const struct name *name, uint32_t born, ledger_name_visit *visit, void *context) {
+    char text[NAME_SORTED_BYTES + 24] = "name:";
+    name_keys(name, on_sound, &(struct naming){visit, context});
+    name_sorted(text + strlen(text), name);
+    visit(context, LEDGER_NAME_WORDS, bytes_of_text(text));
+    if (born == 0) return;
+    snprintf(text + strlen(text), sizeof text - strlen(text), ":%u", born);
+    visit(context, LEDGER_NAME_AND_BIRTH, bytes_of_text(text));
+}
+
+/* --- a block's items --- */
 
 struct marking {
-    const uint8_t *salt;
+    const uint8_t *salt; /* null: the hashes are only counted */
     struct buf *out;
     uint32_t count;
     uint64_t left_out;
+    bool failed;
 };
 
 static void mark_put(struct marking *marking, uint8_t kind, struct bytes value) {
     uint8_t asked[DISCLOSURE_ASKED_BYTES];
-    if (marking->count == MARKS_MAX) {
+    if (marking->count == LEDGER_VALUES_MAX) {
         marking->left_out++;
         return;
     }
+    marking->count++;
+    if (!marking->salt) return;
     disclosure_asked(asked, marking->salt, kind, value);
     pack_write_bin(marking->out, bytes_of(asked, sizeof asked));
-    marking->count++;
 }
 
-static void item_mark(struct marking *marking, struct bytes encoded) {
-    struct item item;
+static void name_mark(void *context, enum ledger_name kind, struct bytes text) {
+    (void)kind;
+    mark_put(context, OBSERVABLE_TEXT, text);
+}
+
+static void particular_mark(void *context, const struct particular *particular) {
+    char room[IDENTIFIER_TERM_BYTES];
+    struct name name;
+    if (particular->kind == PARTICULAR_IDENTIFIER)
+        mark_put(context, OBSERVABLE_TEXT, identifier_term(&particular->identifier, room));
+    if (particular->kind == PARTICULAR_PERSON && name_read(&name, particular->name))
+        ledger_name_texts(&name, particular->born, name_mark, context);
+}
+
+/* Prose has no fields, but a checksum or a country code shows an identifier there too. */
+static void written_mark(void *context, const struct identifier_found *found) {
+    char room[IDENTIFIER_TERM_BYTES];
+    const bool sure = found->identifier.kind != IDENTIFIER_PHONE || (found->text.data[0] == '+' && !found->guessed);
+    if (sure) mark_put(context, OBSERVABLE_TEXT, identifier_term(&found->identifier, room));
+}
+
+static void item_mark(struct marking *marking, const struct item *item) {
+    struct item original;
+    struct share_facts facts;
     struct marks marks;
     struct inquiry inquiry;
-    if (item_decode(&item, encoded) != OK || item.marks.size == 0 || marks_decode(&marks, item.marks) != OK) return;
-    if (!marks.personal && !marks.police) return;
-    mark_put(marking, 0, item.id);
-    for (size_t i = 0; i < item.observable_count; i++)
-        mark_put(marking, (uint8_t)item.observables[i].kind, item.observables[i].value);
-    if (bytes_equal_text(item.type, INQUIRY_TYPE) && inquiry_read(&inquiry, item.text) && inquiry.about_text.size > 0)
-        mark_put(marking, OBSERVABLE_TEXT, inquiry.about_text);
+    struct buf scratch = {0};
+    if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK || (!marks.personal && !marks.police)) return;
+    mark_put(marking, 0, item->id);
+    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
+    for (size_t i = 0; i < item->observable_count; i++)
+        mark_put(marking, (uint8_t)item->observables[i].kind, item->observables[i].value);
+    marking->failed |= !particulars_of_item(item, particular_mark, marking);
+    identifier_scan(ledger_words(item, &scratch), IDENTIFIERS_EVIDENT, written_mark, marking);
+    buf_free(&scratch);
+    if (!bytes_equal_text(item->type, INQUIRY_TYPE) || !inquiry_read(&inquiry, item->text) || inquiry.about_text.size == 0) return;
+    mark_put(marking, OBSERVABLE_TEXT, inquiry.about_text);
+    (void)!particulars_of_text(inquiry.about_text, particular_mark, marking); /* a request may be about anything */
+}
+
+size_t ledger_values_count(const struct item *item) {
+    struct marking marking = {0};
+    item_mark(&marking, item);
+    return marking.count;
 }
 
 uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block) {
+    struct item item;
     struct buf marks = {0};
     struct marking marking = {.salt = salt, .out = &marks};
     for (size_t i = 0; i < block_frame_count(block); i++) {
         struct cursor walk = cursor_of(block_frame_plain(block, i));
         struct bytes encoded;
-        while (block_frame_next(&walk, &encoded)) item_mark(&marking, encoded);
+        while (block_frame_next(&walk, &encoded))
+            if (item_decode(&item, encoded) == OK) item_mark(&marking, &item);
     }
     pack_write_array(out, marking.count);
     buf_put(out, bytes_of_buf(&marks));
-    out->failed |= marks.failed;
+    out->failed |= marks.failed || marking.failed;
     buf_free(&marks);
     return marking.left_out;
 }

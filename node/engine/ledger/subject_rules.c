@@ -3,10 +3,22 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/text/person.h"
+#include "node/engine/ledger/ledger_values.h"
 
 #include <string.h>
 
+/* The most exact text comes last, and replaces the one before. */
+static void name_text_take(void *context, enum ledger_name kind, struct bytes text) {
+    struct subject_meanings *meanings = context;
+    *(kind == LEDGER_NAME_SOUND ? &meanings->sounds[meanings->sound_count++] : &meanings->name) =
+        arena_copy(&meanings->arena, text);
+}
+
 bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
+    struct name name;
+    struct bytes words;
+    uint32_t born;
+    if (name_split_birth(value, &words, &born) && name_read(&name, words)) ledger_name_texts(&name, born, name_text_take, out);
     out->count = observable_guess(out->list, value, &out->arena);
     if (out->count > 0 && value.size <= ITEM_ID_BYTES_MAX)
         out->list[out->count++] = (struct observable){.kind = (enum observable_kind)0, .value = value};
@@ -17,17 +29,20 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value) 
     struct buf scratch = {0};
     struct person_wanted wanted;
     person_wanted_of(&wanted, value);
-    const enum person_closeness closeness = person_find(&wanted, ledger_words(item, &scratch), item->type).closeness;
+    const enum person_closeness closeness = ledger_match(&wanted, item, &scratch).closeness;
     buf_free(&scratch);
     if (closeness == PERSON_EXACT || bytes_equal(item->id, value)) return SUBJECT_EXACT;
     return closeness == PERSON_ABSENT ? SUBJECT_ABSENT : SUBJECT_SIMILAR_NAME;
 }
 
-bool subject_in_row(const struct subject_meanings *meanings, struct bytes details,
-                    const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
+enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,
+                                  const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
     for (size_t i = 0; i < meanings->count; i++)
-        if (ledger_details_asked(details, salt, (uint8_t)meanings->list[i].kind, meanings->list[i].value)) return true;
-    return false;
+        if (ledger_details_asked(details, salt, (uint8_t)meanings->list[i].kind, meanings->list[i].value)) return SUBJECT_EXACT;
+    if (meanings->name.size > 0 && ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->name)) return SUBJECT_EXACT;
+    for (size_t i = 0; i < meanings->sound_count; i++)
+        if (ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->sounds[i])) return SUBJECT_SIMILAR_NAME;
+    return SUBJECT_ABSENT;
 }
 
 bool subject_row_block(const struct disclosure_row *row, struct bytes details, uint8_t node_id[static NODE_ID_BYTES],

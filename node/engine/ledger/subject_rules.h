@@ -7,12 +7,16 @@
 #include "gossip/records/disclosure.h"
 #include "gossip/records/entry.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/text/name.h"
 
 /* The possible interpretations of a search term: an observable of some kind, plain text, or an object's id (kind 0). */
 struct subject_meanings {
     struct observable list[OBSERVABLE_CANDIDATES_MAX + 1];
     size_t count;
-    struct arena arena; /* memory for the values in `list`; the caller frees it */
+    /* if the term is a name: the texts that ledger rows have hashes of, for that name and for those that sound like it */
+    struct bytes name, sounds[NAME_KEYS_MAX];
+    size_t sound_count;
+    struct arena arena; /* memory for these values; the caller frees it */
 };
 
 /* Lists the possible interpretations of `value` in `out`, which must be zeroed and borrows `value`. False: the value is empty or
@@ -20,13 +24,12 @@ struct subject_meanings {
 bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) MUST_USE;
 
 enum subject_match { SUBJECT_ABSENT, SUBJECT_SIMILAR_NAME, SUBJECT_EXACT };
-/* Searches one item for `value`. Meant for objects kept only under a legal hold, which neither the index nor a scan of the store
-   finds. */
+/* Searches one item for `value`, as a scan of the store does. Only an exact match is erased without a person's judgement. */
 enum subject_match subject_in_kept(const struct item *item, struct bytes value);
 
 /* Do the details of a ledger row record a request for the value, or its disclosure as personal data? */
-bool subject_in_row(const struct subject_meanings *meanings, struct bytes details,
-                    const uint8_t salt[static DISCLOSURE_SALT_BYTES]);
+enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,
+                                  const uint8_t salt[static DISCLOSURE_SALT_BYTES]);
 /* Extracts the node id and number of the block that a ledger row records as sent or received. False: the row is of another kind. */
 bool subject_row_block(const struct disclosure_row *row, struct bytes details, uint8_t node_id[static NODE_ID_BYTES],
                        uint64_t *seq);

@@ -9,7 +9,6 @@
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
-#include "node/formats/text/person.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -122,7 +121,6 @@ static void found(void *context, const struct subject_look *look, const struct f
     struct told_ledger_row told;
     struct told_held held;
     struct disclosure_row row;
-    struct buf scratch = {0};
     if (frame->type == FRAME_ANSWER_LEDGER && told_ledger_row_read(&told, frame->body) &&
         disclosure_row_read(&row, told.row) == OK && row.kind == DISCLOSURE_LOOK) {
         pack_write_uint(&erasures->rows, told.number);
@@ -130,13 +128,12 @@ static void found(void *context, const struct subject_look *look, const struct f
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
     if (ledger_written_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
-    bool named = look->part == SUBJECT_INDEX || person_exact_in(ledger_words(&item, &scratch), bytes_of_buf(&look->value));
+    bool named = look->part == SUBJECT_INDEX || subject_in_kept(&item, bytes_of_buf(&look->value)) == SUBJECT_EXACT;
     if (named && look->part == SUBJECT_TEXTS) {
         pack_write_uint(&erasures->cursors, held.cursor);
         erasures->cursor_count++;
     }
     erasures->held += named;
-    buf_free(&scratch);
 }
 
 /* Starts erasing the data that the search found, by making the same request that `comity ledger erase` sends to its node. */

@@ -7,6 +7,7 @@
 #include "node/engine/policy/lifetime.h"
 #include "node/store/keys.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/engine/ledger/ledger_values.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -264,7 +265,8 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
                              const struct item *item, struct bytes encoded) {
     struct builder *builder = &publication->builders[carriage];
     enum err err = ERR_FULL;
-    if (builder->block) err = block_add(builder->block, encoded);
+    const size_t hashes = ledger_values_count(item);
+    if (builder->block && builder->hashes + hashes <= LEDGER_VALUES_MAX) err = block_add(builder->block, encoded);
     if (err == ERR_FULL) {
         if (builder->block && block_item_count(builder->block) > 0) {
             err = block_draft(engine, publication, carriage);
@@ -272,7 +274,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
         }
         if (!builder->block) builder->block = publisher_block_take(engine);
         if (!builder->block) return ERR_MEMORY;
-        builder->valid_until_ms = 0;
+        builder->valid_until_ms = builder->hashes = 0;
         builder->cause = (struct ledger_basis){0};
         memcpy(builder->cause.by, publication->user.by, sizeof builder->cause.by);
         builder->cause.uid = publication->user.uid;
@@ -281,6 +283,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
     }
     uint64_t end_ms = lifetime_end_ms(item), until = end_ms ? end_ms : UINT64_MAX;
     if (err == OK && until > builder->valid_until_ms) builder->valid_until_ms = until;
+    if (err == OK) builder->hashes += hashes;
     if (err == OK) ledger_basis_add(&builder->cause, item, NULL);
     return err;
 }

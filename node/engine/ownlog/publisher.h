@@ -63,6 +63,7 @@ struct builder {
     struct block *block;
     uint64_t valid_until_ms; /* the latest expiry time among the block's items; UINT64_MAX if one of them never expires */
     struct ledger_basis cause;
+    uint64_t hashes; /* ledger_values_count of the block's items */
     /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
        duplicates, and are removed from that set if the block is abandoned */
     struct buf recent;

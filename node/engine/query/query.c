@@ -15,6 +15,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/control/answer.h"
 #include "node/control/verdict_told.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -86,7 +87,7 @@ bool query_item_has(const struct item *item, struct observable asked) {
         if (held.kind != asked.kind) continue;
         if (verdict_covers(held, asked) || search_key_matches(held, asked)) return true;
     }
-    return false;
+    return asked.kind == OBSERVABLE_TEXT && particular_terms_include(item, asked.value, NULL);
 }
 
 /* Sends the object at `cursor` if it matches the request and is the newest version; returns whether it did. */

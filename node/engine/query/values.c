@@ -4,6 +4,8 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/formats/values/tlsprint.h"
 #include "node/engine/blocking/blocklists.h"
+#include "node/engine/objects/object.h"
+#include "node/formats/stix/particular_terms.h"
 
 /* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
    the client asks again. The client uses `search` to get the matching objects that it may see. */
@@ -15,15 +17,40 @@
 /* the collected values are sent once they reach this size, which is well below the size limit of a frame */
 #define FRAME_BYTES (128 * 1024)
 
+static void value_put(struct buf *out, struct observable value) {
+    buf_put_u8(out, (uint8_t)value.kind);
+    buf_put_u16(out, (uint16_t)value.value.size);
+    buf_put(out, value.value);
+}
+
+static void term_put(void *context, struct bytes term) { value_put(context, (struct observable){OBSERVABLE_TEXT, term}); }
+
+/* Appends the identifiers and persons of the objects after the cursor `after`, up to `last`. Unless `all`, only indicators and the
+   records of persons count. */
+static enum err terms_put(struct engine *engine, bool all, uint64_t after, uint64_t last, struct buf *out) {
+    uint64_t cursors[PARTICULAR_SPAN];
+    char room[PARTICULAR_SPAN_BYTES];
+    struct object_view view;
+    for (uint64_t span = (after + 1) / PARTICULAR_SPAN; after < last && span <= last / PARTICULAR_SPAN; span++) {
+        const size_t count =
+            store_find_value(engine->store, particular_span_term(span * PARTICULAR_SPAN, room), cursors, PARTICULAR_SPAN);
+        if (store_find_result(engine->store) != OK) return store_find_result(engine->store);
+        for (size_t i = 0; i < count; i++) {
+            if (cursors[i] <= after || cursors[i] > last || object_view_at(engine, &view, cursors[i]) != OK) continue;
+            if (!all && !bytes_equal_text(view.item.type, "indicator") && !person_record_type(view.item.type)) continue;
+            if (!particular_terms(&view.item, term_put, out)) return ERR_MEMORY;
+        }
+    }
+    return OK;
+}
+
 static void item_put(struct buf *out, const struct item *item) {
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable *value = &item->observables[i];
-        /* Of plain text values, list only JA3 and JA4 fingerprints; any other text is too ambiguous to look for in logs. */
+        /* Of plain text values, list only JA3 and JA4 fingerprints. Identifiers come as terms; other texts are too ambiguous. */
         if (value->kind == OBSERVABLE_TEXT && !tlsprint_fits(TLSPRINT_JA3, *value) && !tlsprint_fits(TLSPRINT_JA4, *value))
             continue;
-        buf_put_u8(out, (uint8_t)value->kind);
-        buf_put_u16(out, (uint16_t)value->value.size);
-        buf_put(out, value->value);
+        value_put(out, *value);
     }
 }
 
@@ -70,6 +97,8 @@ enum err query_values(struct engine *engine, struct client *client, const struct
     while (after < end && (err = next_put(engine, ask->all, &after, out)) == OK) {
         if (out->size >= FRAME_BYTES) values_send(client, frame->tag, out);
     }
+    const enum err terms_err = terms_put(engine, ask->all, ask->after, after, out);
+    if (terms_err != OK) err = terms_err;
     if (err != OK && err != ERR_NOT_FOUND) return server_refuse(client, err, "a stored page cannot be read: it is damaged on disk");
     values_send(client, frame->tag, out);
     uint64_t told[2] = {after, err == OK};

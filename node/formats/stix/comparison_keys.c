@@ -1,6 +1,6 @@
 #include "node/formats/stix/comparison_keys.h"
 
-#include "node/formats/text/name.h"
+#include "node/formats/text/term.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
 
@@ -23,13 +23,12 @@ struct naming {
     comparison_visit *visit;
     void *context;
     enum comparison_grade grade;
-    uint32_t date;
 };
 
-static void on_name_key(void *context, const char *sounds) {
+static void on_person_term(void *context, struct bytes term) {
     const struct naming *naming = context;
     char key[NAME_KEY_BYTES + 32];
-    snprintf(key, sizeof key, "%d/person:%s:%u", COMPARISON_VERSION, sounds, naming->date);
+    snprintf(key, sizeof key, "%d/%.*s", COMPARISON_VERSION, (int)term.size, (const char *)term.data);
     naming->visit(naming->context, &(struct comparison_key){COMPARISON_PERSON, naming->grade, bytes_of_text(key)});
 }
 
@@ -39,9 +38,9 @@ static const char *person_keys(const struct particular *person, comparison_visit
     if (!name_read(&name, person->name)) return "the name has digits or signs that no name has";
     if (person->born == 0) return "a name alone meets too many people: add the date of birth, or at least the year";
     if (!dated && name.count == 1) return "a name of one word needs the full date of birth";
-    if (dated) name_keys(&name, on_name_key, &(struct naming){visit, context, COMPARISON_NAME_AND_DATE, person->born});
+    if (dated) term_persons(&name, person->born, on_person_term, &(struct naming){visit, context, COMPARISON_NAME_AND_DATE});
     if (name.count > 1)
-        name_keys(&name, on_name_key, &(struct naming){visit, context, COMPARISON_NAME_AND_YEAR, person->born / 10000});
+        term_persons(&name, person->born / 10000, on_person_term, &(struct naming){visit, context, COMPARISON_NAME_AND_YEAR});
     return NULL;
 }
 

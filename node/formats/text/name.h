@@ -59,7 +59,8 @@ void name_sounds(struct name_sounds *out, const struct name_word *word);
 typedef void name_key_visit(void *context, const char *key);
 void name_keys(const struct name *name, name_key_visit *visit, void *context);
 
-/* Appends the spellings of all words in alphabetical order: equal for names that differ only in order, case, accents or script. */
-void name_sorted(struct buf *out, const struct name *name);
+/* Writes the spellings of all words in alphabetical order: equal for names that differ only in order, case, accents or script. */
+#define NAME_SORTED_BYTES (NAME_WORDS_MAX * NAME_WORD_BYTES + 1)
+void name_sorted(char out[static NAME_SORTED_BYTES], const struct name *name);
 
 #endif

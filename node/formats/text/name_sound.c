@@ -44,11 +44,13 @@ size_t name_spelling(char out[static NAME_WORD_BYTES], const char *latin, size_t
 
 static int spelling_compare(const void *a, const void *b) { return strcmp(a, b); }
 
-void name_sorted(struct buf *out, const struct name *name) {
+void name_sorted(char out[static NAME_SORTED_BYTES], const struct name *name) {
     char words[NAME_WORDS_MAX][NAME_WORD_BYTES];
     for (size_t i = 0; i < name->count; i++) name_spelling(words[i], name->words[i].latin, name->words[i].size);
     qsort(words, name->count, sizeof *words, spelling_compare);
-    for (size_t i = 0; i < name->count; i++) buf_put_format(out, "%s%s", i > 0 ? " " : "", words[i]);
+    out[0] = 0;
+    for (size_t i = 0, size = 0; i < name->count; i++)
+        size += (size_t)snprintf(out + size, NAME_SORTED_BYTES - size, "%s%s", i > 0 ? " " : "", words[i]);
 }
 
 /* --- the consonants of a word --- */

@@ -6,6 +6,7 @@
 #include "node/formats/values/logurl.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/values/logpersons.h"
 
 #include <strings.h>
 
@@ -20,6 +21,8 @@ static const struct {
     [LOGSCAN_NO_PATH] = {"no-path", "the log has only the host"},
     [LOGSCAN_AMBIGUOUS] = {"ambiguous", "the line can be read in two ways"},
     [LOGSCAN_REVERSE] = {"reverse", "its name was looked up in DNS"},
+    [LOGSCAN_NO_COUNTRY] = {"no-country", "the line or the record does not name the country"},
+    [LOGSCAN_SIMILAR_NAME] = {"similar-name", "the same date of birth, and a name with the same consonants"},
 };
 
 const char *logscan_doubt_name(enum logscan_doubt doubt) { return doubts[doubt].name; }
@@ -200,6 +203,7 @@ static void layer_look(struct logline line, size_t depth) {
     }
     valuescan_text(line.text, token_look, &line);
     logurl_parts(&line);
+    if (line.scan->set->terms != 0) logpersons_look(&line);
     for (struct bytes rest = line.text, from = rest; inner && unescape_parameter(inner, &rest); from = rest)
         inner_look(line, depth, false, bytes_of(from.data, from.size - rest.size));
     if (inner && backslashes == UNESCAPE_GUESS && !line.guessed && unescape_line(inner, line.text, true))

@@ -1,6 +1,6 @@
 /* logscan: finds stored indicator values in lines of ordinary logs, whatever their format: names and those below a listed name,
-   addresses and those in a listed network, URLs (logurl.h), e-mail addresses, hashes and TLS fingerprints. Escapes are undone
-   first (unescape.h). Pure. */
+   addresses and those in a listed network, URLs (logurl.h), e-mail addresses, hashes and TLS fingerprints, identifiers and
+   persons (logpersons.h). Escapes are undone first (unescape.h). Pure. */
 #ifndef NODE_LOGSCAN_H
 #define NODE_LOGSCAN_H
 
@@ -18,7 +18,9 @@ enum logscan_doubt {
     /* the match is uncertain because the matching text in the log line could also mean something other than the indicator's
        value */
     LOGSCAN_AMBIGUOUS,
-    LOGSCAN_REVERSE /* the address appears only as a reverse DNS name, such as 9.113.0.203.in-addr.arpa */
+    LOGSCAN_REVERSE, /* the address appears only as a reverse DNS name, such as 9.113.0.203.in-addr.arpa */
+    LOGSCAN_NO_COUNTRY,
+    LOGSCAN_SIMILAR_NAME
 };
 /* Return the keyword of a reason for doubting a match, such as "no-query", and the sentence that explains it. */
 const char *logscan_doubt_name(enum logscan_doubt doubt);

@@ -2,6 +2,7 @@
 #include "node/formats/values/address.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/text/identifier.h"
 
 #include <string.h>
 
@@ -19,7 +20,7 @@ struct guesses {
 };
 
 static void add(struct guesses *guesses, struct observable value) {
-    if (guesses->count == OBSERVABLE_CANDIDATES_MAX - 1 || !observable_valid(value)) return; /* the text itself has its place */
+    if (guesses->count >= OBSERVABLE_CANDIDATES_MAX - 1 || !observable_valid(value)) return; /* the text itself has its place */
     for (size_t i = 0; i < guesses->count; i++)
         if (guesses->out[i].kind == value.kind && bytes_equal(guesses->out[i].value, value.value)) return;
     guesses->out[guesses->count++] = value;
@@ -71,6 +72,17 @@ static void starred_add(struct guesses *guesses, struct bytes text) {
         add(guesses, reading.value);
 }
 
+/* Adds the term of each identifier that the text may be. A "+" that the text lacks is not guessed: an erasure relies on the index,
+   and must not reach another country's number. */
+static void identifiers_add(struct guesses *guesses, struct bytes text) {
+    struct identifier identifiers[IDENTIFIER_GUESSES_MAX];
+    char room[IDENTIFIER_TERM_BYTES];
+    const size_t count = identifier_guess(identifiers, text);
+    for (size_t i = 0; i < count; i++)
+        if (i == 0 || identifiers[i].kind != IDENTIFIER_PHONE)
+            add(guesses, (struct observable){OBSERVABLE_TEXT, arena_copy(guesses->arena, identifier_term(&identifiers[i], room))});
+}
+
 size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena) {
     struct guesses guesses = {out, 0, arena};
     struct reading reading;
@@ -87,6 +99,9 @@ size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX],
         if (value.kind == OBSERVABLE_IPV4) address_before(&guesses, value.value);
     }
     if (text.size > 0 && text.size <= ITEM_VALUE_BYTES_MAX) search_key_add(&guesses, (struct observable){OBSERVABLE_TEXT, text});
-    if (observable_normalise(&out[guesses.count], OBSERVABLE_TEXT, text, arena, &reason) == OK) guesses.count++;
+    /* The first candidate is what the text looks like, so it stands before the identifiers that it may also be. */
+    if (observable_normalise(&out[guesses.count], OBSERVABLE_TEXT, text, arena, &reason) != OK) return guesses.count;
+    guesses.count++;
+    if (out[0].kind == OBSERVABLE_TEXT) identifiers_add(&guesses, text);
     return guesses.count;
 }

@@ -1,6 +1,8 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/search_key.h"
 
+#include "node/formats/text/term.h"
+
 #include <string.h>
 
 static struct bytes lowered(struct bytes text, uint8_t *room) {
@@ -49,10 +51,15 @@ static struct bytes url_form_sent(struct bytes url, uint8_t *room) {
     return bytes_of(room, front + rest);
 }
 
+static struct bytes text_key(struct bytes text, uint8_t *room) {
+    struct identifier identifier;
+    return identifier_evident(&identifier, text) ? identifier_term(&identifier, (char *)room) : hive_cut(lowered(text, room), room);
+}
+
 struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
     if (value.value.size > ITEM_VALUE_BYTES_MAX) return value;
     if (value.kind == OBSERVABLE_EMAIL) value.value = lowered(value.value, room);
-    if (value.kind == OBSERVABLE_TEXT) value.value = hive_cut(lowered(value.value, room), room);
+    if (value.kind == OBSERVABLE_TEXT) value.value = text_key(value.value, room);
     if (value.kind == OBSERVABLE_URL) value.value = url_form_sent(value.value, room);
     return value;
 }
@@ -60,6 +67,7 @@ struct observable search_key_of(struct observable value, uint8_t room[static ITE
 bool search_key_matches(struct observable held, struct observable asked) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (held.kind != asked.kind) return false;
+    if (held.kind == OBSERVABLE_TEXT && term_spelled(asked.value, held.value)) return true;
     return bytes_equal(held.value, asked.value) || bytes_equal(search_key_of(held, room).value, asked.value);
 }
 

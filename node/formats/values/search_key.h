@@ -1,6 +1,7 @@
 /* search_key: the search key of a value: the one form under which logs and people find it, however its author wrote it. E-mail
    addresses, file names, registry keys and other texts are in lower case, HKEY_LOCAL_MACHINE is HKLM, and a URL is reduced to what
-   a client sends, without user and fragment. Exports and texts keep the author's form. Pure. */
+   a client sends, without user and fragment. A text that shows itself to be a telephone number, IBAN, wallet or VIN becomes its
+   term (term.h). Exports and texts keep the author's form. Pure. */
 #ifndef NODE_SEARCH_KEY_H
 #define NODE_SEARCH_KEY_H
 

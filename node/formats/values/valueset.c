@@ -2,6 +2,7 @@
 #include "node/formats/values/valueset.h"
 
 #include "node/formats/values/search_key.h"
+#include "node/formats/text/term.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -117,8 +118,18 @@ size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, 
     return urlindex_find(&set->urls, hash_of(set, which, beginning), out);
 }
 
+static bool term_add(struct valueset *set, enum term_kind kind, struct bytes term) {
+    const size_t date = sizeof "YYYYMMDD" - 1;
+    set->terms |= 1u << kind;
+    if (kind == TERM_PERSON && term.size > date && !put(set, VALUESET_BORN, bytes_of(term.data + term.size - date, date)))
+        return false;
+    return put(set, OBSERVABLE_TEXT, term);
+}
+
 bool valueset_add_with_search_key(struct valueset *set, struct observable value) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const enum term_kind term = value.kind == OBSERVABLE_TEXT ? term_kind_of(value.value) : TERM_NONE;
+    if (term != TERM_NONE) return term_add(set, term, value.value);
     const struct observable sought = search_key_of(value, room);
     if (value.kind == OBSERVABLE_URL && !valueset_has(set, sought.kind, sought.value) && !beginnings_add(set, sought.value))
         return false;

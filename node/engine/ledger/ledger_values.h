@@ -1,0 +1,20 @@
+/* ledger_values: the personal or police data that a block disclosed, as salted hashes in its ledger row. A search for a value, an id
+   or a name finds the row even after the data is gone, but nothing can be read from the row. */
+#ifndef NODE_LEDGER_VALUES_H
+#define NODE_LEDGER_VALUES_H
+
+#include "gossip/records/item.h"
+#include "node/formats/text/name.h"
+
+#define LEDGER_VALUES_MAX 2048 /* most salted hashes in one ledger row */
+
+/* The number of hashes that the item adds to its block's row. A block is sealed before its row would overflow. */
+size_t ledger_values_count(const struct item *item);
+
+/* What a text that stands for a name says about the name that is asked for, if both have it. */
+enum ledger_name { LEDGER_NAME_SOUND, LEDGER_NAME_WORDS, LEDGER_NAME_AND_BIRTH };
+typedef void ledger_name_visit(void *context, enum ledger_name kind, struct bytes text);
+/* Visits the texts that are hashed for a name. `born`: as date_birth gives it, or 0. */
+void ledger_name_texts(const struct name *name, uint32_t born, ledger_name_visit *visit, void *context);
+
+#endif

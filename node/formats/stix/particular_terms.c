@@ -1,0 +1,110 @@
+#include "node/formats/stix/particular_terms.h"
+
+#include "node/formats/stix/comparison_keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+/* --- terms --- */
+
+struct visiting {
+    term_visit *visit;
+    void *context;
+};
+
+static void terms_visit(void *context, const struct particular *particular) {
+    const struct visiting *visiting = context;
+    char room[IDENTIFIER_TERM_BYTES];
+    struct name name;
+    if (particular->kind == PARTICULAR_IDENTIFIER) {
+        visiting->visit(visiting->context, identifier_term(&particular->identifier, room));
+        const struct bytes national = identifier_national_term(&particular->identifier, room);
+        if (national.size > 0) visiting->visit(visiting->context, national);
+    } else if (particular->kind == PARTICULAR_PERSON && particular->born % 10000 != 0 && name_read(&name, particular->name)) {
+        term_persons(&name, particular->born, visiting->visit, visiting->context);
+    }
+}
+
+bool particular_terms(const struct item *item, term_visit *visit, void *context) {
+    return particulars_of_item(item, terms_visit, &(struct visiting){visit, context});
+}
+
+struct seeking {
+    struct bytes term;
+    struct buf *text;
+    bool found;
+};
+
+static void term_compare(void *context, struct bytes term) {
+    struct seeking *seeking = context;
+    seeking->found |= bytes_equal(term, seeking->term);
+}
+
+static void particular_seek(void *context, const struct particular *particular) {
+    struct seeking *seeking = context;
+    if (seeking->found) return;
+    terms_visit(&(struct visiting){term_compare, seeking}, particular);
+    if (seeking->found && seeking->text) particular_text(seeking->text, particular);
+}
+
+bool particular_terms_include(const struct item *item, struct bytes term, struct buf *text) {
+    struct seeking seeking = {.term = term, .text = text};
+    return term_kind_of(term) != TERM_NONE && particulars_of_item(item, particular_seek, &seeking) && seeking.found;
+}
+
+struct observable particular_span_term(uint64_t cursor, char room[static PARTICULAR_SPAN_BYTES]) {
+    snprintf(room, PARTICULAR_SPAN_BYTES, "particulars:%" PRIu64, cursor / PARTICULAR_SPAN);
+    return (struct observable){OBSERVABLE_TEXT, bytes_of_text(room)};
+}
+
+uint32_t particular_terms_version(void) { return COMPARISON_VERSION << 16 | latin_version(); }
+
+/* --- closeness --- */
+
+static const struct {
+    const char *name, *text;
+} births[] = {
+    [BIRTH_NOT_ASKED] = {"not-asked", ""},
+    [BIRTH_DIFFERS] = {"differs", "ANOTHER date of birth"},
+    [BIRTH_NOT_RECORDED] = {"not-recorded", "no date of birth is recorded"},
+    [BIRTH_SAME_YEAR] = {"same-year", "only the year of birth is the same"},
+    [BIRTH_SAME] = {"same", "the same date of birth"},
+};
+
+const char *particular_birth_name(enum particular_birth birth) { return births[birth].name; }
+const char *particular_birth_text(enum particular_birth birth) { return births[birth].text; }
+
+static enum particular_birth births_compare(uint32_t wanted, uint32_t recorded) {
+    if (wanted == 0 || recorded == 0) return wanted == 0 ? BIRTH_NOT_ASKED : BIRTH_NOT_RECORDED;
+    if (wanted / 10000 != recorded / 10000) return BIRTH_DIFFERS;
+    return wanted == recorded && wanted % 10000 != 0 ? BIRTH_SAME : BIRTH_SAME_YEAR;
+}
+
+struct matching {
+    const struct person_wanted *wanted;
+    struct particular_match best;
+};
+
+static void person_compare(void *context, const struct particular *particular) {
+    struct matching *matching = context;
+    if (particular->kind != PARTICULAR_PERSON) return;
+    const enum person_closeness closeness = person_find(matching->wanted, particular->name, bytes_of_text("identity")).closeness;
+    const enum particular_birth birth = births_compare(matching->wanted->born, particular->born);
+    if (closeness == PERSON_ABSENT) return;
+    if (closeness > matching->best.closeness) matching->best.closeness = closeness;
+    if (birth > matching->best.birth) matching->best.birth = birth;
+    matching->best.own_name = true;
+}
+
+struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words) {
+    const enum person_closeness in_text = person_find(wanted, words, item->type).closeness;
+    struct matching matching = {.wanted = wanted};
+    /* Only records are read whatever their text shows: it may have the parts of the name in separate properties. */
+    const bool read = wanted->named && (in_text != PERSON_ABSENT || bytes_equal_text(item->type, "identity"));
+    if (read && !particulars_of_item(item, person_compare, &matching)) matching.best = (struct particular_match){0};
+    struct particular_match match = matching.best;
+    if (match.closeness == PERSON_SAME_WORDS && match.birth == BIRTH_SAME) match.closeness = PERSON_EXACT;
+    if (in_text > match.closeness) match.closeness = in_text;
+    if (wanted->born != 0 && !match.own_name) match.birth = BIRTH_NOT_RECORDED;
+    return match;
+}
