@@ -2,6 +2,8 @@
 
 #include "node/export/export_value.h"
 #include "node/formats/markings/conditions.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/text/input.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -225,6 +227,9 @@ static enum export_reason object_judge(const struct export_format *format, const
     if (answer->problem) return EXPORT_UNSOUND;
     if (!format->row && !format->values) return EXPORT_FITS;
     if (answer->item.revoked) return EXPORT_REVOKED;
+    if (format->persons && bytes_equal_text(answer->item.type, "identity") &&
+        jsonpick_exists(answer->item.text, "extensions." PERSON_EXTENSION))
+        return EXPORT_FITS;
     if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
     return format->blocking ? reason_of(verdict_of_text(&answer->blockable), &answer->item) : EXPORT_FITS;
 }

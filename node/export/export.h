@@ -54,8 +54,9 @@ struct export_format {
     unsigned kinds; /* a bit for each observable_kind that it can carry */
     bool blocking;  /* tools that load this format block or raise alarms */
     bool unique;
-    bool folder; /* makes several files */
-    bool values; /* takes objects for the sake of their values: those that hold none are left out; counts by export_written */
+    bool folder;  /* makes several files */
+    bool values;  /* takes objects for the sake of their values: those that hold none are left out; counts by export_written */
+    bool persons; /* it also has a form for the records of persons (person_record.h) */
     /* Comment prefix, such as "# ". Comments after the header give the file's strictest label and the conditions of use. Null: the
        format has no comments. */
     const char *remark;

@@ -9,6 +9,8 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/base/moment.h"
+#include "node/formats/misp/misp_person.h"
+#include "node/formats/stix/person_record.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -163,6 +165,56 @@ static bool attribute_put(struct export *work, struct misp_events *state, const 
     return put;
 }
 
+/* --- persons --- */
+
+static bool person_put(struct export *work, struct misp_events *state, const struct answer *answer,
+                       const struct person_record *record) {
+    struct misp_made *event = misp_made_of(work, state, answer, NULL);
+    struct buf text = {0};
+    char object[UUID_CHARS + 1], uuid[UUID_CHARS + 1];
+    if (!event) return false;
+    misp_made_uuid(object, "person", answer->author, answer->item.id);
+    const struct misp_back head = {.object_uuid = bytes_of_text(object),
+                                   .object_name = bytes_of_text("person"),
+                                   .meta_category = bytes_of_text("misc"),
+                                   .template_uuid = bytes_of_text(MISP_PERSON_TEMPLATE),
+                                   .template_version = bytes_of_text(MISP_PERSON_TEMPLATE_VERSION),
+                                   .object_comment = answer->item.id};
+    if (moment_of(answer) > event->newest_ms) event->newest_ms = moment_of(answer);
+    bool put = true;
+    for (const struct person_value *value = record->values; put && value < record->values + record->count; value++) {
+        const struct misp_person_type type = misp_person_type(value->field, value->text);
+        struct misp_written attribute = {.uuid = uuid,
+                                         .item = &answer->item,
+                                         .tlp = answer->tlp,
+                                         .type = bytes_of_text(type.type),
+                                         .category = bytes_of_text(type.category),
+                                         .value = value->text,
+                                         .relation = person_field_relation(value->field),
+                                         .time_s = moment_of(answer) / 1000};
+        misp_made_uuid(uuid, attribute.relation, head.object_uuid, value->text);
+        buf_clear(&text);
+        attribute_write(work, &text, &attribute);
+        put = !text.failed && part_add(work, event, &head, bytes_of_buf(&text));
+    }
+    buf_free(&text);
+    return put;
+}
+
+static void identity_put(struct export *work, struct misp_events *state, const struct answer *answer) {
+    struct person_record record;
+    struct jsontree tree;
+    if (jsontree_init(&tree) != OK) {
+        export_out(work)->failed = true;
+        return;
+    }
+    if (person_record_read(&record, &answer->item, &tree) && !person_put(work, state, answer, &record))
+        export_out(work)->failed = true;
+    jsontree_free(&tree);
+}
+
+/* --- any object --- */
+
 static bool kind_wanted(const struct export *work, const struct item *item) {
     unsigned wanted = export_options_of(work)->kinds_wanted;
     for (size_t i = 0; wanted && i < item->observable_count; i++)
@@ -174,7 +226,9 @@ static void object_put(struct export *work, const struct answer *answer) {
     struct misp_events *state = misp_events_of(work);
     if (!state) return;
     const struct misp_back *back = misp_back_read(state->reader, &answer->item);
-    if (!back)
+    if (bytes_equal_text(answer->item.type, "identity"))
+        identity_put(work, state, answer);
+    else if (!back)
         values_put(work, state, answer);
     else if (kind_wanted(work, &answer->item) && !attribute_put(work, state, answer, back))
         export_out(work)->failed = true;
@@ -294,6 +348,7 @@ const struct export_format export_misp = {
     .summary = "MISP events: those that were published as such, and one for each author and label",
     .kinds = EXPORT_ALL_KINDS,
     .values = true,
+    .persons = true,
     .object = object_put,
     .tail = answer_tail,
     .release = misp_events_release,

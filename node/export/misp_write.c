@@ -4,6 +4,8 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/misp/misp_person.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <gnutls/crypto.h>
 #include <sodium.h>
@@ -28,6 +30,18 @@ static const char *category_of(enum observable_kind kind) {
     return kind < OBSERVABLE_TEXT ? "Payload delivery" : "Other";
 }
 
+/* Gives a value that is one of the item's identifiers MISP's type for it, if there is one. */
+static void identifier_type(void *context, const struct particular *particular) {
+    struct misp_written *attribute = context;
+    char room[IDENTIFIER_TERM_BYTES];
+    if (particular->kind != PARTICULAR_IDENTIFIER ||
+        !term_spelled(identifier_term(&particular->identifier, room), attribute->value))
+        return;
+    const struct misp_person_type type = misp_person_type(particular->field, bytes_of_text(particular->identifier.value));
+    attribute->type = bytes_of_text(type.type);
+    attribute->category = bytes_of_text(type.category);
+}
+
 void misp_written_value(struct misp_written *attribute, size_t index, struct buf *room) {
     if (attribute->back) {
         attribute->type = attribute->back->type;
@@ -41,6 +55,7 @@ void misp_written_value(struct misp_written *attribute, size_t index, struct buf
     attribute->type = bytes_of_text(misp_made_type(value.kind));
     attribute->category = bytes_of_text(category_of(value.kind));
     attribute->value = bytes_of_buf(room);
+    if (value.kind == OBSERVABLE_TEXT) room->failed |= !particulars_of_item(attribute->item, identifier_type, attribute);
 }
 
 static void text_write(struct json_out *json, const char *key, struct bytes text) {
@@ -59,6 +74,7 @@ void misp_write_attribute(struct json_out *json, const struct misp_written *attr
     json_out_digits(json, own == attribute->distribution ? 5 : own); /* MISP's distribution 5 means "inherit from the event" */
     json_out_key(json, "timestamp");
     json_out_digits(json, attribute->time_s);
+    if (attribute->relation) json_out_keys(json, KEY("object_relation", attribute->relation));
     if (!back) {
         misp_tags(json, attribute->item, attribute->tlp,
                   attribute->tags == MISP_TAGS_FEED ? NULL : &(struct misp_own_tags){.form = form});

@@ -136,7 +136,7 @@ static enum err object_put(void *context, const struct answer *answer) {
     const bool term =
         kept->value[0] == OBSERVABLE_TEXT &&
         particular_terms_include(item, bytes_of(kept->value + 1, kept->size - 1), kept->particular.size ? NULL : &kept->particular);
-    const bool record = term && person_record_type(item->type) && !item->revoked;
+    const bool record = term && !item->revoked && (person_record_type(item->type) || verdict_of_text(said) == VERDICT_TO_IDS);
     kept->recorded |= record;
     /* Unless all matches are wanted, skip objects that do not themselves ask to block or detect the value now, so that their
        authors are not named. */

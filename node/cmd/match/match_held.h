@@ -21,7 +21,7 @@ struct match_held {
         struct buf text; /* what to print about the value's objects; empty: none of them may be shown */
         struct value_verdict verdict;
         struct buf particular; /* for a term (term.h): the identifier or person that it stands for, as particular_text writes it */
-        bool recorded;         /* for a term: a person's record has it, which is a hit although it asks for no alarm */
+        bool recorded;         /* for a term: a person's record or an attribute without to_ids has it; that is a hit too */
     } * answers;
     size_t answer_count;
     struct match_answer *asked[MATCH_ASKED_MAX];

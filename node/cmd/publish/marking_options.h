@@ -18,7 +18,10 @@
         {"grading", "SCHEME:CODE", "the grade of source and information: B2, europol-4x4:A1 or uk-3x5x2:1AP"},                     \
         {"retain-until", "TIME", "no agency keeps the data after this time: 2027-01-31T00:00:00Z"},                                \
         {"sightings", "WHOM", "the recipients of readers' sightings and opinions: author (the default) or audience"},              \
-        {"personal", NULL, "contains personal data: purpose, legal basis and retention are required"}, {                           \
+        {"personal", NULL,                                                                                                         \
+         "contains personal data, so columns and attributes about people are published too; purpose, legal basis and retention "   \
+         "are required"},                                                                                                          \
+    {                                                                                                                              \
         "police-data", NULL, "contains police data: the same is required, and only police may receive it"                          \
     }
 

@@ -89,6 +89,9 @@ const struct markdef markdefs[MARKDEFS_COUNT] = {
     EXTENSION(MISP_EXTENSION, "Fields of a MISP attribute",
               "The objects event, attribute and object hold the fields of the MISP attribute from which this object was made. "
               "See comity-misp(7)."),
+    EXTENSION(PERSON_EXTENSION, "Particulars of a person",
+              "Lists of texts about an individual: full_name, first_name, middle_name, last_name, alias, date_of_birth, "
+              "place_of_birth, nationality, gender, phone, person_email, iban, wallet, plate, vin, passport and id_document."),
     OWN("identity", CREATOR, "Comity",
         "\"description\":\"The software that defines these extensions.\",\"identity_class\":\"system\""),
 };
@@ -97,7 +100,7 @@ const struct markdef markdefs[MARKDEFS_COUNT] = {
 #define TLP_10_FIRST    9
 #define PAP_OASIS_FIRST 13
 #define EXTENSION_FIRST 17
-#define CREATOR_INDEX   19
+#define CREATOR_INDEX   20
 
 /* Further ids of PAP labels: OASIS's PAP:WHITE, the old name of CLEAR, and those that OpenCTI makes. */
 static const struct {

@@ -7,7 +7,7 @@
 #include "gossip/records/marks.h"
 
 #define MARKDEFS_ID_BYTES 56 /* length of a marking's id: "marking-definition--" and a UUID */
-#define MARKDEFS_COUNT    20
+#define MARKDEFS_COUNT    21
 
 struct markdef {
     const char *id, *name, *created;

@@ -6,11 +6,13 @@
 #include "node/formats/stix/stix.h"
 #include "node/formats/markings/marklabel.h"
 #include "node/formats/markings/unknown_markings.h"
+#include "node/formats/misp/misp_person.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#define ABOUT_PEOPLE    "about people: published only with --personal"
 #define REASON_BYTES    256
 #define LEFT_MAX        128 /* reasons of one event */
 #define SHOWN_BYTES_MAX 60
@@ -269,18 +271,40 @@ static void times_read(const struct misp *misp, struct misp_put *put) {
     if (put->until_ms > 0 && put->until_ms <= from_ms) put->until_ms = from_ms + 1;
 }
 
+static void value_refuse(struct misp *misp, const struct misp_attribute *attribute, const char *why) {
+    char reason[REASON_BYTES], value[EXCERPT_BYTES(SHOWN_BYTES_MAX)], type[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
+    snprintf(reason, sizeof reason, "\"%s\" as %s: %s", excerpt(value, SHOWN_BYTES_MAX, attribute->value),
+             excerpt(type, SHOWN_BYTES_MAX, attribute->type), why);
+    refuse(misp, attribute->uuid, reason);
+}
+
+/* Why an attribute of this type is left out. */
+static const char *unused_reason(const struct misp *misp, const struct misp_put *put) {
+    const enum person_field field = misp_person_field(put->attribute->type, put->attribute->relation);
+    if (!put->type) return "it is not known here";
+    if (field != PERSON_FIELD_NONE && (misp_type_use(put->type) == MISP_USE_PRIVATE || put->object))
+        return intake_personal(misp->options) ? "it is published only in a `person` object that has a name" : ABOUT_PEOPLE;
+    return misp_type_use(put->type) == MISP_USE_PRIVATE ? "data of persons and victims are not taken from events"
+                                                        : "nothing to match or search by";
+}
+
 /* Which object it becomes; MISP_FORM_COUNT: none, and why was told. */
 static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form *form) {
     const struct misp_attribute *attribute = put->attribute;
-    char reason[REASON_BYTES];
-    const char *why;
+    const char *why = NULL;
     struct buf probe = {0};
+    struct identifier identifier;
     *form = MISP_FORM_COUNT;
-    if (!put->type || misp_type_use(put->type) == MISP_USE_CONTEXT || misp_type_use(put->type) == MISP_USE_PRIVATE) {
-        leave_out(misp, 1, attribute->type,
-                  !put->type                                     ? "it is not known here"
-                  : misp_type_use(put->type) == MISP_USE_PRIVATE ? "data of persons and victims are not taken from events"
-                                                                 : "nothing to match or search by");
+    /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
+    const bool unused = put->type && (misp_type_use(put->type) > MISP_USE_RULE || !put->to_ids);
+    const struct misp_type *identifies = unused ? misp_type_identifier(attribute->type, attribute->relation) : NULL;
+    if (identifies && !intake_personal(misp->options)) {
+        leave_out(misp, 1, attribute->type, ABOUT_PEOPLE);
+        return OK;
+    }
+    if (identifies) put->type = identifies;
+    if (!put->type || misp_type_use(put->type) > MISP_USE_RULE) {
+        leave_out(misp, 1, attribute->type, unused_reason(misp, put));
         return OK;
     }
     if (misp_type_use(put->type) == MISP_USE_RULE) {
@@ -291,14 +315,15 @@ static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form 
     }
     enum err err = misp_type_value(&put->value, put->type, attribute->value, &misp->arena, &why);
     if (err == ERR_MEMORY) return err;
+    if (err == OK && identifies) {
+        const enum person_field field = misp_person_field(attribute->type, attribute->relation);
+        if ((why = identifier_read(&identifier, person_field_identifier(field), attribute->value)) != NULL) err = ERR_SYNTAX;
+    }
     if (err != OK) {
-        char value[EXCERPT_BYTES(SHOWN_BYTES_MAX)], type[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
-        snprintf(reason, sizeof reason, "\"%s\" as %s: %s", excerpt(value, SHOWN_BYTES_MAX, attribute->value),
-                 excerpt(type, SHOWN_BYTES_MAX, attribute->type), why);
-        refuse(misp, attribute->uuid, reason);
+        value_refuse(misp, attribute, why);
         return OK;
     }
-    if (put->to_ids) {
+    if (put->to_ids || identifies) {
         *form = MISP_INDICATOR;
     } else if (misp_type_observables(&probe, put->type, &put->value)) {
         *form = MISP_OBSERVED;
@@ -326,15 +351,19 @@ static bool gone(struct misp *misp, const struct misp_put *put, const char *bar)
     return true;
 }
 
-static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute) {
-    struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids)};
-    enum misp_form form = MISP_FORM_COUNT;
-    put.uncorrelated = yes(attribute->uncorrelated) || yes(event->uncorrelated);
+static void place_set(struct misp *misp, const struct misp_attribute *attribute) {
     misp->index++;
     if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;
     misp->place.converted = true;
     arena_reset(&misp->arena);
+}
+
+static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute) {
+    struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids)};
+    enum misp_form form = MISP_FORM_COUNT;
+    put.uncorrelated = yes(attribute->uncorrelated) || yes(event->uncorrelated);
+    place_set(misp, attribute);
     if (attribute->object > 0) put.object = &event->objects[attribute->object - 1];
     if (!uuid_valid(attribute->uuid)) {
         refuse(
@@ -357,11 +386,63 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
     }
     withdraw(misp, form == MISP_INDICATOR ? MISP_OBSERVED : MISP_INDICATOR, attribute->uuid);
     misp->refused = false;
+    put.form = form;
     private_tags(misp, &put);
     if (unknown_markings_report(&misp->unclear, &misp->place, attribute->uuid)) return OK;
     misp_put_attribute(&misp->text, &put, form);
     err = deliver(misp);
     return err == OK && !misp->refused ? sightings_take(misp, &put) : err;
+}
+
+/* --- one person --- */
+
+static void person_withdraw(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute) {
+    char id[MISP_ID_BYTES];
+    const struct bytes uuid = misp_person_uuid(event, attribute);
+    misp_person_id(id, uuid);
+    if (uuid.size > 0 && misp->options->withdraw) misp->options->withdraw(misp->options->context, &misp->place, id);
+}
+
+/* May the attribute be part of its person's record? If so, `whole` gets its label. */
+static bool part_stays(struct misp *misp, struct misp_put *whole, const struct misp_attribute *attribute) {
+    struct misp_put put = {.event = whole->event, .attribute = attribute, .object = whole->object};
+    const bool stays = !label_find(misp, &put) && !yes(attribute->deleted) && !(put.object && yes(put.object->deleted));
+    if (stays) whole->tlp = tlp_stricter(whole->tlp, put.tlp);
+    return stays;
+}
+
+/* Takes `count` attributes of one MISP object, or a single one. Those that describe a person become one identity. */
+static enum err attributes_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *first,
+                                size_t count) {
+    const struct misp_attribute whole = misp_person_whole(event, first, count), *const end = first + count;
+    struct misp_put put = {
+        .event = event, .attribute = &whole, .object = first->object ? &event->objects[first->object - 1] : NULL};
+    struct person_record record;
+    bool named = false;
+    enum err err = OK;
+    for (const struct misp_attribute *each = first; whole.uuid.size > 0 && each < end; each++) {
+        const enum person_field field = misp_person_part(each);
+        named |= field != PERSON_FIELD_NONE && part_stays(misp, &put, each) && each->value.size > 0 &&
+                 (person_field_names(field) || field == PERSON_ALIAS);
+    }
+    if (whole.uuid.size > 0 && !named && !repeated(misp)) person_withdraw(misp, event, first);
+    named = named && intake_personal(misp->options);
+    for (const struct misp_attribute *each = first; each < end && err == OK; each++)
+        if (!named || misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each))
+            err = attribute_take(misp, event, each);
+    if (!named || err != OK) return err;
+    place_set(misp, first);
+    record.count = 0;
+    for (const struct misp_attribute *each = first; each < end; each++) {
+        if (misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each)) continue;
+        const char *why = person_record_add(&record, misp_person_part(each), each->value, DATE_ORDER_UNKNOWN, &misp->arena);
+        if (why) value_refuse(misp, each, why);
+    }
+    times_read(misp, &put);
+    private_tags(misp, &put);
+    if (unknown_markings_report(&misp->unclear, &misp->place, whole.uuid)) return OK;
+    misp_put_person(&misp->text, &put, &record);
+    return deliver(misp);
 }
 
 /* --- the answer to a search for attributes --- */
@@ -380,9 +461,7 @@ static enum err searched_take(struct misp *misp, const struct misp_event *answer
     event.date = attribute->event.date;
     event.distribution = attribute->event.distribution;
     if (tags_label(answer, attribute->tags) != TLP_NONE) return attribute_take(misp, &event, attribute);
-    misp->index++;
-    if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
-    misp->place.index = misp->index;
+    place_set(misp, attribute);
     refuse(misp, attribute->uuid,
            "no tag gives its label, and the tags of its event are not in this answer: search with includeEventTags, or export the "
            "event");
@@ -418,8 +497,10 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
     else if (misp->options->misp_judge && !misp->options->misp_judge(misp->options->context, event, reason))
         bar = reason;
     bool copy = !bar && narrow && repeated(misp);
-    for (size_t i = 0; !bar && narrow && !copy && i < event->attribute_count; i++)
+    for (size_t i = 0; !bar && narrow && !copy && i < event->attribute_count; i++) {
         if (uuid_valid(event->attributes[i].uuid)) withdraw_all(misp, event->attributes[i].uuid);
+        person_withdraw(misp, event, &event->attributes[i]);
+    }
     if (copy && misp->options->note)
         misp->options->note(misp->options->context, &misp->place,
                             "the event's timestamp is unchanged, so its distribution may be that of a copy: the published "
@@ -451,8 +532,12 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;
     bool answer = searched(event);
     if (!answer && !event_judge(misp, event)) return OK;
-    for (size_t i = 0; i < event->attribute_count && err == OK; i++)
-        err = (answer ? searched_take : attribute_take)(misp, event, &event->attributes[i]);
+    for (size_t i = 0, count; i < event->attribute_count && err == OK; i += count) {
+        const struct misp_attribute *first = &event->attributes[i];
+        for (count = 1; !answer && first->object > 0 && i + count < event->attribute_count && first[count].object == first->object;)
+            count++;
+        err = answer ? searched_take(misp, event, first) : attributes_take(misp, event, first, count);
+    }
     extras_leave(misp, event);
     left_tell(misp, place);
     return err;
@@ -508,63 +593,3 @@ void misp_free(struct misp *misp) {
 
 enum err misp_feed(struct misp *misp, struct bytes chunk) { return json_feed(misp->json, chunk); }
 enum err misp_finish(struct misp *misp) { return json_finish(misp->json); }
-
-/* --- what it looks like --- */
-
-static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
-
-/* Behind the string that begins at `at`; past the end: it is not whole. */
-static size_t string_end(struct bytes text, size_t at) {
-    for (at++; at < text.size && text.data[at] != '"'; at++)
-        if (text.data[at] == '\\') at++;
-    return at + 1;
-}
-
-/* Behind the value that begins at `at`, and behind the comma that follows it. */
-static size_t value_end(struct bytes text, size_t at) {
-    size_t depth = 0;
-    while (at < text.size) {
-        uint8_t c = text.data[at];
-        if (c == '"') {
-            at = string_end(text, at);
-            continue;
-        }
-        if (c == '{' || c == '[') depth++;
-        if ((c == '}' || c == ']') && depth-- == 0) return at;
-        at++;
-        if (c == ',' && depth == 0) return at;
-    }
-    return at;
-}
-
-/* The format that a key of the outermost object indicates: 1 MISP, -1 another format, 0 unknown. */
-static int key_tells(struct bytes key) {
-    static const char *const misp[] = {
-        "Event",           "response",        "Attribute",          "Object", "Orgc", "orgc_id", "analysis", "Org",
-        "threat_level_id", "attribute_count", "event_creator_email"};
-    static const char *const others[] = {"type", "spec_version", "objects"};
-    for (size_t i = 0; i < sizeof misp / sizeof *misp; i++)
-        if (bytes_equal_text(key, misp[i])) return 1;
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-        if (bytes_equal_text(key, others[i])) return -1;
-    return 0;
-}
-
-bool misp_likely(struct bytes head, bool *more) {
-    size_t at = 0;
-    *more = true;
-    while (at < head.size && (blank(head.data[at]) || head.data[at] == '[')) at++;
-    if (at == head.size) return false;
-    *more = head.data[at++] == '{';
-    while (*more) {
-        while (at < head.size && blank(head.data[at])) at++;
-        if (at >= head.size) return false;
-        size_t end = head.data[at] == '"' ? string_end(head, at) : 0;
-        if (end > head.size) return false;
-        int tells = end > 0 ? key_tells(bytes_of(head.data + at + 1, end - at - 2)) : -1;
-        *more = tells == 0;
-        if (tells > 0) return true;
-        at = value_end(head, end);
-    }
-    return false;
-}

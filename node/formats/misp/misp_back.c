@@ -171,16 +171,21 @@ static bool among(const struct item *item, enum observable_kind kind, struct byt
 /* The value that stands in the extension must be what the object says: by its pattern if it is a rule, by what was indexed else. */
 static bool agrees(struct misp_back_reader *reader, const struct item *item) {
     const struct misp_back *back = &reader->back;
-    const struct misp_type *type = misp_type_find(back->type);
+    const bool indicator = bytes_equal_text(item->type, "indicator");
+    const struct misp_type *type = misp_type_find(back->type), *identifier = NULL;
     struct misp_value value;
     struct buf pattern = {0};
     const char *reason;
     if (!type || !uuid_valid(back->event_uuid) || (back->object_uuid.size > 0 && !uuid_valid(back->object_uuid))) return false;
-    if (bytes_equal_text(item->type, "indicator") != back->to_ids) return false;
+    /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
+    if (indicator && (!back->to_ids || misp_type_use(type) > MISP_USE_RULE))
+        identifier = misp_type_identifier(back->type, back->relation);
+    if (identifier) type = identifier;
+    if (!identifier && indicator != back->to_ids) return false;
     if (misp_type_use(type) == MISP_USE_RULE) return back->to_ids && bytes_equal(back->value, back->pattern);
     if (misp_type_use(type) != MISP_USE_VALUE) return false;
     if (misp_type_value(&value, type, back->value, &reader->arena, &reason) != OK) return false;
-    if (back->to_ids) {
+    if (indicator) {
         misp_type_pattern(&pattern, type, &value);
         bool same = !pattern.failed && bytes_equal(bytes_of_buf(&pattern), back->pattern);
         buf_free(&pattern);

@@ -12,8 +12,7 @@
 static const uint8_t space[UUID_BYTES] = {0x9e, 0x21, 0x4d, 0x0b, 0x6f, 0x3a, 0x4c, 0x55,
                                           0x8d, 0x10, 0x77, 0x3e, 0x02, 0xb9, 0x5a, 0xc4};
 
-void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid) {
-    const char *head = form == MISP_INDICATOR ? "indicator--" : "observed-data--";
+static void id_write(char out[static MISP_ID_BYTES], const char *head, struct bytes uuid) {
     size_t size = strlen(head);
     memcpy(out, head, size);
     for (size_t i = 0; i < uuid.size && i < UUID_CHARS; i++) {
@@ -22,6 +21,12 @@ void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes u
     }
     out[size] = 0;
 }
+
+void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid) {
+    id_write(out, form == MISP_INDICATOR ? "indicator--" : "observed-data--", uuid);
+}
+
+void misp_person_id(char out[static MISP_ID_BYTES], struct bytes uuid) { id_write(out, "identity--", uuid); }
 
 static void text_out(struct json_out *json, const char *key, struct bytes text) {
     if (text.size == 0) return;
@@ -203,6 +208,27 @@ void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_f
     json_out_object_end(&json);
 }
 
+void misp_put_person(struct buf *out, const struct misp_put *put, const struct person_record *record) {
+    struct json_out json = json_out_of(out);
+    char id[MISP_ID_BYTES];
+    misp_person_id(id, put->attribute->uuid);
+    start(&json, "identity", id, put->created_ms, put->modified_ms);
+    person_record_members(&json, record);
+    text_out(&json, "description", put->attribute->comment);
+    const uint64_t tags = labels_out(&json, put);
+    marking_out(&json, put->tlp);
+    json_out_key(&json, "extensions");
+    json_out_object(&json);
+    person_record_extension(&json, record);
+    json_out_key(&json, MISP_EXTENSION);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("extension_type", "property-extension"));
+    extension_event(&json, put->event, tags);
+    json_out_object_end(&json);
+    json_out_object_end(&json);
+    json_out_object_end(&json);
+}
+
 void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct misp_sighting *sighting, uint64_t moment_ms) {
     struct json_out json = json_out_of(out);
     bool wrong = bytes_equal_text(sighting->type, "1");
@@ -220,7 +246,7 @@ void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct
     uuid_v5(uuid, space, bytes_of_buf(&name));
     uuid_text(text, uuid);
     snprintf(id, sizeof id, "%s--%s", wrong ? "opinion" : "sighting", text);
-    misp_id(of, put->to_ids ? MISP_INDICATOR : MISP_OBSERVED, put->attribute->uuid);
+    misp_id(of, put->form, put->attribute->uuid);
     /* Its labels are the event's, whose later word is another version of it. */
     start(&json, wrong ? "opinion" : "sighting", id, moment_ms, put->modified_ms > moment_ms ? put->modified_ms : moment_ms);
     if (wrong) {

@@ -6,6 +6,7 @@
 #include "node/formats/misp/misp_event.h"
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/text/uuid.h"
+#include "node/formats/stix/person_record.h"
 
 enum misp_form { MISP_INDICATOR, MISP_OBSERVED, MISP_FORM_COUNT };
 
@@ -13,6 +14,9 @@ enum misp_form { MISP_INDICATOR, MISP_OBSERVED, MISP_FORM_COUNT };
 
 /* "indicator--UUID", "observed-data--UUID"; in lower case. */
 void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid);
+
+/* "identity--UUID" */
+void misp_person_id(char out[static MISP_ID_BYTES], struct bytes uuid);
 
 /* The data for converting one attribute. */
 struct misp_put {
@@ -23,6 +27,7 @@ struct misp_put {
     struct misp_value value; /* of MISP_USE_VALUE */
     enum tlp tlp;            /* the label from its tags and distribution */
     bool to_ids;
+    enum misp_form form;
     bool uncorrelated;                                /* the attribute or its event has disable_correlation */
     uint64_t stated_ms;                               /* when the attribute itself was changed last, */
     uint64_t modified_ms;                             /* and when it or its event was: the object also contains the event's data */
@@ -32,6 +37,8 @@ struct misp_put {
 };
 
 void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_form form);
+/* Writes a person, with the id that misp_person_id gives. put->attribute has the UUID, the comment and all tags of its attributes. */
+void misp_put_person(struct buf *out, const struct misp_put *put, const struct person_record *record);
 void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct misp_sighting *sighting, uint64_t moment_ms);
 
 /* The confidence from the tags (misp:confidence-level, estimative-language), 0 to 100; -1: none. */

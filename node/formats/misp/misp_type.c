@@ -1,6 +1,7 @@
 #include "node/formats/misp/misp_type.h"
 
 #include "node/formats/values/address.h"
+#include "node/formats/misp/misp_person.h"
 
 #include <string.h>
 
@@ -195,6 +196,23 @@ const struct misp_type *misp_type_find(struct bytes name) {
     for (size_t i = 0; i < sizeof types / sizeof *types; i++)
         if (bytes_equal_text(name, types[i].name)) return &types[i];
     return NULL;
+}
+
+const struct misp_type *misp_type_identifier(struct bytes name, struct bytes relation) {
+    static const struct misp_type identifiers[] = {
+        [IDENTIFIER_PHONE] = OWN("phone-number", "phone_number"),
+        [IDENTIFIER_IBAN] = OWN("iban", "iban"),
+        [IDENTIFIER_WALLET] = OWN("wallet", "wallet_address"),
+        [IDENTIFIER_PLATE] = OWN("plate", "license_plate_number"),
+        [IDENTIFIER_VIN] = OWN("vin", "vin"),
+        [IDENTIFIER_DOCUMENT] = OWN("identity-card-number", "identity_card_number"),
+        [PERSON_PASSPORT] = OWN("passport-number", "passport_number"),
+    };
+    const struct misp_type *type = misp_type_find(name);
+    const bool valued = type && type->use == MISP_USE_VALUE; /* btc, dash and xmr have patterns of their own */
+    const enum person_field field = misp_person_field(name, valued ? bytes_of(NULL, 0) : relation);
+    if (!type || type->use == MISP_USE_RULE || person_field_identifier(field) == IDENTIFIER_NONE) return NULL;
+    return valued ? type : &identifiers[field];
 }
 
 enum misp_use misp_type_use(const struct misp_type *type) { return type->use; }

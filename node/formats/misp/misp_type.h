@@ -11,12 +11,14 @@ enum misp_use {
     MISP_USE_VALUE,   /* a pattern over values */
     MISP_USE_RULE,    /* the value is a pattern of another language, as it stands */
     MISP_USE_CONTEXT, /* says nothing that can be matched */
-    MISP_USE_PRIVATE  /* a person's data: never taken from an event by itself */
+    MISP_USE_PRIVATE  /* a person's data: taken only with the mark "personal", and only those that misp_person.h knows */
 };
 
 struct misp_type;
 /* Null: the type is not known. */
 const struct misp_type *misp_type_find(struct bytes name);
+/* The type by which an attribute that holds an identifier is read, whatever it is called; null: it holds none. */
+const struct misp_type *misp_type_identifier(struct bytes name, struct bytes relation);
 enum misp_use misp_type_use(const struct misp_type *type);
 const char *misp_type_language(const struct misp_type *type); /* of MISP_USE_RULE: the STIX pattern_type */
 

@@ -7,7 +7,6 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/text/identifier_scan.h"
 #include "node/formats/text/name.h"
-#include "node/formats/text/person_field.h"
 #include "node/formats/values/observable.h"
 
 #define NAME_BYTES_MAX 256 /* a longer text is no name */
@@ -28,9 +27,11 @@ struct reading {
 
 /* --- one field --- */
 
-static void identifier_tell(struct reading *reading, const struct identifier *identifier) {
+static void identifier_tell(struct reading *reading, const struct identifier *identifier, enum person_field field) {
+    if (person_field_identifier(field) != identifier->kind) field = (enum person_field)identifier->kind;
     if (reading->identifier_count++ < PARTICULARS_MAX)
-        reading->visit(reading->context, &(struct particular){.kind = PARTICULAR_IDENTIFIER, .identifier = *identifier});
+        reading->visit(reading->context,
+                       &(struct particular){.kind = PARTICULAR_IDENTIFIER, .identifier = *identifier, .field = field});
 }
 
 static void field_read(struct reading *reading, enum person_field field, struct bytes text) {
@@ -38,6 +39,8 @@ static void field_read(struct reading *reading, enum person_field field, struct 
     const enum identifier_kind kind = person_field_identifier(field);
     if (text.size == 0 || text.size > NAME_BYTES_MAX) return;
     if (field == PERSON_FULL_NAME || field == PERSON_ALIAS) {
+        for (size_t i = 0; i < reading->name_count; i++)
+            if (bytes_equal(reading->names[i], text)) return;
         if (reading->name_count < PARTICULARS_MAX) reading->names[reading->name_count++] = text;
     } else if (field >= PERSON_FIRST_NAME && field <= PERSON_LAST_NAME) {
         reading->parts[field - PERSON_FIRST_NAME] = text;
@@ -45,7 +48,7 @@ static void field_read(struct reading *reading, enum person_field field, struct 
         if (reading->birth_count < BIRTHS_MAX)
             reading->birth_count += date_birth(&reading->births[reading->birth_count], text, DATE_ORDER_UNKNOWN) == DATE_GOOD;
     } else if ((kind != IDENTIFIER_NONE && !identifier_read(&identifier, kind, text)) || identifier_evident(&identifier, text)) {
-        identifier_tell(reading, &identifier);
+        identifier_tell(reading, &identifier, field);
     }
 }
 
@@ -56,7 +59,7 @@ static void on_contact(void *context, const struct identifier_found *found) {
     if (found->guessed || (reading->contact_end && found->text.data < reading->contact_end)) return;
     if (identifier_national(identifier) && (identifier->value[0] != '0' || strlen(identifier->value) < 9)) return;
     reading->contact_end = found->text.data + found->text.size;
-    identifier_tell(reading, identifier);
+    identifier_tell(reading, identifier, PERSON_FIELD_NONE);
 }
 
 static void on_comparison(void *context, const struct pattern_comparison *comparison) {

@@ -4,7 +4,7 @@
 #define NODE_PARTICULARS_H
 
 #include "gossip/records/item.h"
-#include "node/formats/text/identifier.h"
+#include "node/formats/text/person_field.h"
 
 #define PARTICULARS_MAX 256 /* the most identifiers, and the most names, that are read from one object */
 
@@ -14,8 +14,9 @@ struct particular {
     enum particular_kind kind;
     struct observable observable; /* an address, domain, URL, e-mail address or hash; never OBSERVABLE_TEXT */
     struct identifier identifier;
-    struct bytes name; /* one name or alias of a person, as written */
-    uint32_t born;     /* the person's date of birth as YYYYMMDD; YYYY0000: only the year is known; 0: nothing is */
+    enum person_field field; /* of an identifier in an object: its kind, or PERSON_PASSPORT */
+    struct bytes name;       /* one name or alias of a person, as written */
+    uint32_t born;           /* the person's date of birth as YYYYMMDD; YYYY0000: only the year is known; 0: nothing is */
 };
 
 /* Views are valid during the call only. The same particular may be visited twice. */

@@ -5,6 +5,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/stix_core.h"
+#include "node/formats/stix/person_record.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -111,6 +112,22 @@ static void alert_index(struct stix *stix) {
     item->observable_count++;
 }
 
+/* A person's record has the same observables whether it comes from a table, from MISP or from an export. */
+static enum err person_index(struct stix *stix) {
+    struct item *item = &stix->item;
+    struct person_record record;
+    struct jsontree tree;
+    if (!bytes_equal_text(item->type, "identity")) return OK;
+    enum err err = jsontree_init(&tree);
+    if (err != OK) return err;
+    const size_t before = item->observable_count;
+    if (person_record_read(&record, item, &tree)) person_record_observe(&record, item);
+    for (size_t i = before; i < item->observable_count; i++)
+        if ((item->observables[i].value = arena_copy(stix->object.arena, item->observables[i].value)).size == 0) err = ERR_MEMORY;
+    jsontree_free(&tree);
+    return err;
+}
+
 static enum err finish(struct stix *stix, const struct intake_place *place) {
     struct intake_place shaped = *place;
     if (unknown_markings_report(&stix->unclear, place, stix->item.id)) return OK;
@@ -119,6 +136,7 @@ static enum err finish(struct stix *stix, const struct intake_place *place) {
     shaped.listed = !stix->object.references.failed;
     stix->item.tlp = tlp_stricter(stix->item.tlp, stix->options->tlp);
     alert_index(stix);
+    if (person_index(stix) != OK) return ERR_MEMORY;
     item_sort_observables(&stix->item);
     label_write(stix);
     return stix->options->accept(stix->options->context, &stix->item, &shaped);

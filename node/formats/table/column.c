@@ -17,10 +17,12 @@ struct column column_of_name(struct bytes name) {
     char folded[NAME_BYTES];
     struct column column;
     if (fold(folded, sizeof folded, name, true) && column_named(folded, &column)) return column;
-    if (scheme_name_of(name) != SCHEME_NAME_NONE) return (struct column){COLUMN_MARKING, 0, true};
-    if (rowstatus_of_name(folded) != ROWSTATUS_NONE) return (struct column){COLUMN_STATUS, 0, true};
+    if (scheme_name_of(name) != SCHEME_NAME_NONE) return (struct column){.use = COLUMN_MARKING, .exact = true};
+    if (rowstatus_of_name(folded) != ROWSTATUS_NONE) return (struct column){.use = COLUMN_STATUS, .exact = true};
+    const enum person_field field = person_field_of(name);
+    if (field != PERSON_FIELD_NONE) return (struct column){COLUMN_PERSON, 0, true, field};
     unsigned kinds = kindwords_column(name);
-    return (struct column){kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, kinds, false};
+    return (struct column){.use = kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, .kinds = kinds};
 }
 
 /* The words by which an operator may say what a column holds, such as "sha256", and the meaning of each. */
@@ -61,19 +63,23 @@ static const struct word {
 };
 const char column_words[] =
     "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, ja3, ja3s, ja4, x509, type, netmask, "
-    "range_end, marking, valid_until, description, labels, confidence, to_ids, action, status and none";
+    "range_end, marking, valid_until, description, labels, confidence, to_ids, action, status and none; for people: "
+    "name, first_name, middle_name, last_name, alias, date_of_birth, place_of_birth, nationality, gender, phone, person_email, "
+    "iban, wallet, plate, vin, passport and id_document";
 
 bool column_of_word(struct bytes word, struct column *out) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (bytes_equal_text(word, words[i].word)) {
-            *out = (struct column){words[i].use, words[i].kinds, true};
+            *out = (struct column){.use = words[i].use, .kinds = words[i].kinds, .exact = true};
             return true;
         }
-    return false;
+    *out = (struct column){COLUMN_PERSON, 0, true, bytes_equal_text(word, "name") ? PERSON_FULL_NAME : person_field_of(word)};
+    return out->field != PERSON_FIELD_NONE;
 }
 
 const char *column_text(struct column column) {
     if (column.use == COLUMN_VALUE) return kindwords_text(column.kinds);
+    if (column.use == COLUMN_PERSON) return person_field_text(column.field);
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (words[i].use == column.use) return words[i].text;
     return "id of the object that had the value";

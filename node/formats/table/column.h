@@ -5,6 +5,7 @@
 
 #include "node/formats/text/date.h"
 #include "node/formats/table/kindwords.h"
+#include "node/formats/text/person_field.h"
 
 enum column_use {
     COLUMN_LEFT_OUT,
@@ -22,6 +23,7 @@ enum column_use {
     COLUMN_STATUS, /* whether the row still applies, such as "revoked" or "active" (rowstatus.h) */
     /* a column with the id of the STIX object from which the row's value was exported, as `comity export csv` writes it */
     COLUMN_ID,
+    COLUMN_PERSON, /* a name, an identifier or another field of a person (persontable.h) */
     COLUMN_USE_COUNT
 };
 
@@ -33,6 +35,7 @@ struct column {
     /* the column's meaning was recognised from its whole name; if false, only from some words of the name, and the meaning is
        accepted only if the cells fit it */
     bool exact;
+    enum person_field field; /* for COLUMN_PERSON */
 };
 
 /* Finds a column's meaning from its name, in any case and spelling. */

@@ -59,7 +59,7 @@ bool column_named(const char *folded, struct column *out) {
     for (size_t i = 0; i < sizeof columns / sizeof *columns && size > 0; i++)
         for (const char *at = columns[i].names; (at = strstr(at, folded)) != NULL; at++)
             if (at[-1] == '|' && at[size] == '|') {
-                *out = (struct column){columns[i].use, columns[i].kinds, !columns[i].cells};
+                *out = (struct column){.use = columns[i].use, .kinds = columns[i].kinds, .exact = !columns[i].cells};
                 return true;
             }
     return false;

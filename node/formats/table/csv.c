@@ -6,6 +6,7 @@
 #include "node/formats/table/csvsource.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/table/tablerows.h"
+#include "node/formats/table/persontable.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -131,6 +132,18 @@ static void context_note(struct csv *csv, size_t field) {
     csv->options->note(csv->options->context, &csv->place, text);
 }
 
+/* A cell that is no address, name or hash may be an identifier. Otherwise it is refused. */
+static enum err refused_take(struct csv *csv, const struct csvsource_column *column, const struct generate_source *source) {
+    const struct bytes cell = csvrow_field(&csv->row, column->field);
+    const enum person_field field =
+        column->kinds == KINDS_ANY ? persontable_field(&csv->source, &csv->row, cell) : PERSON_FIELD_NONE;
+    enum err err = OK;
+    const char *fault = field == PERSON_FIELD_NONE ? NULL : generate_field(&csv->generate, source, field, cell, csv->place, &err);
+    if (fault) (void)csvsource_refuse(&csv->source, column->field, cell, fault);
+    if (fault || field == PERSON_FIELD_NONE) refuse(csv, csv->source.reason);
+    return err;
+}
+
 static enum err values_take(struct csv *csv, struct generate_source *source) {
     struct csvsource_values *values = &csv->values;
     struct intake_place place = csv->place;
@@ -140,7 +153,11 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
     if (stixid_type(id).size > 0) place.from = id;
     for (size_t i = 0; i < csv->source.value_count; i++) {
         enum csvsource_said said = csvsource_values(&csv->source, &csv->row, i, values);
-        if (said == CSVSOURCE_REFUSED) refuse(csv, csv->source.reason), refused++;
+        if (said == CSVSOURCE_REFUSED) {
+            const enum err err = refused_take(csv, &csv->source.values[i], source);
+            if (err != OK) return err;
+            refused++;
+        }
         for (size_t at = 0; said == CSVSOURCE_VALUES && at < values->count; at++, taken++) {
             if (csvsource_context(&csv->source, &csv->row, i, values->list[at].value)) {
                 context_note(csv, csv->source.values[i].field);
@@ -154,8 +171,11 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
             if (err != OK) return err;
         }
     }
-    if (taken + refused == 0 && csvsource_needs_value(&csv->source)) refuse(csv, "the row has no value");
-    return OK;
+    bool any = taken + refused > 0;
+    const bool people = csv->source.fields[COLUMN_PERSON] >= 0;
+    const enum err err = people ? persontable_row(&csv->generate, &csv->source, &csv->row, source, place, &any) : OK;
+    if (!any && csvsource_needs_value(&csv->source)) refuse(csv, "the row has no value");
+    return err;
 }
 
 static enum err row_take(struct csv *csv) {
@@ -281,7 +301,8 @@ static void columns_note(struct csv *csv) {
     place.line = table->names_line ? table->names_line : table->first_line;
     for (size_t i = 0; i < table->count; i++) {
         const struct table_column *column = &table->columns[i];
-        if (column->column.use != COLUMN_LEFT_OUT || column->filled == 0 || column->by == TABLE_BY_OPERATOR) continue;
+        if (column->column.use != COLUMN_LEFT_OUT || column->filled == 0 || column->by == TABLE_BY_OPERATOR || column->told)
+            continue;
         char name[64];
         snprintf(name, sizeof name, "%.*s", (int)(column->name.size < 40 ? column->name.size : 40),
                  (const char *)column->name.data);
@@ -326,7 +347,11 @@ static void title_apply(struct csv *csv, struct bytes text) {
 static void learn(struct csv *csv, bool last) {
     struct bytes text = bytes_of_buf(&csv->window);
     csv->learned = true;
-    if (!table_learn(&csv->table, (struct table_sample){text, last, csv->named}, csv->options->columns, &csv->names)) {
+    const bool learned =
+        table_learn(&csv->table, (struct table_sample){text, last, csv->named}, csv->options->columns, &csv->names);
+    struct intake_place head = csv->place;
+    head.line = csv->table.names_line ? csv->table.names_line : csv->table.first_line;
+    if (!learned || !persontable_settle(&csv->table, csv->options, &head)) {
         csv->place.line = csv->table.fault_line;
         refuse(csv, csv->table.reason);
         csv->error = ERR_SYNTAX;

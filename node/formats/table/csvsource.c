@@ -16,7 +16,7 @@
 #define DESCRIPTION_BYTES_MAX 4096
 #define LABEL_BYTES_MAX       256
 
-static bool refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why) {
+bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why) {
     char name[EXCERPT_BYTES(SHOWN_BYTES_MAX)], text[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
     (void)excerpt(name, SHOWN_BYTES_MAX, reader->table->columns[field].name);
     if (name[0] == 0) snprintf(name, sizeof name, "%zu", field + 1);
@@ -25,7 +25,7 @@ static bool refuse(struct csvsource *reader, size_t field, struct bytes cell, co
 }
 
 static bool refuse_use(struct csvsource *reader, enum column_use use, struct bytes cell, const char *why) {
-    return refuse(reader, (size_t)reader->fields[use], cell, why);
+    return csvsource_refuse(reader, (size_t)reader->fields[use], cell, why);
 }
 
 static void status_add(struct csvsource *reader, size_t field) {
@@ -134,7 +134,7 @@ static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
         char why[112];
         snprintf(why, sizeof why, "the table says that this row is no indicator; --column %zu=none disregards that",
                  status->field + 1);
-        return refuse(reader, status->field, cell, why);
+        return csvsource_refuse(reader, status->field, cell, why);
     }
     return true;
 }
@@ -201,7 +201,7 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row)) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);
     if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))
-        return refuse(reader, (size_t)reader->tlp, tlp, "is not one of clear, green, amber, amber+strict, red");
+        return csvsource_refuse(reader, (size_t)reader->tlp, tlp, "is not one of clear, green, amber, amber+strict, red");
     if (!until_read(reader, cell_of(reader, row, COLUMN_VALID_UNTIL), source)) return false;
     if (confidence.size > 0 && !tablecells_empty(confidence) && !confidence_read(confidence, &source->confidence))
         return refuse_use(reader, COLUMN_CONFIDENCE, confidence, "is not a whole number from 0 to 100");
@@ -253,14 +253,14 @@ static bool several_read(struct csvsource *reader, struct bytes cell, unsigned k
 
 /* Reads a cell whose values must be of these `kinds`. A cell gives one value, unless it is an address range or a list. */
 static bool value_read(struct csvsource *reader, size_t field, struct bytes cell, unsigned kinds, struct csvsource_values *out) {
-    if (out->count == READING_NETWORKS_MAX) return refuse(reader, field, cell, "more values than one cell may have");
+    if (out->count == READING_NETWORKS_MAX) return csvsource_refuse(reader, field, cell, "more values than one cell may have");
     struct reading *reading = &out->list[out->count];
     struct observable ignored;
     const char *reason = NULL;
     char none[96];
     if (kinds_print(kinds) != TLSPRINT_NONE) {
         if (reading_fingerprint(reading, kinds_print(kinds), cell, &reader->arena, &reason) != OK)
-            return refuse(reader, field, cell, reason);
+            return csvsource_refuse(reader, field, cell, reason);
         out->count++;
         return true;
     }
@@ -276,7 +276,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
         snprintf(none, sizeof none, "is not one of %s", kindwords_text(kinds));
         reason = none;
     }
-    return refuse(reader, field, cell, reason);
+    return csvsource_refuse(reader, field, cell, reason);
 }
 
 /* Finds the kinds of value that a cell of the type column names, like kindwords_type but with a cache: a table has few types and
@@ -384,7 +384,7 @@ static bool indicates(struct csvsource *reader, const struct csvsource_column *c
     const char *reason = prose_aside(section, value, !bytes_equal(observable_refang(cell, &reader->arena), cell));
     if (!reason) return true;
     snprintf(why, sizeof why, "%s or say --column %zu=value", reason, column->field + 1);
-    return refuse(reader, column->field, cell, why);
+    return csvsource_refuse(reader, column->field, cell, why);
 }
 
 enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvrow *row, size_t index,
@@ -395,7 +395,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     out->count = 0;
     if (tablecells_empty(cell)) return CSVSOURCE_NOTHING;
     if (reader->windows && !ascii(cell)) {
-        refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
+        csvsource_refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
         return CSVSOURCE_REFUSED;
     }
     if (column->typed && type.size > 0) {

@@ -56,6 +56,9 @@ void csvsource_free(struct csvsource *reader);
    False: the row is refused, and `reason` says why. */
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct generate_source *source) MUST_USE;
 
+/* Writes `reason` for a cell of the column `field`. Returns false. */
+bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why);
+
 enum csvsource_said { CSVSOURCE_NOTHING, CSVSOURCE_VALUES, CSVSOURCE_REFUSED };
 
 /* The values of one cell. An address range, or a type such as "domain|ip", gives several. */

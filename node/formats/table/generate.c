@@ -7,9 +7,12 @@
 #include "node/formats/text/input.h"
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/misp/misp_person.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#define NAMESAKES_MAX 64 /* rows of one input with the same name and date of birth, and different details */
 
 void generate_init(struct generate *generate, const struct intake_options *options) {
     static const uint8_t space[UUID_BYTES] = GENERATE_SPACE;
@@ -92,28 +95,52 @@ static struct observable written_of(const struct generate_source *source) {
     return source->written.kind != 0 ? source->written : source->observable;
 }
 
+static void person_name_put(struct buf *out, const struct person_record *person, unsigned namesake) {
+    struct bytes mark = person_record_first(person, PERSON_BORN);
+    for (size_t i = 0; i < person->count && mark.size == 0; i++)
+        if (person_field_identifier(person->values[i].field) != IDENTIFIER_NONE) mark = person->values[i].text;
+    buf_put_text(out, "person:");
+    person_record_name(out, person);
+    buf_put_u8(out, ':');
+    buf_put(out, mark);
+    if (namesake > 0) buf_put_format(out, ":%u", namesake);
+}
+
+static void value_name_put(struct buf *out, const struct generate_source *source) {
+    const struct observable observable = written_of(source);
+    buf_put_text(out, source->field   ? identifier_kind_name(person_field_identifier(source->field))
+                      : source->print ? tlsprint_label(source->print)
+                                      : observable_kind_name(observable.kind));
+    buf_put_u8(out, ':');
+    observable_text(out, observable);
+    if (source->port.size > 0) buf_put_u8(out, ':');
+    buf_put(out, source->port);
+}
+
 /* Returns 8 bytes of it that are as good as random. */
 static uint64_t put_id(struct generate *generate, char id[static UUID_CHARS + 1], const struct generate_source *source) {
     uint8_t uuid[UUID_BYTES];
-    struct observable observable = written_of(source);
     buf_clear(&generate->scratch);
-    buf_put_text(&generate->scratch, source->print ? tlsprint_label(source->print) : observable_kind_name(observable.kind));
-    buf_put_u8(&generate->scratch, ':');
-    observable_text(&generate->scratch, observable);
-    if (source->port.size > 0) buf_put_u8(&generate->scratch, ':');
-    buf_put(&generate->scratch, source->port);
+    if (source->person)
+        person_name_put(&generate->scratch, source->person, generate->namesake);
+    else
+        value_name_put(&generate->scratch, source);
     uuid_v5(uuid, generate->space, bytes_of_buf(&generate->scratch));
     uuid_text(id, uuid);
     return get_be64(uuid + 8);
 }
 
-static void put_pattern(struct generate *generate, struct observable observable, enum tlsprint print) {
+static void put_pattern(struct generate *generate, const struct generate_source *source) {
+    const struct observable observable = written_of(source);
     struct buf *scratch = &generate->scratch;
     buf_clear(scratch);
     observable_text(scratch, observable);
     size_t plain = scratch->size;
     buf_put_text(scratch, "[");
-    buf_put_text(scratch, print ? fingerprint_path(print, observable.kind) : path_of(observable.kind));
+    if (source->field)
+        buf_put_format(scratch, "x-misp-attribute:%s", misp_person_type(source->field, observable.value).property);
+    else
+        buf_put_text(scratch, source->print ? fingerprint_path(source->print, observable.kind) : path_of(observable.kind));
     buf_put_text(scratch, " = '");
     if (buf_reserve(scratch, 2 * plain + 2)) put_quoted(scratch, bytes_of(scratch->data, plain)); /* reserved: the view stays put */
     buf_put_text(scratch, "']");
@@ -137,7 +164,7 @@ static void put_indicator(struct generate *generate, const struct generate_sourc
     struct buf *text = &generate->text;
     char until[MOMENT_TEXT_BYTES];
     buf_put_text(text, ",\"pattern\":\"");
-    put_pattern(generate, written_of(source), source->print);
+    put_pattern(generate, source);
     buf_put_text(text, "\",\"pattern_type\":\"stix\",\"valid_from\":\"");
     buf_put_text(text, generate->now);
     buf_put_text(text, "\"");
@@ -165,6 +192,16 @@ static void put_observation(struct generate *generate, const struct generate_sou
                        "\":{\"extension_type\":\"property-extension\",\"attribute\":{\"to_ids\":false");
     put_description(text, "comment", source);
     buf_put_text(text, "}}}");
+}
+
+static void put_person(struct generate *generate, const struct person_record *person) {
+    struct json_out json = json_out_of(&generate->text);
+    json.comma = true;
+    person_record_members(&json, person);
+    json_out_key(&json, "extensions");
+    json_out_object(&json);
+    person_record_extension(&json, person);
+    json_out_object_end(&json);
 }
 
 static void put_extras(struct buf *text, const struct generate_source *source) {
@@ -249,10 +286,27 @@ static void other_withdraw(const struct generate *generate, const struct generat
     if (generate->options->withdraw) generate->options->withdraw(generate->options->context, place, id);
 }
 
+static void observables_set(struct item *item, const struct generate_source *source) {
+    item->observable_count = 0;
+    if (source->person) person_record_observe(source->person, item);
+    if (!source->person) item->observables[item->observable_count++] = source->observable;
+    if (observable_apart(source->observable, source->written)) item->observables[item->observable_count++] = source->written;
+    if (item->observable_count > 1) item_sort_observables(item);
+}
+
+/* Handles an object whose id the input has had before, with other details. Two rows may be two people with one name, or one person
+   with two telephones; both are kept. */
+static enum err repeat_take(struct generate *generate, const struct generate_source *source, struct intake_place place) {
+    if (source->person && ++generate->namesake < NAMESAKES_MAX) return generate_indicator(generate, source, place);
+    generate->options->leave_out(generate->options->context, &place,
+                                 "the value appears earlier with different details; the earlier ones apply", 1);
+    return OK;
+}
+
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) {
     struct buf *text = &generate->text;
     struct item *item = &generate->item;
-    const char *type = source->told ? "observed-data" : "indicator";
+    const char *type = source->person ? "identity" : source->told ? "observed-data" : "indicator";
     char id[UUID_CHARS + 1];
     uint64_t random = put_id(generate, id, source);
     item->tlp = tlp_stricter(source->tlp, generate->options->tlp);
@@ -283,30 +337,81 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     buf_put_text(text, "\",\"modified\":\"");
     buf_put_text(text, generate->now);
     buf_put_text(text, "\"");
-    source->told ? put_observation(generate, source) : put_indicator(generate, source);
+    if (source->person)
+        put_person(generate, source->person);
+    else
+        source->told ? put_observation(generate, source) : put_indicator(generate, source);
     put_extras(text, source);
     markrefs_member(text, markrefs_label_of(item, item->tlp), false);
     buf_put_text(text, "}");
     if (generate->scratch.failed) return ERR_MEMORY;
     if (buf_result(text) != OK) return buf_result(text);
-    if (generate->options->leave_out && repeats_add(&generate->repeats, random, bytes_of_buf(text)) == REPEATS_OTHER) {
-        generate->options->leave_out(generate->options->context, &place,
-                                     "the value appears earlier with different details; the earlier ones apply", 1);
-        return OK;
-    }
+    if (generate->options->leave_out && repeats_add(&generate->repeats, random, bytes_of_buf(text)) == REPEATS_OTHER)
+        return repeat_take(generate, source, place);
     item->type = bytes_of_text(type);
     item->id = bytes_of(text->data + id_at, id_size);
     item->modified_ms = generate->options->now_ms;
     item->valid_until_ms = source->told ? 0 : source->valid_until_ms;
     item->revoked = false;
-    item->observables[0] = source->observable;
-    item->observable_count = 1;
-    if (observable_apart(source->observable, source->written)) {
-        item->observables[1] = source->written;
-        item->observable_count = 2;
-        item_sort_observables(item);
-    }
+    observables_set(item, source);
     item->text = bytes_of_buf(text);
     place.generated = true;
     return generate->options->accept(generate->options->context, item, &place);
+}
+
+/* --- persons and identifiers --- */
+
+static void national_note(struct generate *generate, const struct person_record *record, const struct intake_place *place) {
+    for (size_t i = 0; i < record->count && !generate->national_told && generate->options->note; i++) {
+        const struct person_value *value = &record->values[i];
+        if (person_field_identifier(value->field) != IDENTIFIER_PHONE || value->text.data[0] == '+') continue;
+        generate->national_told = true;
+        generate->options->note(
+            generate->options->context, place,
+            "a telephone number has no country code: such numbers give only possible hits; write them as +43 ...");
+    }
+}
+
+enum err generate_person(struct generate *generate, const struct generate_source *source, const struct person_record *record,
+                         struct intake_place place) {
+    struct generate_source own = *source;
+    enum err err = OK;
+    size_t identifiers = 0;
+    own.observable = own.written = (struct observable){0};
+    own.port = bytes_of(NULL, 0);
+    own.print = TLSPRINT_NONE;
+    own.told = own.to_ids_known = false; /* nothing of this is ever blocked, so to_ids has no meaning */
+    national_note(generate, record, &place);
+    buf_clear(&generate->scratch);
+    person_record_name(&generate->scratch, record);
+    if (generate->scratch.size > 0) {
+        own.person = record;
+        own.valid_until_ms = 0;
+        generate->namesake = 0;
+        return generate_indicator(generate, &own, place);
+    }
+    for (size_t i = 0; i < record->count && err == OK; i++) {
+        own.field = record->values[i].field;
+        own.observable = (struct observable){OBSERVABLE_TEXT, record->values[i].text};
+        if (person_field_identifier(own.field) == IDENTIFIER_NONE) continue;
+        identifiers++;
+        err = generate_indicator(generate, &own, place);
+    }
+    if (identifiers == 0)
+        generate->options->refuse(generate->options->context, &place, NULL, "the row has no name, and no identifier");
+    return err;
+}
+
+const char *generate_field(struct generate *generate, const struct generate_source *source, enum person_field field,
+                           struct bytes text, struct intake_place place, enum err *err) {
+    struct person_record record;
+    struct arena arena = {0};
+    record.count = 0;
+    *err = OK;
+    const char *fault = person_record_add(&record, field, text, DATE_ORDER_UNKNOWN, &arena);
+    if (!fault && person_field_identifier(field) != IDENTIFIER_WALLET && !intake_personal(generate->options))
+        fault = "this is about a person, and is published only with --personal";
+    if (!fault) *err = generate_person(generate, source, &record, place);
+    arena_free(&arena);
+    return fault;
 }

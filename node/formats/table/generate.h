@@ -1,7 +1,8 @@
 /* generate: makes a STIX 2.1 indicator of one value, for lists and CSV. Its id is the same whenever the same agency publishes the
    same value: indicator--UUIDv5(space, kind ":" value), where space = UUIDv5(GENERATE_SPACE, agency id in lower-case hexadecimal),
    kind is observable_kind_name and value observable_text, both of form 1 (observable.h), with ":" port if one stood behind it.
-   Of a fingerprint, kind is tlsprint_label. */
+   Of a fingerprint, kind is tlsprint_label; of an identifier, identifier_kind_name. A person becomes an identity, whose id has
+   "person:" name ":" date of birth instead; without that date, the first identifier. */
 #ifndef NODE_GENERATE_H
 #define NODE_GENERATE_H
 
@@ -11,6 +12,7 @@
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/uuid.h"
 #include "node/formats/values/tlsprint.h"
+#include "node/formats/stix/person_record.h"
 
 /* 2b8ef6e5-5a0c-4f0e-9c64-0d9f1e3a7b52 */
 #define GENERATE_SPACE                                                                                                             \
@@ -23,15 +25,17 @@
 
 /* One value and what came with it. */
 struct generate_source {
-    struct observable observable; /* valid; of the kind OBSERVABLE_TEXT only if it is a fingerprint */
+    struct observable observable; /* valid; of the kind OBSERVABLE_TEXT only for a fingerprint or an identifier */
     enum tlsprint print;
-    struct observable written; /* the same in form 1, which the text has; kind 0: it is `observable` */
-    struct bytes port;         /* digits that stood behind the value: told in the description */
-    bool to_ids_known, told;   /* told: to_ids is off: an observation is made of it, which nobody blocks */
-    enum tlp tlp;              /* of the row; the options' label is added here */
-    uint64_t valid_until_ms;   /* 0: no end; later than options->now_ms otherwise */
-    int confidence;            /* 0 to 100, or GENERATE_NO_CONFIDENCE */
-    struct bytes description;  /* UTF-8; may be empty */
+    enum person_field field;            /* if `observable` is an identifier's normal form: which one */
+    const struct person_record *person; /* not null: this person is meant, and no value */
+    struct observable written;          /* the same in form 1, which the text has; kind 0: it is `observable` */
+    struct bytes port;                  /* digits that stood behind the value: told in the description */
+    bool to_ids_known, told;            /* told: to_ids is off: an observation is made of it, which nobody blocks */
+    enum tlp tlp;                       /* of the row; the options' label is added here */
+    uint64_t valid_until_ms;            /* 0: no end; later than options->now_ms otherwise */
+    int confidence;                     /* 0 to 100, or GENERATE_NO_CONFIDENCE */
+    struct bytes description;           /* UTF-8; may be empty */
     struct bytes labels[GENERATE_LABELS_MAX];
     size_t label_count;
     const struct marks *marks;                  /* that the row says beside its labels; null: none */
@@ -45,6 +49,8 @@ struct generate {
     char now[MOMENT_TEXT_BYTES];
     struct buf text, scratch, marks;
     struct repeats repeats;
+    unsigned namesake;               /* how many earlier persons of the input have the id of the one under way */
+    bool national_told;              /* the operator knows that a telephone number lacks its country */
     struct unknown_markings unclear; /* of the value under way */
     struct arena texts;              /* of the heading's marks */
     struct generate_heading {        /* markings from the comments so far; they apply to all later values */
@@ -65,5 +71,13 @@ void generate_comment(struct generate *generate, struct bytes text);
 /* Creates the indicator or observation, passes it to options->accept and returns that result; ERR_MEMORY. If the input repeats a
    value with different details, the repetition is left out and counted (options->leave_out). */
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) MUST_USE;
+
+/* Likewise for a person: an identity; or, if the record has no name, an indicator for each of its identifiers. `source` has the
+   labels and the description. */
+enum err generate_person(struct generate *generate, const struct generate_source *source, const struct person_record *record,
+                         struct intake_place place) MUST_USE;
+/* Likewise for a single identifier or name. Returns why the text is refused; or null, and then the result in *err. */
+const char *generate_field(struct generate *generate, const struct generate_source *source, enum person_field field,
+                           struct bytes text, struct intake_place place, enum err *err) MUST_USE;
 
 #endif

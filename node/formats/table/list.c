@@ -37,6 +37,7 @@ struct list {
     bool bulleted;              /* that line */
     enum tlsprint print;        /* the hashes that follow are these fingerprints, as the last heading or comment says */
     enum tlsprint labelled;     /* the same for the line under way, by its label */
+    enum person_field field;    /* the lines hold this field of persons, as the first line says */
     bool headed;                /* the first line was the name of the column */
 };
 
@@ -301,7 +302,9 @@ static bool several_put(struct list *list, struct generate_source *source, struc
 /* A table with a single column is a list whose first line names the column. */
 static bool heading(struct list *list, struct bytes text) {
     struct column column = column_of_name(text);
-    if (list->headed || list->place.index != 1 || column.use != COLUMN_VALUE || prose_valued(text)) return false;
+    const bool people = person_field_identifier(column.field) != IDENTIFIER_NONE || column.field == PERSON_FULL_NAME;
+    if (list->headed || list->place.index != 1 || (column.use != COLUMN_VALUE && !people) || prose_valued(text)) return false;
+    if (people) list->field = column.field;
     list->headed = true;
     list->print = kinds_print(column.kinds);
     list->place.index = 0;
@@ -327,6 +330,28 @@ static void section_note(struct list *list, struct bytes line, bool comment) {
     list->commented = comment && !sets_aside(line, section);
 }
 
+/* Publishes a line that is an identifier, or that begins with one as its first word. False: it is none. */
+static bool identifier_put(struct list *list, struct generate_source *source, struct bytes text, enum err *err) {
+    struct identifier identifier;
+    struct bytes rest = text;
+    enum person_field field = list->field;
+    *err = OK;
+    if (identifier_evident(&identifier, text)) {
+        if (person_field_identifier(field) == IDENTIFIER_NONE) field = (enum person_field)identifier.kind;
+        if (person_field_identifier(field) == identifier.kind) text = arena_copy(&list->arena, bytes_of_text(identifier.value));
+    } else if (field == PERSON_FIELD_NONE) {
+        text = word_take(&rest);
+        /* The first group of a telephone number is not the number. */
+        if (!identifier_evident(&identifier, text) || identifier.kind == IDENTIFIER_PHONE) return false;
+        field = (enum person_field)identifier.kind;
+        source->description = trimmed(rest);
+        comment_read(list, source->description, source);
+    }
+    const char *fault = generate_field(&list->generate, source, field, text, list->place, err);
+    if (fault) refuse(list, list->written, fault);
+    return true;
+}
+
 static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct observable networks[READING_NETWORKS_MAX];
     struct reading reading;
@@ -339,6 +364,7 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
+    if (identifier_put(list, source, plain, &err)) return err;
     const struct bytes unlabelled = words ? server_unlabelled(reading_labelled(plain, &print)) : plain;
     if (unlabelled.size < plain.size) {
         if (print != TLSPRINT_NONE) list->labelled = print;

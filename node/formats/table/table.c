@@ -53,7 +53,8 @@ static bool names_cell_below(struct bytes cell, struct bytes below, struct table
     if (column.use == COLUMN_VALUE)
         return kind != kind_below && (kind == OBSERVABLE_TEXT || field_path(cell)) &&
                (kinds_accepted(column.kinds) & KINDS_OF(kind_below)) != 0;
-    bool says_more = column.use != COLUMN_LEFT_OUT && column.use != COLUMN_DESCRIPTION && column.use != COLUMN_STATUS;
+    bool says_more = column.use != COLUMN_LEFT_OUT && column.use != COLUMN_DESCRIPTION && column.use != COLUMN_STATUS &&
+                     column.use != COLUMN_PERSON;
     return says_more && kind == OBSERVABLE_TEXT && below.size > 0 && column_of_name(below).use != column.use;
 }
 
@@ -79,6 +80,7 @@ static bool names_despite_domains(const struct tablerows *walk, struct tablecell
    this row, for looking at the next one; null: no row follows. */
 static bool names_row(const struct csvrow *row, const struct tablerows *walk, struct tablecells *cells, unsigned *known,
                       bool *values) {
+    struct identifier identifier;
     bool domains = false;
     *known = 0;
     for (size_t i = 0; i < row->field_count; i++) {
@@ -86,12 +88,13 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         if (cell.size == 0) continue;
         enum observable_kind kind = tablecells_kind(cells, cell);
         if (kind != OBSERVABLE_TEXT && (kind != OBSERVABLE_DOMAIN || memchr(cell.data, '[', cell.size))) return false;
+        if (kind == OBSERVABLE_TEXT && identifier_evident(&identifier, cell)) return false;
         domains = domains || (kind == OBSERVABLE_DOMAIN && (walk || !field_path(cell)));
         struct column column = column_of_name(cell);
         /* count the cell if it is a known column name; a status word such as "active" does not count, because it is as often data
            as a column name */
         *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS;
-        *values = *values || column.use == COLUMN_VALUE;
+        *values = *values || column.use == COLUMN_VALUE || column.use == COLUMN_PERSON;
     }
     return !domains || (walk && names_despite_domains(walk, cells));
 }

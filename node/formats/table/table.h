@@ -21,6 +21,8 @@ struct table_column {
     unsigned filled;
     unsigned fitting;  /* number of sampled cells that are values of the column's kinds; the confidence is fitting / filled */
     const char *doubt; /* why the column is skipped although it has values; null: it is not skipped */
+    bool told;         /* the operator has been told that it is skipped */
+    bool emails;       /* most of its sampled cells are e-mail addresses */
     uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
 };
 

@@ -17,6 +17,9 @@ struct seen {
     /* number of non-empty cells, and of cells with each kind of value; JA3 and JA4 fingerprints are counted as MD5 */
     unsigned filled, kinds[OBSERVABLE_KIND_COUNT];
     unsigned numbers, dates;
+    unsigned digits; /* number of cells with a digit */
+    /* number of cells that show themselves to be identifiers of each kind, and of those that the column's name promises */
+    unsigned evident[IDENTIFIER_KIND_COUNT], promised;
     uint64_t latest_ms; /* the latest date among the cells */
     unsigned blanks;    /* number of cells with several words */
     /* types: number of cells that name a kind of value, supported or not; threats: number of cells that name a sort of threat, such
@@ -86,7 +89,23 @@ static bool label(struct bytes cell) {
     return scheme_tag(cell, &marks, &tlp) == SCHEME_GOOD && (tlp != TLP_NONE || marks.pap != PAP_NONE);
 }
 
-static void cell_add(struct tablecells *cells, struct seen *seen, enum column_use use, struct bytes cell) {
+static void identifier_add(struct seen *seen, struct column column, struct bytes cell) {
+    struct identifier identifier;
+    const enum identifier_kind kind = column.use == COLUMN_PERSON ? person_field_identifier(column.field) : IDENTIFIER_NONE;
+    size_t size = 0;
+    while (size < cell.size && (cell.data[size] == 0 || !strchr(";|,\n", cell.data[size]))) size++;
+    for (size_t i = 0; i < size; i++)
+        if (cell.data[i] >= '0' && cell.data[i] <= '9') {
+            seen->digits++;
+            break;
+        }
+    cell.size = size; /* the first of several values */
+    if (identifier_evident(&identifier, cell)) seen->evident[identifier.kind]++;
+    seen->promised += kind != IDENTIFIER_NONE && !identifier_read(&identifier, kind, cell);
+}
+
+static void cell_add(struct tablecells *cells, struct seen *seen, struct column column, struct bytes cell) {
+    const enum column_use use = column.use;
     unsigned kinds;
     seen->filled++;
     enum observable_kind kind = tablecells_kind(cells, cell);
@@ -95,18 +114,20 @@ static void cell_add(struct tablecells *cells, struct seen *seen, enum column_us
         reading_several(cells->readings, READING_NETWORKS_MAX, READING_PUBLISH, cell, &cells->arena) > 0)
         kind = cells->readings->value.kind;
     seen->kinds[kind]++;
+    if (kind == OBSERVABLE_TEXT || use == COLUMN_PERSON) identifier_add(seen, column, cell);
     uint64_t moment = 0;
     seen->numbers += numeric(cell);
     seen->dates += date_parse(&moment, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
     if (moment > seen->latest_ms) seen->latest_ms = moment;
     seen->blanks += memchr(cell.data, ' ', cell.size) != NULL;
     enum kindwords_said said = kindwords_type(cell, &kinds);
-    seen->types += said == KINDWORDS_KINDS || said == KINDWORDS_OTHER;
+    seen->types +=
+        said == KINDWORDS_KINDS || said == KINDWORDS_OTHER || person_field_identifier(person_field_of(cell)) != IDENTIFIER_NONE;
     seen->kinded += said == KINDWORDS_KINDS;
     seen->threats += said == KINDWORDS_THREAT;
     seen->ids += stixid_type(cell).size > 0;
     seen->labels += label(cell);
-    if (use == COLUMN_VALID_UNTIL) seen->orders[date_order_of(cell)]++;
+    if (use == COLUMN_VALID_UNTIL || column.field == PERSON_BORN) seen->orders[date_order_of(cell)]++;
 }
 
 void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row) {
@@ -115,7 +136,7 @@ void tablecells_add(struct tablecells *cells, const struct table *table, const s
     for (size_t i = 0; i < row->field_count && i < table->count; i++) {
         struct bytes cell = csvrow_field(row, i);
         if (tablecells_empty(cell)) continue;
-        cell_add(cells, &cells->columns[i], table->columns[i].column.use, cell);
+        cell_add(cells, &cells->columns[i], table->columns[i].column, cell);
         if (table->columns[i].column.use == COLUMN_VALUE) {
             values++;
             at = i;
@@ -158,7 +179,7 @@ static bool fail_two(struct table *table, size_t a, size_t b, const char *what) 
 }
 
 static void leave_out(struct table_column *column, const char *doubt) {
-    column->column = (struct column){COLUMN_LEFT_OUT, 0, false};
+    column->column = (struct column){.use = COLUMN_LEFT_OUT};
     column->doubt = doubt;
 }
 
@@ -208,7 +229,7 @@ static void types_settle(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         if (free_to_judge(column, COLUMN_VALUE) && column->column.kinds == KINDS_ANY && seen->types * 2 > seen->filled &&
             fitting(seen, KINDS_ANY) * 2 < seen->filled)
-            column->column = (struct column){COLUMN_TYPE, 0, true};
+            column->column = (struct column){.use = COLUMN_TYPE, .exact = true};
         if (column->column.use != COLUMN_TYPE) continue;
         unsigned weight = column->by == TABLE_BY_OPERATOR ? UINT32_MAX : seen->types + 1;
         /* Ignore a "type" column in which no cell names a kind of value, if it has more than two cells or names threats: it gives
@@ -312,7 +333,7 @@ static void cells_settle(struct judging *judging) {
         unsigned kinds = 0;
         if (column->by == TABLE_BY_OPERATOR || column->column.use != COLUMN_LEFT_OUT) continue;
         if (table->names_line == 0 && seen->filled > 0 && seen->types == seen->filled) {
-            column->column = (struct column){COLUMN_TYPE, 0, false};
+            column->column = (struct column){.use = COLUMN_TYPE};
             column->by = TABLE_BY_CELLS;
             continue;
         }
@@ -329,10 +350,66 @@ static void cells_settle(struct judging *judging) {
             continue;
         }
         taken |= kinds;
-        column->column = (struct column){COLUMN_VALUE, kinds & ~KINDS_HASH ? KINDS_ANY : kinds, false};
+        column->column = (struct column){.use = COLUMN_VALUE, .kinds = kinds & ~KINDS_HASH ? KINDS_ANY : kinds};
         column->by = TABLE_BY_CELLS;
     }
 }
+
+/* --- columns about people --- */
+
+static bool bare_name(const struct table_column *column) {
+    char folded[16];
+    return free_to_judge(column, COLUMN_LEFT_OUT) && fold(folded, sizeof folded, column->name, false) && folded[0] &&
+           !strchr(folded, ' ') && fold_find("name names nom nombre nome naam имя фио", folded);
+}
+
+/* A column holds identifiers if its name says so and some cells fit, or if most cells show it. Returns a bit for each field that the
+   table has. */
+static unsigned identifiers_settle(struct judging *judging) {
+    unsigned fields = 0;
+    for (size_t i = 0; i < judging->table->count; i++) {
+        struct table_column *column = &judging->table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        const bool identifiers =
+            free_to_judge(column, COLUMN_PERSON) && person_field_identifier(column->column.field) != IDENTIFIER_NONE;
+        /* Without a digit, "mobile" and "dash" mean something else. */
+        if (identifiers && seen->filled > 0 && seen->promised == 0 && seen->digits == 0) leave_out(column, NULL);
+        const bool open = free_to_judge(column, COLUMN_LEFT_OUT) || (free_to_judge(column, COLUMN_VALUE) && !column->column.exact);
+        for (enum identifier_kind kind = IDENTIFIER_PHONE; open && kind < IDENTIFIER_KIND_COUNT; kind++) {
+            if (seen->filled == 0 || seen->evident[kind] * 5 < seen->filled * 4) continue;
+            if (kind == IDENTIFIER_VIN || (kind == IDENTIFIER_PHONE && seen->numbers > 0)) continue; /* these may be any number */
+            column->column = (struct column){.use = COLUMN_PERSON, .field = (enum person_field)kind};
+            column->by = TABLE_BY_CELLS;
+            column->doubt = NULL;
+        }
+        if (column->column.use == COLUMN_PERSON) fields |= 1u << column->column.field;
+    }
+    return fields;
+}
+
+/* "Name" is a person's only beside a field that things do not have: malware has aliases too, and ransomware has wallets. Without a
+   name, only identifiers are of use. */
+static void persons_settle(struct judging *judging) {
+    const unsigned parts = 1u << PERSON_FIRST_NAME | 1u << PERSON_LAST_NAME, names = parts | 1u << PERSON_FULL_NAME;
+    struct table *table = judging->table;
+    unsigned fields = identifiers_settle(judging);
+    for (struct table_column *column = table->columns; column < table->columns + table->count; column++) {
+        if (!bare_name(column) || !(fields & ~(1u << PERSON_ALIAS | 1u << IDENTIFIER_WALLET)) || (fields >> PERSON_FULL_NAME & 1))
+            continue;
+        const unsigned has = fields & parts;
+        const enum person_field field = has == 0 || has == parts       ? PERSON_FULL_NAME
+                                        : has >> PERSON_FIRST_NAME & 1 ? PERSON_LAST_NAME
+                                                                       : PERSON_FIRST_NAME;
+        column->column = (struct column){.use = COLUMN_PERSON, .field = field};
+        fields |= 1u << field;
+    }
+    for (struct table_column *column = table->columns; column < table->columns + table->count; column++)
+        if (column->column.use == COLUMN_PERSON && !(fields & names) &&
+            person_field_identifier(column->column.field) == IDENTIFIER_NONE)
+            leave_out(column, NULL);
+}
+
+/* --- the other columns --- */
 
 /* A column with cells such as "TLP:RED" holds labels, whatever its name is. */
 static void labels_settle(struct judging *judging) {
@@ -341,7 +418,7 @@ static void labels_settle(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         bool remarks = free_to_judge(column, COLUMN_DESCRIPTION) && seen->labels * 2 >= seen->filled;
         if (seen->labels == 0 || !(remarks || free_to_judge(column, COLUMN_LEFT_OUT))) continue;
-        column->column = (struct column){COLUMN_MARKING, 0, false};
+        column->column = (struct column){.use = COLUMN_MARKING};
         column->by = TABLE_BY_CELLS;
     }
 }
@@ -359,7 +436,8 @@ static bool singles_settle(struct judging *judging) {
             leave_out(column, NULL);
             use = COLUMN_LEFT_OUT;
         }
-        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS) continue;
+        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_PERSON)
+            continue;
         if (seen[use] == SIZE_MAX) {
             seen[use] = i;
         } else if (use == COLUMN_DESCRIPTION || use == COLUMN_LABELS || use == COLUMN_ID) {
@@ -379,7 +457,7 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
     }
     for (size_t i = 0; i < table->count; i++) {
         const unsigned *orders = judging->cells->columns[i].orders;
-        if (table->columns[i].column.use != COLUMN_VALID_UNTIL) continue;
+        if (table->columns[i].column.use != COLUMN_VALID_UNTIL && table->columns[i].column.field != PERSON_BORN) continue;
         if (orders[DATE_DAY_FIRST] > 0 && orders[DATE_MONTH_FIRST] == 0) table->dates = DATE_DAY_FIRST;
         if (orders[DATE_MONTH_FIRST] > 0 && orders[DATE_DAY_FIRST] == 0) table->dates = DATE_MONTH_FIRST;
     }
@@ -433,7 +511,8 @@ static bool fail_none(struct judging *judging) {
         return false;
     }
     snprintf(table->reason, sizeof table->reason,
-             "no column of the table holds values that can be published; say which one does, such as with --column \"%s=value\"",
+             "no column of the table holds values that can be published; say which one does, such as with --column \"%s=value\" "
+             "(or =name, =phone ... for people)",
              table->names_line ? "NAME" : "1");
     return false;
 }
@@ -442,6 +521,7 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
     struct judging judging = {cells, table};
     if (!choices_apply(&judging, choices)) return false;
     types_settle(&judging);
+    persons_settle(&judging);
     if (!generics_settle(&judging)) return false;
     named_settle(&judging);
     cells_settle(&judging);
@@ -456,7 +536,8 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
         column->filled = seen->filled;
         column->until_ms = seen->dates == seen->filled ? seen->latest_ms : 0;
         column->fitting = column->column.use == COLUMN_VALUE ? fitting(seen, column->column.kinds) : seen->filled;
-        values = values || column->column.use == COLUMN_VALUE;
+        values = values || column->column.use == COLUMN_VALUE || column->column.use == COLUMN_PERSON;
+        column->emails = seen->kinds[OBSERVABLE_EMAIL] * 2 > seen->filled;
         table->texts = table->texts || (column->column.use != COLUMN_VALUE && seen->numbers < seen->filled);
     }
     return values || fail_none(&judging);
@@ -464,6 +545,8 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
 
 bool tablecells_evident_table(const struct table *table) {
     for (size_t i = 0; i < table->count; i++)
-        if (table->columns[i].column.use == COLUMN_VALUE && table->columns[i].by == TABLE_BY_NAME) return true;
+        if ((table->columns[i].column.use == COLUMN_VALUE || table->columns[i].column.use == COLUMN_PERSON) &&
+            table->columns[i].by == TABLE_BY_NAME)
+            return true;
     return table->texts || table->delimiter != '\t';
 }

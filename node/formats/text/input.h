@@ -11,6 +11,9 @@
 /* The extension in which objects that came from MISP keep the fields that STIX lacks. */
 #define MISP_EXTENSION "extension-definition--7b0d2f5e-4c1a-4f8e-9a63-5d2e8c7f1b04"
 
+/* The extension in which a person's identity keeps the fields that STIX lacks (person_record.h). */
+#define PERSON_EXTENSION "extension-definition--c41e6b92-8d37-4a55-b0f3-6e19a7d2c580"
+
 struct misp_event;
 struct answer;
 struct answers;
@@ -99,5 +102,8 @@ struct intake_options {
        because that distribution then stems from an exported copy, not from a decision of the author. A null callback means no. */
     bool (*misp_repeated)(void *context);
 };
+
+/* Has the operator said that the input is personal data? Only then are columns, lines and attributes about people published. */
+static inline bool intake_personal(const struct intake_options *options) { return options->marks && options->marks->personal; }
 
 #endif

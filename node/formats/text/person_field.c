@@ -24,11 +24,13 @@ static const struct {
                           "|matricula|targa|kenteken|numer rejestracyjny|"},
     [IDENTIFIER_VIN] = {"vin", "vehicle identification numbers", "vin",
                         "|vin|vins|chassis|vehicle identification|fahrgestellnummer|chassisnummer|bastidor|telaio|"},
-    [IDENTIFIER_DOCUMENT] = {"document", "numbers of identity documents", "passport-number",
-                             "|passport|passports|identity card|id card|national id|identity document|id document|travel document"
-                             "|document number|document no|visa number|reisepass|passnummer|reisepassnummer|ausweis|ausweisnummer"
-                             "|personalausweis|passeport|pasaporte|dni|passaporte|passaporto|paspoort|paspoortnummer|paszport|"},
-    [PERSON_FULL_NAME] = {"name", "names of persons", "full-name",
+    [IDENTIFIER_DOCUMENT] = {"id_document", "numbers of identity documents", "identity-card-number",
+                             "|identity card|id card|national id|identity document|id document|travel document|document number"
+                             "|document no|visa number|ausweis|ausweisnummer|personalausweis|carte d identité|dni|"},
+    [PERSON_PASSPORT] = {"passport", "passport numbers", "passport-number",
+                         "|passport|passports|reisepass|passnummer|reisepassnummer|passeport|pasaporte|passaporte|passaporto"
+                         "|paspoort|paspoortnummer|paszport|"},
+    [PERSON_FULL_NAME] = {"full_name", "names of persons", "full-name",
                           "|full name|fullname|person|person name|suspect|suspect name|name of suspect|account holder"
                           "|whois registrant name|vollständiger name|verdächtiger|beschuldigter|nom complet|nombre completo"
                           "|nome completo|nominativo|volledige naam|imię i nazwisko|"},
@@ -53,7 +55,7 @@ static const struct {
                             "|nationality|nationalities|citizenship|staatsangehörigkeit|nationalität|nationalité|nacionalidad"
                             "|nacionalidade|nazionalità|cittadinanza|nationaliteit|obywatelstwo|"},
     [PERSON_GENDER] = {"gender", "genders", "gender", "|gender|sex|geschlecht|sexe|sexo|sesso|geslacht|płeć|"},
-    [PERSON_EMAIL] = {"email", "e-mail addresses of persons", "e-mail", ""},
+    [PERSON_EMAIL] = {"person_email", "e-mail addresses of persons", "e-mail", "|person email|"},
 };
 
 const char *person_field_word(enum person_field field) { return fields[field].word; }
@@ -79,5 +81,6 @@ enum person_field person_field_of(struct bytes name) {
     char *last = strrchr(folded, ' ');
     if (field != PERSON_FIELD_NONE || !last || !fold_find("number numbers no nr nummer", last + 1)) return field;
     *last = 0;
-    return (enum person_field)person_field_identifier(field_find(folded));
+    const enum person_field numbered = field_find(folded);
+    return person_field_identifier(numbered) != IDENTIFIER_NONE ? numbered : PERSON_FIELD_NONE;
 }

@@ -35,6 +35,8 @@ static void on_identifier(void *context, const struct identifier_found *found) {
         return;
     }
     /* The line names the country, so only numbers that are stored without one can still match. */
+    snprintf(dialled, sizeof dialled, "phone:%s", identifier->value + 1);
+    (void)held(line, bytes_of_text(dialled), LOGSCAN_NO_COUNTRY);
     for (int zeros = 0; zeros < 2; zeros++) {
         snprintf(dialled, sizeof dialled, "phone:%.*s%s", zeros, "0", strchr(room, ':') + 1);
         (void)held(line, bytes_of_text(dialled), LOGSCAN_NO_COUNTRY);

@@ -1,0 +1,60 @@
+/* Recognises a MISP event by its first keys. Implements the last part of misp.h. */
+#include "node/formats/misp/misp.h"
+
+static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
+
+/* Behind the string that begins at `at`; past the end: it is not whole. */
+static size_t string_end(struct bytes text, size_t at) {
+    for (at++; at < text.size && text.data[at] != '"'; at++)
+        if (text.data[at] == '\\') at++;
+    return at + 1;
+}
+
+/* Behind the value that begins at `at`, and behind the comma that follows it. */
+static size_t value_end(struct bytes text, size_t at) {
+    size_t depth = 0;
+    while (at < text.size) {
+        uint8_t c = text.data[at];
+        if (c == '"') {
+            at = string_end(text, at);
+            continue;
+        }
+        if (c == '{' || c == '[') depth++;
+        if ((c == '}' || c == ']') && depth-- == 0) return at;
+        at++;
+        if (c == ',' && depth == 0) return at;
+    }
+    return at;
+}
+
+/* The format that a key of the outermost object indicates: 1 MISP, -1 another format, 0 unknown. */
+static int key_tells(struct bytes key) {
+    static const char *const misp[] = {
+        "Event",           "response",        "Attribute",          "Object", "Orgc", "orgc_id", "analysis", "Org",
+        "threat_level_id", "attribute_count", "event_creator_email"};
+    static const char *const others[] = {"type", "spec_version", "objects"};
+    for (size_t i = 0; i < sizeof misp / sizeof *misp; i++)
+        if (bytes_equal_text(key, misp[i])) return 1;
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        if (bytes_equal_text(key, others[i])) return -1;
+    return 0;
+}
+
+bool misp_likely(struct bytes head, bool *more) {
+    size_t at = 0;
+    *more = true;
+    while (at < head.size && (blank(head.data[at]) || head.data[at] == '[')) at++;
+    if (at == head.size) return false;
+    *more = head.data[at++] == '{';
+    while (*more) {
+        while (at < head.size && blank(head.data[at])) at++;
+        if (at >= head.size) return false;
+        size_t end = head.data[at] == '"' ? string_end(head, at) : 0;
+        if (end > head.size) return false;
+        int tells = end > 0 ? key_tells(bytes_of(head.data + at + 1, end - at - 2)) : -1;
+        *more = tells == 0;
+        if (tells > 0) return true;
+        at = value_end(head, end);
+    }
+    return false;
+}

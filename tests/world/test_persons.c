@@ -1,0 +1,205 @@
+/* Persons and their telephones, accounts and cars, from a table or a MISP event to a partner's search, match and ledger. All people
+   are invented. */
+#include "tests/world/world.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define POLICY "version: 1\nown: {police: yes}\nagencies:\n  a: {police: yes}\n  b: {police: yes}\n"
+#define IBAN   "GB82WEST12345698765432"
+#define WALLET "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"
+
+#define SUSPECTS                                                                                                                         \
+    "Name;Alias;Date of birth;Phone;IBAN;Plate;Passport no.;E-Mail\n"                                                                    \
+    "Юрий Жуковский;Der Pilot;04.03.1980;+43 660 555 0123, 0043 1 5550100;GB82 WEST 1234 5698 7654 32;W-12345 X;P 7654321;" \
+    "pilot@mail.example\n"                                                                                                               \
+    "Muhammad al-Hakim;;17.11.1965;+43 1 555 01 00;;;;\n"
+
+static struct world *world_of_police(uint64_t seed) {
+    struct world *world = world_open(2, seed);
+    for (size_t node = A; node <= B; node++) {
+        char path[512];
+        snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, node));
+        FILE *file = fopen(path, "w");
+        assert_non_null(file);
+        assert_true(fputs(POLICY, file) >= 0 && fclose(file) == 0);
+        world_stop(world, node);
+        world_start(world, node);
+    }
+    world_run(world, 5 * SECOND);
+    return world;
+}
+
+/* Publishes the text from a to b as personal data, and returns the exit code. */
+static int publish(struct world *world, const char *text) {
+    const int code = world_ask(
+        world, A, "publish %s --tlp amber --to b --personal --purpose investigation --legal-basis order-1 --retain-until %s",
+        world_file(world, "input", text), world_date(world, 100 * DAY));
+    world_run(world, 2 * SECOND);
+    return code;
+}
+
+static size_t count_of(const char *text, const char *part) {
+    size_t count = 0;
+    for (; (text = strstr(text, part)) != NULL; text++) count++;
+    return count;
+}
+
+#define assert_has(text, part)                                                                                                     \
+    do {                                                                                                                           \
+        const char *said = (text);                                                                                                 \
+        if (!strstr(said, part)) fail_msg("no %s in: %s", part, said);                                                             \
+    } while (0)
+
+static void test_table_of_suspects(void **unused) {
+    static const char *const asked[] = {"+436605550123",    "0660 5550123",       IBAN,       "w 12345x", "P7654321",
+                                        "Schukowski Jurij", "Pilot@mail.example", "der pilot"};
+    (void)unused;
+    struct world *world = world_of_police(1);
+    assert_int_equal(publish(world, SUSPECTS), 0);
+    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++)
+        assert_has(world_must(world, B, "search '%s' --json", asked[i]), "1980-03-04");
+    assert_has(world_must(world, B, "search 'Mohamed El Hakeem 1965-11-17' --json"),
+               "\"closeness\":\"same-consonants\",\"born\":\"same\"");
+    assert_int_equal(world_ask(world, B, "search 'Mohamed El Hakeem 1975-11-17' --json"), 1);
+    assert_has(world_said(world), "\"born\":\"differs\"");
+    assert_false(world_finds(world, B, "+496605550123"));
+    assert_has(world_must(world, B, "related 'W 12345 X'"), "Muhammad al-Hakim"); /* they share a telephone */
+    assert_has(world_must(world, B, "related 'Iouri Joukovski'"), IBAN);
+    assert_null(strstr(world_must(world, B, "export list"), "pilot"));
+    assert_has(world_must(world, B, "export misp"), "\"type\":\"passport-number\"");
+    assert_int_equal(count_of(world_said(world), "\"name\":\"person\""), 2);
+    /* The same table again is nothing new; a changed cell is a new version of the same person. */
+    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, "name,born,phone\nMuhammad al-Hakim,1965-11-17,+43 1 5550199\n"), 0);
+    assert_int_equal(count_of(world_must(world, B, "search 'Muhammad al-Hakim' --json"), "\"identity_class\""), 1);
+    assert_has(world_said(world), "+4315550199");
+    world_close(world);
+}
+
+static void test_only_with_personal(void **unused) {
+    (void)unused;
+    struct world *world = world_of_police(2);
+    assert_int_equal(world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", SUSPECTS)), 0);
+    assert_has(world_blamed(world), "--personal");
+    assert_int_not_equal(
+        world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", "name,dob\nAnna Example,1980-03-04\n")), 0);
+    assert_has(world_blamed(world), "--personal");
+    assert_int_not_equal(world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "l.txt", WALLET "\n" IBAN "\n")),
+                         0);
+    assert_has(world_blamed(world), "--personal");
+    world_run(world, 2 * SECOND);
+    assert_true(world_finds(world, B, WALLET));
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "+436605550123") || world_finds(world, B, "Anna Example"));
+    world_close(world);
+}
+
+static void test_match(void **unused) {
+    static const char log[] = "2031-01-30;BC1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KV8F3T4;0.4 BTC\n"
+                              "2031-01-30 12:00:01 call 0043 660 5550123 73\n"
+                              "2031-01-30 12:00:02 call 0660/5550123\n"
+                              "2031-01-30 12:00:03 call +49 660 5550123\n"
+                              "camera 7: W 12345X northbound\n"
+                              "OS601;EL HAKEEM/MOHAMED;17NOV1965\n"
+                              "OS601;EL HAKEEM/MOHAMED;18NOV1965\n";
+    (void)unused;
+    struct world *world = world_of_police(3);
+    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, WALLET "\n"), 0);
+    const char *hits = world_must(world, B, "match %s --json", world_file(world, "log", log));
+    assert_has(hits, "\"line\":1,\"value\":\"" WALLET "\",\"kind\":\"wallet\",\"possible\":false");
+    assert_has(hits, "\"line\":2,\"value\":\"+436605550123\",\"kind\":\"phone\",\"possible\":false");
+    assert_has(hits, "\"line\":3,\"value\":\"+436605550123\",\"kind\":\"phone\",\"possible\":true");
+    assert_has(hits, "\"line\":5,\"value\":\"W12345X\",\"kind\":\"plate\"");
+    assert_has(hits, "\"line\":6,\"value\":\"Muhammad al-Hakim, 1965-11-17\",\"kind\":\"person\",\"possible\":true");
+    assert_int_equal(count_of(hits, "\"line\":"), 5);
+    assert_null(strstr(world_must(world, B, "export list"), WALLET));
+    assert_has(world_must(world, B, "export misp"), "\"type\":\"btc\"");
+    world_close(world);
+}
+
+/* An erasure takes the number in any spelling, and leaves another country's. */
+static void test_erasure(void **unused) {
+    (void)unused;
+    struct world *world = world_of_police(4);
+    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, "+49 660 5550123\n"), 0);
+    world_must(world, B, "ledger erase '0660 5550123' --reason request");
+    assert_true(world_finds(world, B, "+436605550123"));
+    world_must(world, B, "ledger erase '0043 (0)660 555-0123' --reason request");
+    world_must(world, B, "ledger erase 'Hakim, Muhammad 17.11.1965' --reason request");
+    world_run(world, 2 * SECOND);
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "Muhammad al-Hakim"));
+    assert_true(world_finds(world, B, "+496605550123"));
+    world_close(world);
+}
+
+/* After the erasure of a table too long for one row's hashes, the ledger still knows who received its last person. */
+static void test_ledger_after_recall(void **unused) {
+    static char table[400 * 64] = "name,born,phone\n";
+    (void)unused;
+    for (size_t i = 0; i < 399; i++)
+        snprintf(table + strlen(table), 64, "Anna Example,%zu-01-%02zu,+4366055%05zu\n", 1950 + i / 20, 1 + i % 20, i);
+    snprintf(table + strlen(table), 64, "Muhammad al-Hakim,1965-11-17,+43 1 5550100\n");
+    struct world *world = world_of_police(5);
+    assert_int_equal(publish(world, table), 0);
+    world_must(world, A, "ledger erase +4315550100 --reason mistake");
+    world_run(world, 5 * SECOND);
+    static const char *const asked[][2] = {{"HAKIM Muhammad", "\"similar\":false"},
+                                           {"0043 1 555 0100", "\"similar\":false"},
+                                           {"Mohamed El Hakeem", "\"similar\":true"},
+                                           {"Muhammad al-Hakim 1975-01-01", "\"similar\":true"},
+                                           {"Maria Sample", "\"blocks\":[]"}};
+    for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) {
+        assert_int_equal(world_ask(world, A, "ledger subject '%s' --json", asked[i][0]), 1);
+        assert_has(strstr(world_said(world), "\"blocks\""), asked[i][1]);
+    }
+    assert_null(strstr(world_must(world, A, "ledger show --json"), "akim"));
+    world_close(world);
+}
+
+#define ATTRIBUTE(digit, type, relation, value, more)                                                                              \
+    "{\"uuid\":\"7c1f0a52-3b4d-4e6f-8a9b-00000000000" digit "\",\"type\":\"" type                                                  \
+    "\",\"category\":\"Other\",\"object_relation\":\"" relation "\",\"value\":\"" value "\",\"to_ids\":false" more "}"
+
+static void test_misp(void **unused) {
+    /* clang-format off */
+    static const char event[] =
+        "{\"Event\":{\"uuid\":\"7c1f0a52-3b4d-4e6f-8a9b-0000000000e0\",\"info\":\"Fraud\",\"date\":\"2026-01-01\","
+        "\"timestamp\":\"1767225600\",\"Attribute\":[" ATTRIBUTE("1", "iban", "", IBAN, "") "],\"Object\":["
+        "{\"uuid\":\"7c1f0a52-3b4d-4e6f-8a9b-0000000000a0\",\"name\":\"vehicle\",\"Attribute\":["
+        ATTRIBUTE("2", "text", "license-plate-number", "W-12345 X", "") "]},"
+        "{\"uuid\":\"7c1f0a52-3b4d-4e6f-8a9b-0000000000b0\",\"name\":\"person\",\"Attribute\":["
+        ATTRIBUTE("3", "first-name", "first-name", "Anna", "") ","
+        ATTRIBUTE("4", "last-name", "last-name", "Example", ",\"Tag\":[{\"name\":\"tlp:amber+strict\"}]") ","
+        ATTRIBUTE("5", "date-of-birth", "date-of-birth", "1980-03-04", "") ","
+        ATTRIBUTE("6", "phone-number", "phone-number", "+43 660 5550123", ",\"distribution\":\"0\"") "]}]}}";
+    /* clang-format on */
+    (void)unused;
+    struct world *world = world_of_police(6);
+    (void)world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "event.json", event));
+    assert_has(world_blamed(world), "--personal");
+    world_run(world, 2 * SECOND);
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "Anna Example"));
+    (void)publish(world, event);
+    assert_true(world_finds(world, B, "gb82 west 1234 5698 7654 32") && world_finds(world, B, "W12345X"));
+    assert_has(world_must(world, B, "search 'Example Anna 1980-03-04' --json"), "identity--7c1f0a52-3b4d-4e6f-8a9b-0000000000b0");
+    assert_has(world_said(world), "\"tlp\":\"TLP:AMBER+STRICT\"");
+    assert_false(world_finds(world, B, "+436605550123")); /* its distribution keeps it at home */
+    assert_has(world_must(world, B, "export misp"), "\"type\":\"iban\",\"category\":\"Other\",\"to_ids\":false");
+    assert_has(world_said(world), "\"object_relation\":\"license-plate-number\"");
+    assert_has(world_must(world, B, "match %s", world_file(world, "log", "to " IBAN "\n")), IBAN);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_table_of_suspects), world_test(test_only_with_personal),  world_test(test_match),
+        world_test(test_erasure),           world_test(test_ledger_after_recall), world_test(test_misp),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
