@@ -12,6 +12,7 @@ s,\([a-z./]*/\)\{0\,1\}MONITOR\.md,comity-operations(8),g
 s,\([a-z./]*/\)\{0\,1\}INSTALL\.md,comity-install(7),g
 s,\([a-z./]*/\)\{0\,1\}PUBLISH\.md,comity-publishing(7),g
 s,\([a-z./]*/\)\{0\,1\}SEARCH\.md,comity-searching(7),g
+s,\([a-z./]*/\)\{0\,1\}POLICE\.md,comity-police(7),g
 s,\([a-z./]*/\)\{0\,1\}GROUPS\.md,comity-groups(7),g
 s,\([a-z./]*/\)\{0\,1\}TOOLS\.md,comity-tools(7),g
 s,\([a-z./]*/\)\{0\,1\}KEYS\.md,comity-keys(7),g

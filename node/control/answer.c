@@ -11,6 +11,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/json/oneline.h"
 #include "node/control/verdict_told.h"
+#include "node/formats/stix/particulars.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -302,6 +303,35 @@ static void put_sightings(struct buf *out, const struct answer *answer) {
 
 static void put_condition(void *context, const char *name, struct bytes text) { put_safe(context, name, text); }
 
+struct particulars_shown {
+    struct buf *out;
+    size_t persons;
+    struct bytes value;
+    const char *kind;
+};
+
+static void person_show(void *context, const struct particular *particular) {
+    struct particulars_shown *shown = context;
+    struct buf text = {0};
+    if (particular->kind != PARTICULAR_PERSON || shown->persons++ >= 8) return;
+    particular_text(&text, particular);
+    put_safe(shown->out, "person", bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static void kind_find(void *context, const struct particular *particular) {
+    struct particulars_shown *shown = context;
+    if (particular->kind == PARTICULAR_IDENTIFIER && bytes_equal_text(shown->value, particular->identifier.value))
+        shown->kind = identifier_kind_name(particular->identifier.kind);
+}
+
+/* "phone" says more than "text". */
+static const char *kind_shown(const struct item *item, struct observable value) {
+    struct particulars_shown shown = {.value = value.value, .kind = observable_kind_name(value.kind)};
+    if (value.kind == OBSERVABLE_TEXT) (void)!particulars_of_item(item, kind_find, &shown);
+    return shown.kind;
+}
+
 void answer_block(struct buf *out, const struct answer *answer) {
     struct marks marks;
     const struct item *item = &answer->item;
@@ -312,9 +342,11 @@ void answer_block(struct buf *out, const struct answer *answer) {
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, put_condition, out);
     put_safe(out, "type", item->type);
     put_safe(out, "id", item->id);
+    if (bytes_equal_text(item->type, "identity"))
+        out->failed |= !particulars_of_item(item, person_show, &(struct particulars_shown){.out = out});
     for (size_t i = 0; i < item->observable_count; i++) {
         struct buf text = {0};
-        const char *kind = observable_kind_name(item->observables[i].kind);
+        const char *kind = kind_shown(item, item->observables[i]);
         if (observable_doubles(item, i)) continue;
         if (i == 8) {
             buf_put_format(out, "%-10s... and %zu more\n", "", item->observable_count - i);

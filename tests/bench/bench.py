@@ -2,7 +2,7 @@
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles publish latency bytes store search million export hooks recall
-                                           expiry taxii subscriptions busy match logs related patterns observed released; all without one
+                                           expiry taxii subscriptions busy match logs related names patterns observed released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -21,6 +21,7 @@ import exports
 import hookfiles
 import make_stix
 import matches
+import names
 import nats
 import recalls
 import relations
@@ -376,6 +377,10 @@ def figure_related(bench):
     relations.figure(bench, say)
 
 
+def figure_names(bench):
+    names.figure(bench, 10_000 if QUICK else 100_000)
+
+
 def figure_patterns(bench):
     """STIX patterns read, checked and made ready to be evaluated, with their regular expressions compiled."""
     rates = []
@@ -409,7 +414,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles,
            "publish": figure_publish, "latency": figure_latency, "bytes": figure_bytes, "store": figure_store,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
-           "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related,
+           "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "patterns": figure_patterns, "observed": figure_observed,
            "released": figure_released}
 

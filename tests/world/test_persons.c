@@ -17,7 +17,7 @@
     "Name;Alias;Date of birth;Phone;IBAN;Plate;Passport no.;E-Mail\n"                                                                    \
     "Юрий Жуковский;Der Pilot;04.03.1980;+43 660 555 0123, 0043 1 5550100;GB82 WEST 1234 5698 7654 32;W-12345 X;P 7654321;" \
     "pilot@mail.example\n"                                                                                                               \
-    "Muhammad al-Hakim;;17.11.1965;+43 1 555 01 00;;;;\n"
+    "Muhammad al-Hakim;;17.11.1965;+43 1 555 01 00;;G 777 AB;;\n"
 
 static struct world *world_of_police(uint64_t seed) {
     struct world *world = world_open(2, seed);
@@ -68,7 +68,7 @@ static void test_table_of_suspects(void **unused) {
     assert_int_equal(world_ask(world, B, "search 'Mohamed El Hakeem 1975-11-17' --json"), 1);
     assert_has(world_said(world), "\"born\":\"differs\"");
     assert_false(world_finds(world, B, "+496605550123"));
-    assert_has(world_must(world, B, "related 'W 12345 X'"), "Muhammad al-Hakim"); /* they share a telephone */
+    assert_has(world_must(world, B, "related 'W 12345 X'"), "plate:G777AB"); /* the drivers share a telephone */
     assert_has(world_must(world, B, "related 'Iouri Joukovski'"), IBAN);
     assert_null(strstr(world_must(world, B, "export list"), "pilot"));
     assert_has(world_must(world, B, "export misp"), "\"type\":\"passport-number\"");
@@ -88,19 +88,19 @@ static void test_only_with_personal(void **unused) {
     assert_has(world_blamed(world), "--personal");
     assert_int_not_equal(
         world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", "name,dob\nAnna Example,1980-03-04\n")), 0);
-    assert_has(world_blamed(world), "--personal");
+    assert_has(world_said(world), "--personal");
     assert_int_not_equal(world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "l.txt", WALLET "\n" IBAN "\n")),
                          0);
-    assert_has(world_blamed(world), "--personal");
+    assert_has(world_said(world), "--personal");
     world_run(world, 2 * SECOND);
     assert_true(world_finds(world, B, WALLET));
-    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "+436605550123") || world_finds(world, B, "Anna Example"));
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "+436605550123") || world_finds(world, B, "'Anna Example'"));
     world_close(world);
 }
 
 static void test_match(void **unused) {
     static const char log[] = "2031-01-30;BC1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KV8F3T4;0.4 BTC\n"
-                              "2031-01-30 12:00:01 call 0043 660 5550123 73\n"
+                              "2031-01-30 12:00:01 call 0043 660 5550123;73\n"
                               "2031-01-30 12:00:02 call 0660/5550123\n"
                               "2031-01-30 12:00:03 call +49 660 5550123\n"
                               "camera 7: W 12345X northbound\n"
@@ -118,7 +118,7 @@ static void test_match(void **unused) {
     assert_has(hits, "\"line\":6,\"value\":\"Muhammad al-Hakim, 1965-11-17\",\"kind\":\"person\",\"possible\":true");
     assert_int_equal(count_of(hits, "\"line\":"), 5);
     assert_null(strstr(world_must(world, B, "export list"), WALLET));
-    assert_has(world_must(world, B, "export misp"), "\"type\":\"btc\"");
+    assert_has(world_must(world, B, "export misp"), "\"type\":\"btc\",\"category\":\"Financial fraud\",\"to_ids\":false");
     world_close(world);
 }
 
@@ -133,7 +133,7 @@ static void test_erasure(void **unused) {
     world_must(world, B, "ledger erase '0043 (0)660 555-0123' --reason request");
     world_must(world, B, "ledger erase 'Hakim, Muhammad 17.11.1965' --reason request");
     world_run(world, 2 * SECOND);
-    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "Muhammad al-Hakim"));
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "'Muhammad al-Hakim'"));
     assert_true(world_finds(world, B, "+496605550123"));
     world_close(world);
 }
@@ -182,11 +182,11 @@ static void test_misp(void **unused) {
     (void)unused;
     struct world *world = world_of_police(6);
     (void)world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "event.json", event));
-    assert_has(world_blamed(world), "--personal");
+    assert_has(world_said(world), "--personal");
     world_run(world, 2 * SECOND);
-    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "Anna Example"));
+    assert_false(world_finds(world, B, IBAN) || world_finds(world, B, "'Anna Example'"));
     (void)publish(world, event);
-    assert_true(world_finds(world, B, "gb82 west 1234 5698 7654 32") && world_finds(world, B, "W12345X"));
+    assert_true(world_finds(world, B, "'gb82 west 1234 5698 7654 32'") && world_finds(world, B, "W12345X"));
     assert_has(world_must(world, B, "search 'Example Anna 1980-03-04' --json"), "identity--7c1f0a52-3b4d-4e6f-8a9b-0000000000b0");
     assert_has(world_said(world), "\"tlp\":\"TLP:AMBER+STRICT\"");
     assert_false(world_finds(world, B, "+436605550123")); /* its distribution keeps it at home */

@@ -206,7 +206,7 @@ static void found_line(struct subject *subject, struct found *found, const struc
                        const struct disclosure_record *record) {
     struct buf *out = &found->line;
     if (!subject->invocation->json) {
-        if (found->similar) buf_put_text(out, "SIMILAR NAME ");
+        if (found->similar) buf_put_text(out, subject->wanted.named ? "SIMILAR NAME " : "SIMILAR ");
         ledger_row_line(out, row, record, &subject->names);
         if (subject->at[0]) buf_put_format(out, "\tat node %.8s", subject->at);
         return;

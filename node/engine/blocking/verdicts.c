@@ -11,6 +11,8 @@
 #include "node/export/export_value.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/text/identifier.h"
+#include "node/formats/values/tlsprint.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -170,6 +172,15 @@ static bool quarantined(struct verdict_reader *reader, struct report *report, st
     return report->held || report->held_values > 0;
 }
 
+/* Telephone numbers, accounts and the other texts of personal data are for people to follow up, and never for a tool to block. */
+static bool about_person(const struct item *item, struct observable value) {
+    struct identifier identifier;
+    struct marks marks;
+    if (value.kind != OBSERVABLE_TEXT || tlsprint_fits(TLSPRINT_JA3, value) || tlsprint_fits(TLSPRINT_JA4, value)) return false;
+    if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK && marks.personal) return true;
+    return identifier_evident(&identifier, value.value) && identifier.kind != IDENTIFIER_WALLET;
+}
+
 /* Returns the reason why the value must not be blocked, whoever reports it: for example, it is a special address or on a
    never-block list. VERDICT_REPORTED: there is no such reason. */
 static enum verdict_reason value_obstacle(struct verdict_reader *reader, struct report *report, struct observable value) {
@@ -183,7 +194,7 @@ static enum verdict_reason value_obstacle(struct verdict_reader *reader, struct 
         return VERDICT_NEVER_BLOCK;
     }
     if (form == EXPORT_SUFFIX || form == EXPORT_NOTHING) return VERDICT_SPECIAL;
-    return form == EXPORT_FITS ? VERDICT_REPORTED : VERDICT_UNBLOCKABLE;
+    return form == EXPORT_FITS && !about_person(&report->view->item, value) ? VERDICT_REPORTED : VERDICT_UNBLOCKABLE;
 }
 
 static enum verdict_reason rule_reason(const char *rule) {

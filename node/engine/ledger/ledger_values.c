@@ -73,7 +73,7 @@ static void particular_mark(void *context, const struct particular *particular) 
 /* Prose has no fields, but a checksum or a country code shows an identifier there too. */
 static void written_mark(void *context, const struct identifier_found *found) {
     char room[IDENTIFIER_TERM_BYTES];
-    const bool sure = found->identifier.kind != IDENTIFIER_PHONE || (found->text.data[0] == '+' && !found->guessed);
+    const bool sure = found->identifier.kind != IDENTIFIER_PHONE || (found->text.data[0] == '+' && !found->guessed && !found->cut);
     if (sure) mark_put(context, OBSERVABLE_TEXT, identifier_term(&found->identifier, room));
 }
 

@@ -56,7 +56,7 @@ static void field_read(struct reading *reading, enum person_field field, struct 
 static void on_contact(void *context, const struct identifier_found *found) {
     struct reading *reading = context;
     const struct identifier *identifier = &found->identifier;
-    if (found->guessed || (reading->contact_end && found->text.data < reading->contact_end)) return;
+    if (found->guessed || found->cut || (reading->contact_end && found->text.data < reading->contact_end)) return;
     if (identifier_national(identifier) && (identifier->value[0] != '0' || strlen(identifier->value) < 9)) return;
     reading->contact_end = found->text.data + found->text.size;
     identifier_tell(reading, identifier, PERSON_FIELD_NONE);
@@ -197,7 +197,8 @@ const char *particulars_of_text(struct bytes text, particular_visit *visit, void
     struct name name;
     const char *fault = NULL, *ignored;
     text = blanks_off(text);
-    if (identifier_evident(&particular.identifier, text) || (fault = prefixed_fault(text)) != NULL) {
+    if (identifier_evident(&particular.identifier, text) || (fault = prefixed_fault(text)) != NULL ||
+        (fault = identifier_mistyped(text)) != NULL) {
         if (!fault) visit(context, &particular);
         return fault;
     }
@@ -209,8 +210,8 @@ const char *particulars_of_text(struct bytes text, particular_visit *visit, void
              particular.observable.kind != OBSERVABLE_TEXT)
         particular.kind = PARTICULAR_OBSERVABLE;
     else
-        fault = "not a value or name that can be compared: write a telephone number with its country (+43 ...), check an IBAN or "
-                "wallet for typing errors, and put plate: or document: before such numbers";
+        fault = "not a value or name that can be compared: write a telephone number with its country (+43 ...), and "
+                "put plate: or document: before such numbers";
     if (!fault) visit(context, &particular);
     arena_free(&arena);
     return fault;

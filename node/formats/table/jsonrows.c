@@ -393,10 +393,11 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     struct record *record = size > 0 ? calloc(1, sizeof *record) : NULL;
     struct jsonwalk *walk = record ? jsonwalk_new(&events) : NULL;
     struct jsonwalk_fault fault;
-    bool values = false, others = false, type = false, id = false;
+    bool values = false, people = false, others = false, type = false, id = false;
     if (walk && record_read(record, walk, bytes_of(head.data + at, size), &fault) == OK && !record->nested)
         for (size_t i = 0; i < record->count; i++) {
             values = values || column_of_name(record->keys[i]).use == COLUMN_VALUE;
+            people = people || column_of_name(record->keys[i]).use == COLUMN_PERSON;
             others = others || key_of_others(record->keys[i]);
             type = type || bytes_equal_text(record->keys[i], "type");
             id = id || bytes_equal_text(record->keys[i], "id");
@@ -404,5 +405,5 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     if (record) arena_free(&record->arena);
     jsonwalk_free(walk);
     free(record);
-    return values && !others && !(type && id);
+    return (values || (people && !type)) && !others && !(type && id);
 }

@@ -339,6 +339,9 @@ static bool identifier_put(struct list *list, struct generate_source *source, st
     if (identifier_evident(&identifier, text)) {
         if (person_field_identifier(field) == IDENTIFIER_NONE) field = (enum person_field)identifier.kind;
         if (person_field_identifier(field) == identifier.kind) text = arena_copy(&list->arena, bytes_of_text(identifier.value));
+    } else if (field == PERSON_FIELD_NONE && identifier_mistyped(text)) {
+        refuse(list, list->written, identifier_mistyped(text));
+        return true;
     } else if (field == PERSON_FIELD_NONE) {
         text = word_take(&rest);
         /* The first group of a telephone number is not the number. */

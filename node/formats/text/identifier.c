@@ -165,6 +165,24 @@ bool identifier_evident(struct identifier *out, struct bytes text) {
     return text.size == 17 && !identifier_read(out, IDENTIFIER_VIN, text) && digits < 17 && digits_in(out->value + 13) == 4;
 }
 
+const char *identifier_mistyped(struct bytes text) {
+    struct identifier identifier;
+    struct bytes rest = text = blanks_off(text);
+    bool capitals = false;
+    if (text.size < 15 || text.size > TEXT_BYTES_MAX) return NULL;
+    if (compact(identifier.value, text, " ") && strlen(identifier.value) >= 15 &&
+        iban_length(identifier.value) == strlen(identifier.value) && digit(identifier.value[2]) && digit(identifier.value[3]))
+        return identifier_read(&identifier, IDENTIFIER_IBAN, text);
+    for (size_t i = 0; i < text.size; i++) {
+        const uint8_t letter = text.data[i] | 0x20;
+        if (!digit((char)text.data[i]) && (letter < 'a' || letter > 'z')) return NULL;
+        capitals |= text.data[i] > 'F' && text.data[i] <= 'Z'; /* which no hash has */
+    }
+    const bool bitcoin = (text.data[0] == '1' || text.data[0] == '3') && capitals && text.size >= 32 && text.size <= 35;
+    const bool wallet = bitcoin || (text.size == 42 && begins(&rest, "0x")) || (text.size >= 41 && begins(&rest, "bc1"));
+    return wallet ? identifier_read(&identifier, IDENTIFIER_WALLET, text) : NULL;
+}
+
 size_t identifier_guess(struct identifier out[static IDENTIFIER_GUESSES_MAX], struct bytes text) {
     char room[IDENTIFIER_BYTES + 1] = "+";
     size_t count = 0;

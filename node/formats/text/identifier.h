@@ -33,6 +33,9 @@ const char *identifier_read(struct identifier *out, enum identifier_kind kind, s
    country. */
 bool identifier_evident(struct identifier *out, struct bytes text) MUST_USE;
 
+/* If the text has the form of an IBAN or a wallet, but its checksum is wrong: says so. Otherwise null. */
+const char *identifier_mistyped(struct bytes text);
+
 /* All that a text may be: the evident identifier, or else a national telephone number, a plate and a document's number. */
 #define IDENTIFIER_GUESSES_MAX 4
 size_t identifier_guess(struct identifier out[static IDENTIFIER_GUESSES_MAX], struct bytes text);

@@ -70,8 +70,8 @@ static bool tell(const struct scan *scan, struct identifier_found *found, enum i
     return true;
 }
 
-static void phone_tell(const struct scan *scan, const uint8_t *at, const uint8_t *end) {
-    struct identifier_found found;
+static void phone_tell(const struct scan *scan, const uint8_t *at, const uint8_t *end, bool cut) {
+    struct identifier_found found = {.cut = cut};
     char international[1 + IDENTIFIER_BYTES] = "+";
     if (!tell(scan, &found, IDENTIFIER_PHONE, at, end) || found.identifier.value[0] < '1') return;
     memcpy(international + 1, found.identifier.value, IDENTIFIER_BYTES);
@@ -79,8 +79,8 @@ static void phone_tell(const struct scan *scan, const uint8_t *at, const uint8_t
     if (!identifier_read(&found.identifier, IDENTIFIER_PHONE, bytes_of_text(international))) scan->visit(scan->context, &found);
 }
 
-/* Reports the telephone numbers that begin with this group. Groups that make one number are not taken apart: its beginning would be
-   somebody else's number. Returns the end of such a number if it has a country code, else null. */
+/* Reports the telephone numbers that begin with this group. Returns the end of the first certain one if it has a country code,
+   else null: its last groups are nobody's national number. */
 static const uint8_t *phones_look(const struct scan *scan, struct group group) {
     const bool plus = group.at > scan->begin && group.at[-1] == '+';
     const bool international = plus || (group.size >= 2 && group.at[0] == '0' && group.at[1] == '0');
@@ -91,18 +91,20 @@ static const uint8_t *phones_look(const struct scan *scan, struct group group) {
     for (; count < GROUPS_MAX && group.size > 0 && group.digits == group.size;
          group = group_after(scan, group, SIGN_PHONE, GAP_MAX)) {
         const bool time = group.end + 1 < scan->end && group.end[0] == ':' && group.end[1] >= '0' && group.end[1] <= '9';
-        if (time || (digits += group.size) > most) break;
+        const bool listed = count > 0 && digits >= 9 && group.at - ends[count - 1] > 1 &&
+                            memchr(ends[count - 1], '/', (size_t)(group.at - ends[count - 1]));
+        if (time || listed || (digits += group.size) > most) break;
         if (digits >= 7) ends[count++] = group.end;
     }
     const bool whole = digits <= most;
-    for (size_t i = 0; i < count; i++)
-        if (!whole || i + 1 == count || (i == 0 && alone)) phone_tell(scan, at, ends[i]);
+    for (size_t i = 0; i < count; i++) phone_tell(scan, at, ends[i], !(whole && i + 1 == count) && !(i == 0 && alone));
     return international && count > 0 ? ends[whole ? count - 1 : 0] : NULL;
 }
 
 /* Reports the other kinds that begin with this group. */
 static void codes_look(const struct scan *scan, struct group group) {
     struct identifier_found found;
+    found.cut = false;
     const uint8_t *at = group.at;
     const bool iban = (scan->kinds & IDENTIFIER_BIT(IDENTIFIER_IBAN)) && group.size >= 4 && at[0] > '9' && at[1] > '9' &&
                       at[2] <= '9' && at[3] <= '9';

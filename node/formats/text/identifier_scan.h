@@ -12,6 +12,7 @@
 struct identifier_found {
     struct identifier identifier;
     struct bytes text; /* as it is written; points into the scanned text */
+    bool cut;          /* a telephone number behind which more groups of digits follow; they may belong to it */
     bool guessed;      /* a telephone number whose first digits were taken for a country code, although no "+" says so */
 };
 typedef void identifier_visit(void *context, const struct identifier_found *found);

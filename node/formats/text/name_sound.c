@@ -86,7 +86,7 @@ static const struct sound sounds[] = {
     {"zh", "S", NULL, 0},
     {"ts", "S", NULL, 0},
     {"tz", "S", NULL, 0},
-    {"dj", "S", NULL, 0},
+    {"dj", "S", "T", 0}, /* French Djamel; German Fedja */
     {"dz", "S", NULL, 0},
     {"cz", "S", NULL, 0},
     {"ph", "F", NULL, 0},

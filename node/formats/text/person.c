@@ -12,6 +12,7 @@ static const struct {
 } grades[] = {
     [PERSON_ABSENT] = {"none", "no match"},
     [PERSON_SHORTER_NAME] = {"shorter-name", "weak: only a part of the name"},
+    [PERSON_MORE_DIGITS] = {"more-digits", "weak: more digits follow the number"},
     [PERSON_SCATTERED] = {"scattered", "weak: the words do not stand together as a name"},
     [PERSON_CONSONANTS] = {"same-consonants", "similar: the same consonants"},
     [PERSON_NO_COUNTRY] = {"no-country", "similar: the same number, but one side does not name the country"},
@@ -81,7 +82,8 @@ static enum person_closeness identifiers_compare(const struct identifier *wanted
 static void on_identifier(void *context, const struct identifier_found *found) {
     struct comparing *comparing = context;
     for (size_t i = 0; i < comparing->count; i++) {
-        const enum person_closeness closeness = identifiers_compare(&comparing->wanted[i], comparing->evident && i == 0, found);
+        enum person_closeness closeness = identifiers_compare(&comparing->wanted[i], comparing->evident && i == 0, found);
+        if (closeness != PERSON_ABSENT && found->cut) closeness = PERSON_MORE_DIGITS;
         if (closeness > comparing->best.closeness) comparing->best = (struct person_match){closeness, found->text.data};
     }
 }
@@ -156,6 +158,7 @@ const char *person_caveat(const struct person_wanted *wanted) {
     uint32_t born;
     if (!name_split_birth(wanted->value, &words, &born))
         return "the date can be read in two ways, so only this exact text was searched; write it as YYYY-MM-DD";
+    if (identifier_mistyped(wanted->value)) return identifier_mistyped(wanted->value);
     for (size_t i = 0; i < wanted->name_words; i++) {
         if (wanted->words[i].script == LATIN_NONE)
             return "this script has no Latin form here: the words were searched in any order, but only as they are written";

@@ -10,6 +10,7 @@
 enum person_closeness {
     PERSON_ABSENT,
     PERSON_SHORTER_NAME, /* a record's name consists of two or more of the wanted words, and lacks others */
+    PERSON_MORE_DIGITS,  /* the telephone number is there, but further groups of digits follow it */
     PERSON_SCATTERED,    /* the text has all longer words, but not together */
     PERSON_CONSONANTS,
     PERSON_NO_COUNTRY, /* the same telephone number, but one side does not name the country */

@@ -25,7 +25,7 @@ static void on_identifier(void *context, const struct identifier_found *found) {
     char room[IDENTIFIER_TERM_BYTES], dialled[IDENTIFIER_TERM_BYTES + 8];
     const bool digits = strspn(identifier->value, "0123456789") == strlen(identifier->value);
     /* A document's number of digits alone may be any number; so may a short plate. */
-    const bool vague = (identifier->kind == IDENTIFIER_DOCUMENT && digits) ||
+    const bool vague = found->cut || (identifier->kind == IDENTIFIER_DOCUMENT && digits) ||
                        (identifier->kind == IDENTIFIER_PLATE && (digits || strlen(identifier->value) < 6));
     const enum logscan_doubt doubt = found->guessed ? LOGSCAN_NO_COUNTRY : vague ? LOGSCAN_AMBIGUOUS : LOGSCAN_SURE;
     if (held(line, identifier_term(identifier, room), doubt) || identifier->kind != IDENTIFIER_PHONE || found->guessed) return;

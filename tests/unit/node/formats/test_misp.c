@@ -172,7 +172,7 @@ static void test_observed(void **state) {
         {"user-agent", "bot", NULL, "1 attributes of type user-agent: without to_ids"},
         {"yara", "rule x { condition: true }", NULL, "1 attributes of type yara: without to_ids"},
         {"text", "words", NULL, "1 attributes of type text: nothing to match"},
-        {"passport-number", "X1", NULL, "1 attributes of type passport-number: data of persons"},
+        {"passport-number", "X1", NULL, "only with --personal"},
         {"brand-new", "x", NULL, "1 attributes of type brand-new: it is not known here"},
     };
     struct taking taking;

@@ -3,6 +3,7 @@
 #include "tests/unit/support/store_fixture.h"
 
 #include "node/store/store_private.h"
+#include "node/store/index_file.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -390,6 +391,24 @@ static void test_formats(void **state) {
     assert_int_equal(format_of(f), 4);
 }
 
+/* The index of an earlier release lacks the terms of identifiers. Here it lacks everything, and its mark says that it is whole. */
+static void test_older_index_is_made_anew(void **state) {
+    struct fixture *f = *state;
+    char why[ROCKS_WHY_BYTES];
+    fixture_fill(f, 2, 10);
+    assert_int_equal(index_clear(f->store->index), OK);
+    assert_int_equal(index_mark_write(&f->store->rocks, &(struct index_mark){.cursor = store_cursor_next(f->store)}, true, why),
+                     OK);
+    fixture_close(f);
+    fixture_open(f);
+    assert_false(fixture_found(f, 0) || fixture_found(f, 1));
+    fixture_close(f);
+    f->options.upgrade = true;
+    fixture_open(f);
+    fixture_expect_all(f);
+    assert_false(index_outdated(f->store->index));
+}
+
 /* A later format is also named as such when it has a column family that this program does not know. */
 static void test_format_with_another_family(void **state) {
     struct fixture *f = *state;
@@ -437,6 +456,7 @@ int main(void) {
         TEST(test_refusals),
         TEST(test_other_key_and_busy),
         TEST(test_formats),
+        TEST(test_older_index_is_made_anew),
         TEST(test_format_with_another_family),
         TEST_SMALL(test_rebuild),
         TEST(test_settled),
