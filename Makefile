@@ -1,4 +1,5 @@
 # Comity. make, make check, make check-all, make demo, make bench, make install, make deb; CC, CFLAGS, PREFIX and DESTDIR are the packager's.
+#   make sink, make install-sink and make deb-sink do the same for comity-sink.
 #   SAN=1 builds the same under AddressSanitizer and UndefinedBehaviorSanitizer in a folder of its own.
 
 # All processors, unless -j says otherwise, on the command line or in the environment, or another make started this one.
@@ -24,6 +25,8 @@ Q := $(if $(V),,@)
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
                  liblzma-dev libbz2-dev libminizip-dev libssl-dev libicu-dev
+# comity-sink links these as well; the node does not.
+PACKAGES_SINK  = libcurl4-gnutls-dev libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
 PACKAGES_TEST  = libcmocka-dev python3
 PACKAGES_BENCH = python3-zmq python3-msgpack python3-cryptography curl zstd procps
@@ -41,7 +44,8 @@ for_goals = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) \
                    $(call for_goals,check check-all coverage tests bench fuzz% tidy golden sim-% %mutants kills,$(PACKAGES_TEST)) \
                    $(call for_goals,tests golden engine-mutants,valgrind softhsm2) $(call for_goals,tidy,clang-format) \
-                   $(call for_goals,bench,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb,$(PACKAGES_DEB)) \
+                   $(call for_goals,bench,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink,$(PACKAGES_DEB)) \
+                   $(call for_goals,%sink check check-all coverage tests story-programs bench tidy golden,$(PACKAGES_SINK)) \
                    $(call for_goals,fuzz%,$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
 $(error packages are missing, see above)
@@ -103,14 +107,15 @@ LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -
 
 CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
-NODE_SOURCES   = $(filter-out node/main.c,$(wildcard node/*.c node/*/*.c node/*/*/*.c))
+SINK_SOURCES   = $(wildcard node/sink/program/*.c)
+NODE_SOURCES   = $(filter-out node/main.c $(SINK_SOURCES),$(wildcard node/*.c node/*/*.c node/*/*/*.c))
 objects = $(patsubst %.c,$(B)/%.o,$(1))
 ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -160,6 +165,10 @@ $(B)/commit.o: $(B)/commit.c
 
 $(B)/comity: $(B)/node/main.o $(B)/commit.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
+
+sink: $(B)/comity-sink $(B)/man/made
+$(B)/comity-sink: $(call objects,$(SINK_SOURCES)) $(ARCHIVES)
+	$(Q)$(CC) $(ALL_LDFLAGS) $^ -lcurl -lnats $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # Hundreds of programs of the same archives: gold links them in a third of the time.
 $(B)/tests/%: ALL_LDFLAGS += $(if $(shell command -v ld.gold),-fuse-ld=gold)
@@ -276,7 +285,7 @@ coverage:
 programs: $(PROGRAMS)
 	@:
 
-story-programs: all $(E2E_TOOLS) $(B)/tests/world/test_host
+story-programs: all sink $(E2E_TOOLS) $(B)/tests/world/test_host
 tests: $(TESTS) $(if $(SAN),sim-plain)
 # The sanitizers must not change what happens: their simulator runs the plain one beside itself.
 sim-plain:
@@ -344,7 +353,7 @@ BENCH_PROGRAMS = $(patsubst %.c,$(B)/%,$(filter-out $(if $(shell pkg-config --ex
 BENCH_HELPERS  = $(call objects,$(filter-out $(wildcard tests/bench/bench_*.c),$(wildcard tests/bench/*.c)))
 $(B)/tests/bench/bench_%: $(B)/tests/bench/bench_%.o $(BENCH_HELPERS) $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) $(if $(findstring nats,$@),-lnats) -o $@
-bench: all
+bench: all sink
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(E2E_TOOLS)
 	@/usr/bin/python3 -B tests/bench/bench.py --build $(B)
 	@$(MAKE) --no-print-directory figures
@@ -380,10 +389,12 @@ POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY)
 AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER)
 # A text whose paths are those of the installation: from, to, more of sed.
 put = install -D -m 0644 /dev/null $(2) && sed $(3) -e 's,/usr/share/doc/comity,$(PREFIX)/share/doc/comity,g' $(1) >$(2)
+SINK_PAGE = $(B)/man/comity-sink.8
 install: all
 	install -D -m 0755 $(B)/comity $(DESTDIR)$(PREFIX)/bin/comity
 	install -D -m 0755 deploy/package/comity-setup $(DESTDIR)$(PREFIX)/sbin/comity-setup
-	for page in $(B)/man/*.[0-9]; do $(call put,$$page,$(SHARE)/man/man$${page##*.}/$${page##*/},) || exit 1; done
+	for page in $(B)/man/*.[0-9]; do [ $$page = $(SINK_PAGE) ] || \
+	    $(call put,$$page,$(SHARE)/man/man$${page##*.}/$${page##*/},) || exit 1; done
 	install -D -m 0644 deploy/package/completion/comity.bash $(SHARE)/bash-completion/completions/comity
 	install -D -m 0644 deploy/package/completion/comity.zsh $(DESTDIR)$(ZSHDIR)/_comity
 	install -D -m 0644 deploy/package/completion/comity.fish $(SHARE)/fish/vendor_completions.d/comity.fish
@@ -404,9 +415,19 @@ install: all
 	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \
 	    install -D -m 0644 -t $(DOC)/examples/$${folder##*/} $$folder/* || exit 1; done
 
-# Removes what `make install` installs, by installing into a scratch folder. Keys, store, settings and the user stay.
-uninstall: all
-	rm -rf $(B)/installed && $(MAKE) --no-print-directory install DESTDIR=$(B)/installed >/dev/null
+install-sink uninstall-sink: DOC = $(SHARE)/doc/comity-sink
+install-sink: sink
+	install -D -m 0755 $(B)/comity-sink $(DESTDIR)$(PREFIX)/bin/comity-sink
+	$(call put,$(SINK_PAGE),$(SHARE)/man/man8/comity-sink.8,)
+	$(call put,deploy/package/sink/comity-sink@.service,$(LIB)/systemd/system/comity-sink@.service,-e 's|/usr/bin/|$(PREFIX)/bin/|')
+	install -D -m 0644 deploy/package/sink/comity-sink.sysusers $(LIB)/sysusers.d/comity-sink.conf
+	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/sink/*)
+	sh deploy/package/sbom.sh $(B)/comity-sink $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity-sink.cdx.json && chmod 0644 $(DOC)/*.json
+
+# Removes what `make install` or `make install-sink` installs, by installing into a scratch folder. Keys, store, settings and the user stay.
+uninstall-sink: sink
+uninstall uninstall-sink: all
+	rm -rf $(B)/installed && $(MAKE) --no-print-directory $(@:un%=%) DESTDIR=$(B)/installed >/dev/null
 	find $(B)/installed -type f -printf '$(DESTDIR)/%P\0' | xargs -0 rm -f
 	rm -rf $(B)/installed
 	[ ! -d $(DOC) ] || find $(DOC) -depth -type d -empty -delete
@@ -414,19 +435,20 @@ uninstall: all
 # DEBDIR/comity_VERSION~DISTRIBUTION_ARCHITECTURE.deb, for the distribution that it is made on.
 DEBDIR     = $(B)/deb
 MAINTAINER ?= The Comity developers <comity@comity.invalid>
-deb: all
-	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)"
+deb-sink: sink
+deb deb-sink: all
+	$(Q)SOURCE_DATE_EPOCH=$(SOURCE_DATE_EPOCH) MAKE="$(MAKE_COMMAND)" sh deploy/package/debian/build.sh $(DEBDIR) $(VERSION) "$(MAINTAINER)" $(@:deb%=comity%)
 
 # Writes the golden files anew; the difference is the review.
 golden: tests
 	@for test in $(foreach test,$(UNIT_TESTS),$(if $(or $(findstring golden,$(test)),$(findstring wire,$(test)),$(findstring test_schema,$(test)),$(findstring vectors,$(test))),$(test))); do COMITY_GOLDEN_UPDATE=1 $$test >/dev/null || exit 1; done; git diff --stat -- tests/golden
 
-tidy: all
+tidy: all sink
 	@sh tests/rules/tidy.sh $(B)
 
 # All that `make check-all` would install.
 packages:
-	@sh deploy/package/packages.sh $(PACKAGES_BUILD) $(PACKAGES_TEST)
+	@sh deploy/package/packages.sh $(PACKAGES_BUILD) $(PACKAGES_SINK) $(PACKAGES_TEST)
 	@tests/run.py --all --provide --no-judges
 
 clean:

@@ -15,7 +15,7 @@ ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
     "tidy/lint", "tidy/scripts", "tidy/tidy",
     "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service",
-    "e2e/test_guide", "e2e/test_versions",
+    "e2e/test_guide", "e2e/test_versions", "e2e/clusters/test_sink_package",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
@@ -24,6 +24,8 @@ ONLY_PLAIN = {
     "e2e/test_narrowed", "e2e/test_nodes", "e2e/test_outbox", "e2e/test_owed", "e2e/test_own_terms", "e2e/test_permits",
     "e2e/test_refusals", "e2e/test_roots", "e2e/test_slow_line", "e2e/test_subscribers", "e2e/test_taxii_clients",
     "sim/scale", "world/test_clocks", "world/test_sisters",
+    # Real engines, which take long to start. unit/node/sink/ runs the sink's own logic under the sanitizers.
+    "e2e/clusters/test_jetstream", "e2e/clusters/test_opensearch",
     # Thousands of rounds over code that world tests run under the sanitizers.
     "unit/node/engine/test_exchange", "unit/node/engine/test_introducers", "unit/node/engine/test_matters",
     "unit/crypto/test_mlkem", "unit/node/store/test_store_faults", "unit/node/identity/test_thefts",

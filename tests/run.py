@@ -38,7 +38,7 @@ PRINTING = threading.Lock()
 # Stories that take longest by the clock, and world and unit tests that compute longest.
 LONG = {"test_hook_files", "test_hostile", "test_groups", "test_versions", "test_links", "test_doors", "test_hooks", "test_live", "test_permits",
         "test_backup", "test_delivery", "test_nodes", "test_recall", "test_mesh", "test_owed", "test_package", "test_roots", "test_taxii",
-        "test_sisters", "test_restored", "test_common", "test_seeds", "test_store_faults", "test_exchange", "test_matters"}
+        "test_opensearch", "test_jetstream", "test_sisters", "test_restored", "test_common", "test_seeds", "test_store_faults", "test_exchange", "test_matters"}
 
 
 # The longest time of one process, in seconds.
@@ -80,7 +80,7 @@ class Test:
     def programs(self):
         """Targets of make."""
         if self.suite in ("tidy", "e2e"):
-            return ["all" if self.suite == "tidy" else "story-programs"]
+            return ["all", "sink"] if self.suite == "tidy" else ["story-programs"]
         return [os.path.relpath(self.words[0], ROOT)] + (["sim-plain"] if self.sanitized and self.name == "simfast" else [])
 
     @property

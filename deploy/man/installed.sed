@@ -22,6 +22,7 @@ s,\([a-z./]*/\)\{0\,1\}UPGRADES\.md,the page UPGRADES in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}SECURITY\.md,the threat model in /usr/share/doc/comity,g
 s,deploy/manual/\([A-Z]*\.md\),/usr/share/doc/comity/\1,g
 s,deploy/examples/\([a-z-]*\.\(yaml\|txt\)\.example\),/usr/share/doc/comity/examples/\1,g
+s,deploy/examples/sink,/usr/share/doc/comity-sink/examples,g
 s,deploy/demo/sample\.json,/usr/share/doc/comity/examples/sample.json,g
 s,deploy/examples/\(clients\|prometheus\|containers\),/usr/share/doc/comity/examples/\1,g
 s,deploy/\(examples/\)\{0\,1\}\(policies\|audit\),/usr/share/doc/comity/\2,g

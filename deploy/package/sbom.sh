@@ -3,7 +3,7 @@
 # Shared libraries are listed as this machine's loader finds them, with the versions of their Debian packages where dpkg knows them.
 set -eu
 export LC_ALL=C
-program=$1 version=$2 epoch=$3
+program=$1 version=$2 epoch=$3 product=${1##*/}
 distribution=$(sed -n 's/^ID=//p' /etc/os-release 2>/dev/null | tr -d '"')
 
 # Lines of: reference, file.
@@ -55,17 +55,23 @@ cat <<END
   "metadata": {
     "timestamp": "$(date -u -d "@$epoch" +%Y-%m-%dT%H:%M:%SZ)",
     "lifecycles": [{"phase": "build"}],
-    "component": {"type": "application", "bom-ref": "comity", "name": "comity", "version": "$version",
+    "component": {"type": "application", "bom-ref": "$product", "name": "$product", "version": "$version",
       "licenses": [{"license": {"id": "Apache-2.0"}}]}
   },
   "components": [
 END
-printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
-printf '"description": "compiled in", '
-printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
-components_json
+if [ "$product" = comity ]; then
+    printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
+    printf '"description": "compiled in", '
+    printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
+    components_json
+    compiled='"msgpack", "popular-names"'
+else
+    components_json | sed 1d
+    compiled='"msgpack"'
+fi
 printf '\n  ],\n  "dependencies": [\n'
-dependency comity "$program" '"msgpack", "popular-names"'
+dependency "$product" "$program" "$compiled"
 echo "$files" | sed 1d | while read -r name path; do
     printf ',\n'
     dependency "$name" "$path" ""

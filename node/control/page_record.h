@@ -22,6 +22,9 @@ struct page_record {
     /* author: the agency's local name, at most 255 bytes. encoded: the item (gossip/records/item.h). */
     struct bytes author, encoded;
     struct object_verdict verdict;
+    /* Only for a mirror (LIVE.md): the author's id, and for each of an indicator's values the enum verdict_reason that this
+       indicator alone justifies. verdict.own is then the strongest of them. */
+    struct bytes agency, reasons;
 };
 SCHEMA_FOR(page_record);
 

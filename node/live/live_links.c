@@ -36,6 +36,7 @@ void live_ask_page(struct live *live, struct live_link *link) {
                                             .at = session->position,
                                             .scope.any = true,
                                             .kind = FETCH_KIND_CLIENT,
+                                            .keeps = session->mirror,
                                             .terms = bytes_of(session->terms, sizeof session->terms)};
     ask(live, link, LIVE_JOB_PAGE, QUESTION_OF(TAKE, fetch_question, &question));
 }

@@ -17,14 +17,19 @@ SCHEMA_OF(fetch_position, fetch_position, UINT(cursor), UINT(gone));
 SCHEMA_OF(live_hello_at, live_ask, WORD("hello"), IS(LIVE_VERSION), STR(subscription), RECORD(position, fetch_position),
           UINT(credit, 0, LIVE_CREDIT_MAX));
 
+SCHEMA_OF(live_hello_mirror, live_ask, WORD("mirror"), IS(LIVE_VERSION), STR(subscription), UINT(credit, 0, LIVE_CREDIT_MAX));
+
 /* Of another version it may have any form. */
 static enum err hello_read(struct live_ask *out, struct bytes message) {
     struct pack_reader reader = pack_reader_of(message);
-    if (pack_read_array(&reader) < 2 || !bytes_equal_text(pack_read_str(&reader), "hello")) return ERR_FORMAT;
+    if (pack_read_array(&reader) < 2) return ERR_FORMAT;
+    const struct bytes word = pack_read_str(&reader);
+    const bool mirror = bytes_equal_text(word, "mirror");
+    if (!mirror && !bytes_equal_text(word, "hello")) return ERR_FORMAT;
     if (pack_read_uint(&reader) != LIVE_VERSION && !pack_failed(&reader)) return ERR_VERSION;
     const bool stored = schema_read(out, live_hello_schema(), message) == OK;
-    if (!stored && schema_read(out, live_hello_at_schema(), message) != OK) return ERR_FORMAT;
-    out->kind = LIVE_HELLO, out->stored = stored;
+    if (!stored && schema_read(out, mirror ? live_hello_mirror_schema() : live_hello_at_schema(), message) != OK) return ERR_FORMAT;
+    out->kind = LIVE_HELLO, out->stored = stored, out->mirror = mirror;
     /* Without a subscription there is no stored position. */
     const bool named = out->subscription.size > 0 ? fields_name_valid(out->subscription) : !stored;
     return named ? OK : ERR_FORMAT;

@@ -19,10 +19,14 @@ enum live_ask_kind { LIVE_HELLO = 1, LIVE_ACK = 2, LIVE_STILL = 3, LIVE_BYE = 4 
 struct live_ask {
     enum live_ask_kind kind;
     struct bytes subscription;      /* HELLO; a valid name, or empty: everything that the client may see. Borrowed */
+    bool mirror;                    /* HELLO: the client is a mirror (mirror_message.h), and begins at the start */
     bool stored;                    /* HELLO: go on where the subscription itself stands */
     struct fetch_position position; /* HELLO unless stored, ACK */
     uint64_t credit;                /* HELLO, ACK: so many messages more */
 };
+
+/* The messages that a mirror sends. */
+const struct schema *live_hello_mirror_schema(void), *live_ack_schema(void), *live_alive_schema(void);
 
 /* Reads a client's message. ERR_VERSION: a hello of another version; ERR_FORMAT: anything else that is not a message of LIVE.md. */
 enum err live_ask_read(struct live_ask *out, struct bytes message) MUST_USE;

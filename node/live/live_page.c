@@ -4,12 +4,17 @@
 #include "node/control/page_record.h"
 #include "node/formats/markings/markrefs.h"
 #include "node/live/live_state.h"
+#include "node/live/mirror_message.h"
 
 #include <string.h>
 
-static void object_put(struct live *live, struct live_session *session, const struct live_object *object) {
+static void object_put(struct live *live, struct live_session *session, const struct live_object *object,
+                       const struct page_record *record, const struct web_facts *facts) {
     size_t start = live_send_begin(session);
-    live_write_object(&session->queue, object);
+    if (session->mirror)
+        mirror_object_write(&session->queue, object, record, live->item, &facts->blockable);
+    else
+        live_write_object(&session->queue, object);
     live_send_done(session, start);
     live->counts[CONTROL_LIVE_OBJECTS]++;
 }
@@ -26,18 +31,23 @@ static struct bytes cause_of(struct bytes text) {
     return cause.size > 0 ? cause : bytes_of_text("unknown");
 }
 
-static void withdrawn_put(struct live *live, struct live_session *session, const struct item *item, struct bytes author,
-                          uint64_t cursor) {
+static void withdrawn_put(struct live *live, struct live_session *session, const struct item *item,
+                          const struct page_record *record) {
     const struct live_withdrawn withdrawn = {.position = session->position,
                                              .moment_us = item->modified_ms * 1000,
                                              .label = bytes_of_text(tlp_name(item->tlp)),
-                                             .author = author,
+                                             .author = record->author,
                                              .id = item->id,
                                              .type = item->type,
-                                             .cursor = cursor,
+                                             .cursor = record->cursor,
                                              .cause = cause_of(item->text)};
     size_t start = live_send_begin(session);
-    live_withdrawn_write(&session->queue, &withdrawn);
+    const struct mirror_drop drop = {session->position, record->agency, item->id, withdrawn.cause,
+                                     record->versions & CONTROL_VERSION_HELD ? record->cursor : 0};
+    if (session->mirror)
+        mirror_drop_write(&session->queue, &drop);
+    else
+        live_withdrawn_write(&session->queue, &withdrawn);
     live_send_done(session, start);
     live->counts[CONTROL_LIVE_WITHDRAWALS]++;
 }
@@ -53,7 +63,7 @@ static void record_queue(struct live *live, struct live_link *link, const struct
     /* A withdrawal's row has a number, but for those that stand among the objects: a newer version is not for this client. */
     session->position.gone = gone && record->added_us > 0 ? record->added_us : end->at.gone;
     if (gone && shown) {
-        withdrawn_put(live, session, item, record->author, record->cursor);
+        withdrawn_put(live, session, item, record);
     } else if (!gone) {
         session->position.cursor = record->cursor;
         /* The text is untrusted. It is not sent unless it is a JSON object and matches its author's index data. */
@@ -72,7 +82,7 @@ static void record_queue(struct live *live, struct live_link *link, const struct
                                            .text = bytes_of_buf(&text),
                                            .verdict = bytes_of_text(reason ? verdict_word_name(verdict_word_of(reason)) : ""),
                                            .reason = bytes_of_text(reason ? verdict_reason_name(reason) : "")};
-        object_put(live, session, &object);
+        object_put(live, session, &object, record, &facts);
         buf_free(&text);
     } else {
         return;
@@ -91,6 +101,13 @@ static void reset_put(struct live *live, struct live_session *session, struct fe
     live->counts[CONTROL_LIVE_RESETS]++;
 }
 
+static void page_end_put(struct live_session *session, const struct fetch_end *end) {
+    const struct mirror_page page = {session->position, session->ahead, end->terms, end->until_ms > 1 ? end->until_ms : 0};
+    size_t start = live_send_begin(session);
+    mirror_page_write(&session->queue, &page);
+    live_send_done(session, start);
+}
+
 enum err live_page_queue(struct live *live, struct live_link *link, const struct fetch_end *end) {
     struct live_session *session = link->session;
     struct cursor in = cursor_of(bytes_of_buf(&link->page));
@@ -102,6 +119,7 @@ enum err live_page_queue(struct live *live, struct live_link *link, const struct
     }
     session->ahead = link->cut || in.left > 0 || end->more;
     if (!link->cut && in.left == 0) session->position = end->at;
+    if (session->mirror && !end->reset) page_end_put(session, end);
     if (end->at.cursor > live->newest.cursor) live->newest.cursor = end->at.cursor;
     if (end->at.gone > live->newest.gone) live->newest.gone = end->at.gone;
     return session->queue.failed || link->page.failed ? ERR_MEMORY : OK;

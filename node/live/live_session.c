@@ -123,6 +123,7 @@ static void hello(struct live *live, struct live_session *session, const struct 
     hash_of(session->terms, "comity-live-terms", client->subscriptions, bytes_of(NULL, 0));
     session->expires_ms = client->expires_ms;
     session->stored = ask->stored;
+    session->mirror = ask->mirror;
     session->position = ask->position;
     session->credit = ask->credit;
     /* Use the same error as for an unknown subscription, so that a client without permission does not learn that it exists. */

@@ -29,6 +29,7 @@ struct live_session {
     bool begun;                                /* the engine knows the subscription, and the client was welcomed */
     bool paged;                                /* the engine answered its first page */
     bool stored;                               /* the subscription's own position moves with what this client acknowledges */
+    bool mirror;                               /* it gets the messages of mirror_message.h */
     bool ahead;                                /* the last page said that there is more */
     bool asking;                               /* a question of it is under way */
     struct fetch_position position;            /* all up to it was queued for this client, or is not for it */

@@ -2,7 +2,7 @@
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles publish latency bytes store search million export hooks recall
-                                           expiry taxii subscriptions busy match logs related names patterns observed released; all without one
+                                           expiry taxii subscriptions busy match logs related names patterns observed sinks released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -27,6 +27,7 @@ import recalls
 import relations
 import released
 import singles
+import sinks
 import subscriptions
 import taxii
 import verdicts
@@ -416,6 +417,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "patterns": figure_patterns, "observed": figure_observed,
+           "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "released": figure_released}
 
 

@@ -29,8 +29,9 @@ def includes(sources):
 def calls(sources, build):
     """(file, name, defining file) for each function or variable that a file takes from another one."""
     objects = {os.path.join(build, path[:-2] + ".o"): path for path in sources if path.endswith(".c")}
-    # Only one of the two implementations of ML-KEM is built.
-    objects = {name: path for name, path in objects.items() if os.path.exists(name) or not path.startswith("crypto/mlkem")}
+    # Only one of the two implementations of ML-KEM is built, and plain `make` leaves comity-sink out.
+    optional = ("crypto/mlkem", "node/sink/program/")
+    objects = {name: path for name, path in objects.items() if os.path.exists(name) or not path.startswith(optional)}
     listing = subprocess.run(["nm", "-A", *objects], check=True, capture_output=True, text=True).stdout
     defined, used = {}, []
     for line in listing.splitlines():
@@ -38,7 +39,7 @@ def calls(sources, build):
         kind, name = line.split()[-2:]
         if kind == "U":
             used.append((source, name))
-        elif kind in "TDBR":
+        elif kind in "TDBR" and name != "main":
             defined[name] = source
     return [(source, name, defined[name]) for source, name in used if name in defined]
 

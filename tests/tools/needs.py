@@ -58,6 +58,7 @@ JUDGES = {
     unpack.Judge("bind9-utils", ("named-checkzone",)): r"named-checkzone",
     unpack.Judge("crowdsec-custom-bouncer", ("crowdsec-custom-bouncer",)): r"crowdsec-custom-bouncer",
     unpack.Judge("nftables", ("nft",)): r'"nft",',
+    unpack.Judge("nats-server", ("nats-server",)): r'which\("nats-server"\)',
     unpack.Judge("prometheus", ("promtool",)): r"promtool",
     unpack.Judge("systemd", ("systemd-analyze", "systemd-sysusers", "systemd-tmpfiles")): r"systemd-analyze",
     unpack.Judge("chromium-driver", ("chromedriver", "chromium")): imported("selenium"),

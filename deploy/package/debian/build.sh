@@ -1,41 +1,42 @@
 #!/bin/sh
-# Makes a binary package of what `make install` installs: build.sh FOLDER VERSION MAINTAINER, called by `make deb` with MAKE
-# and SOURCE_DATE_EPOCH. The same tree and compiler make the same package, byte for byte. Needs dpkg-dev; nothing of debhelper.
+# Makes a binary package of what make installs: build.sh FOLDER VERSION MAINTAINER comity|comity-sink, called by `make deb` and
+# `make deb-sink` with MAKE and SOURCE_DATE_EPOCH. The same tree and compiler make the same package, byte for byte. Needs dpkg-dev; nothing of debhelper.
 set -eu
 umask 022
 export LC_ALL=C SOURCE_DATE_EPOCH
 # A package fits the libraries of one distribution, which its version names: 0.3.0~debian12 is older than 0.3.0~debian13.
 # shellcheck disable=SC1091
 distribution=$(. /etc/os-release && echo "${ID:-linux}${VERSION_ID:-}" | tr -cd 'a-z0-9.')
-folder=$1 version=$2~$distribution maintainer=$3
+folder=$1 version=$2~$distribution maintainer=$3 name=$4
 here=deploy/package/debian
+[ "$name" = comity ] || here=deploy/package/sink
 mkdir -p "$folder"
 work=$(mktemp -d "$folder/work.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 root=$work/root
 architecture=$(dpkg --print-architecture)
 
-$MAKE --no-print-directory install DESTDIR="$(cd "$work" && pwd)/root" PREFIX=/usr ZSHDIR=/usr/share/zsh/vendor-completions >"$work/log" 2>&1 || {
+$MAKE --no-print-directory "install${name#comity}" DESTDIR="$(cd "$work" && pwd)/root" PREFIX=/usr ZSHDIR=/usr/share/zsh/vendor-completions >"$work/log" 2>&1 || {
     cat "$work/log" >&2
     exit 1
 }
 # Unit files stand where all packages have them: /lib is /usr/lib on Debian 12, but dpkg knows the file by this name.
 mkdir -p "$root/lib"
 mv "$root/usr/lib/systemd" "$root/lib/systemd"
-strip --remove-section=.comment --remove-section=.note "$root/usr/bin/comity"
-doc=$root/usr/share/doc/comity
+strip --remove-section=.comment --remove-section=.note "$root/usr/bin/$name"
+doc=$root/usr/share/doc/$name
 find "$root/usr/share/man" -type f -exec gzip -9n {} +
 
-cp "$here/copyright" "$doc/copyright"
+cp deploy/package/debian/copyright "$doc/copyright"
 {
-    printf 'comity (%s) unstable; urgency=medium\n\n  * Release %s, as its sources made it.\n\n' "$version" "$version"
+    printf '%s (%s) unstable; urgency=medium\n\n  * Release %s, as its sources made it.\n\n' "$name" "$version" "$version"
     printf ' -- %s  %s\n' "$maintainer" "$(date -u -R -d "@$SOURCE_DATE_EPOCH")"
 } | gzip -9n >"$doc/changelog.gz"
 mkdir -p "$root/DEBIAN"
 
 # What the program links, with the versions that its symbols need.
 mkdir -p "$work/debian"
-cp "$root/usr/bin/comity" "$work/comity"
+cp "$root/usr/bin/$name" "$work/comity"
 printf 'Source: comity\n\nPackage: comity\nArchitecture: any\n' >"$work/debian/control"
 depends=$(cd "$work" && dpkg-shlibdeps -O --warnings=1 comity 2>shlibs) || { cat "$work/shlibs" >&2; exit 1; }
 depends=${depends#shlibs:Depends=}
@@ -47,7 +48,7 @@ for script in postinst prerm postrm; do install -m 0755 "$here/$script" "$root/D
 find "$root" -type d -exec chmod 0755 {} +
 find "$root" -newermt "@$SOURCE_DATE_EPOCH" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 
-package=$folder/comity_${version}_$architecture.deb
+package=$folder/${name}_${version}_$architecture.deb
 dpkg-deb --root-owner-group -Zxz --build "$root" "$work/package.deb" >/dev/null
 mv "$work/package.deb" "$package"
 echo "$package"

@@ -1,4 +1,4 @@
-/* follow: `comity publish --follow`. Publishes the lines of a stream that stays open, and prints up to which line they are on disk. */
+/* follow: `comity publish --follow`. Publishes the lines of a stream that stays open, and prints which are on disk. */
 #ifndef NODE_FOLLOW_H
 #define NODE_FOLLOW_H
 

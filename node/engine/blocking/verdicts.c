@@ -345,6 +345,16 @@ static const struct claim *claim_stored(struct verdict_reader *reader, const str
     return claims->view.cursor == cursor ? &claims->claim : NULL;
 }
 
+/* The reason of an indicator that says nothing of single values. `claim`: as read from its JSON; null: it is read here, because a
+   stored summary does not have what the object says as a whole. */
+static enum verdict_reason whole_reason(const struct verdict_reader *reader, const struct object_view *view,
+                                        const struct claim *claim) {
+    struct claim read;
+    if (!claim) claim_read(&read, &view->item);
+    if (!claim) claim = &read;
+    return said_now(reader, claim, claim->text == VERDICT_REPORTED ? VERDICT_PATTERN : claim->text);
+}
+
 static struct object_verdict object_verdict_of(struct verdict_reader *reader, const struct object_view *view) {
     struct object_verdict out = {0};
     struct claim claim;
@@ -367,11 +377,21 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
     }
     if (open != VERDICT_UNREPORTED && open < out.value) out.value = VERDICT_UNREPORTED;
     if (out.own != VERDICT_UNREPORTED) return out;
-    /* the stored summary has only what the object says about each single value, so parse the object's JSON to learn what it says as
-       a whole */
-    if (stored) claim_read(&claim, &view->item);
-    const enum verdict_reason whole = said_now(reader, &claim, claim.text == VERDICT_REPORTED ? VERDICT_PATTERN : claim.text);
+    const enum verdict_reason whole = whole_reason(reader, view, stored ? NULL : &claim);
     return (struct object_verdict){whole, whole};
+}
+
+enum verdict_reason verdict_of_report(struct verdict_reader *reader, const struct object_view *view,
+                                      uint8_t reasons[static ITEM_OBSERVABLES_MAX]) {
+    struct claim claim;
+    enum verdict_reason strongest = VERDICT_UNREPORTED;
+    if (!claim_possible(&view->item)) return VERDICT_UNREPORTED;
+    const struct claim *stored = claim_stored(reader, view);
+    if (!stored) claim_read(&claim, &view->item);
+    if (!verdict_weigh(reader, view, stored ? stored : &claim, reasons)) return VERDICT_UNREPORTED;
+    for (size_t i = 0; i < view->item.observable_count; i++)
+        if (reasons[i] != VERDICT_MENTIONED && reasons[i] > strongest) strongest = (enum verdict_reason)reasons[i];
+    return strongest != VERDICT_UNREPORTED ? strongest : whole_reason(reader, view, stored ? NULL : &claim);
 }
 
 /* Removes from an indicator the values that a blocking export must not contain. Two checks are left to the export: whether the

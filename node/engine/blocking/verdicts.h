@@ -71,6 +71,11 @@ bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view
    returns false if the object has a later version. */
 bool verdict_weigh_here(struct engine *engine, const struct object_view *view, uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 
+/* Like verdict_weigh, and returns the strongest reason, or that of a pattern without values. VERDICT_UNREPORTED: the object is no
+   indicator that the reader sees, and `reasons` is not set. */
+enum verdict_reason verdict_of_report(struct verdict_reader *reader, const struct object_view *view,
+                                      uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
+
 /* Prepares an object that has passed egress_allowed for the output channel `exit`. For a blocking export, view->encoded loses the
    values that are overruled, on a never-block list or in the quarantine, and is valid until the next call; view->verdict.own says
    why if one was overruled. For other channels, sets view->verdict, without `value` if too many other objects

@@ -85,6 +85,7 @@ static void reset(struct engine *engine, struct client *client) {
 static void record_put(struct engine *engine, struct client *client, const uint8_t *author_id, struct page_record record) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     record.author = bytes_of_text(engine_agency_name(engine, author_id));
+    if (take->mirrors) record.agency = bytes_of(author_id, AGENCY_ID_BYTES);
     if (take->out.size > 0 && take->out.size + page_record_bytes(&record) > FRAME_BYTES) out_send(engine, client);
     page_record_write(&take->out, &record);
     take->count++;
@@ -196,8 +197,15 @@ static bool item_later(struct engine *engine, const struct object_view *view, bo
     return !*single && versions_superseded(engine, view);
 }
 
-static void object_put(struct engine *engine, struct client *client, const struct object_view *view) {
+static void object_put(struct verdict_reader *reader, struct client *client, struct object_view *view) {
+    struct engine *engine = reader->engine;
     struct fetch_state *take = &fetch_client_of(client)->take;
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    if (take->mirrors)
+        view->verdict.own = verdict_of_report(reader, view, reasons);
+    else
+        verdict_attach(reader, take->exit, view, NULL);
+    const size_t reason_count = take->mirrors && view->verdict.own != VERDICT_UNREPORTED ? view->item.observable_count : 0;
     if (take->test || take->as_objects) {
         if (take->count >= take->limit) return;
         take->count++, take->bytes += view->encoded.size;
@@ -214,7 +222,8 @@ static void object_put(struct engine *engine, struct client *client, const struc
                                     .tlp = view->item.tlp,
                                     .versions = CONTROL_VERSION_LAST,
                                     .encoded = view->encoded,
-                                    .verdict = view->verdict});
+                                    .verdict = view->verdict,
+                                    .reasons = bytes_of(reasons, reason_count)});
 }
 
 /* False: the reply is full, and the item has to be scanned again. */
@@ -240,10 +249,9 @@ static bool item_take(struct verdict_reader *reader, struct client *client, cons
     if (item_later(engine, &view, &single)) return true;
     take->matched += taking != TAKE_NO_MATCH;
     take->refused += taking == TAKE_REFUSED;
-    if (taking == TAKE_GIVE) {
-        verdict_attach(reader, take->exit, &view, NULL);
-        object_put(engine, client, &view);
-    } else if (!single)
+    if (taking == TAKE_GIVE)
+        object_put(reader, client, &view);
+    else if (!single)
         newer_tell(engine, client, facts, &view);
     return true;
 }
@@ -351,6 +359,8 @@ static void keep_begin(struct engine *engine, struct fetch_state *take, const st
     struct policy_facts facts;
     policy_context_fill(&facts, engine, take->exit, NULL);
     take->terms = fetch_terms(engine, take, subscription);
+    /* Whatever changes the verdict on an object that was sent before sets a fence for blocking exports. */
+    if (take->mirrors) take->terms += tombstones_of(engine)->fences[POLICY_BLOCKING];
     take->until_ms = fetch_until(&take->selection, &facts, &take->scope);
 }
 
@@ -440,6 +450,7 @@ static enum err begin(struct engine *engine, struct client *client, const struct
     take->as_objects = question->as_objects;
     take->scope = question->scope;
     take->keeps = question->keeps;
+    take->mirrors = question->keeps && question->kind == FETCH_KIND_CLIENT;
     take->exit = question->exit;
     if (take->exit == 0 && subscription) take->exit = subscription->exit;
     take->limit = question->limit == 0                ? FETCH_LIMIT_DEFAULT

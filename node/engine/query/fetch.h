@@ -39,6 +39,7 @@ struct fetch_state {
     bool as_objects;                            /* objects are sent as ANSWER_OBJECT */
     /* the consumer keeps its own copy of the objects; that copy must always equal what a new fetch from the start would return */
     bool keeps;
+    bool mirrors; /* it is a live client that keeps a copy, and also needs authors' ids and the verdict on each value */
     /* only for a consumer that keeps a copy of the objects (`keeps`): a hash of the settings that select its objects (fetch_terms),
        and the time at which the selection may change (fetch_until). Both tell when the copy is out of date (fetch_wire.h) */
     uint64_t terms, until_ms;

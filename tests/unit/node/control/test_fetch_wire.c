@@ -163,8 +163,10 @@ static void test_records(void **state) {
          CONTROL_VERSION_LAST,
          bytes_of_text("cert.example"),
          bytes_of_text("an item"),
-         {VERDICT_REPORTED, VERDICT_PAP}},
-        {3, 0, TLP_RED, CONTROL_VERSION_GONE, bytes_of_text(""), bytes_of_text(""), {0}},
+         {VERDICT_REPORTED, VERDICT_PAP},
+         bytes_of_text("an id"),
+         bytes_of_text("\1")},
+        {3, 0, TLP_RED, CONTROL_VERSION_GONE, bytes_of_text(""), bytes_of_text(""), {0}, {0}, {0}},
     };
     struct page_record read;
     struct buf body = {0};

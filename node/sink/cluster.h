@@ -1,0 +1,71 @@
+/* cluster: what a sink asks of an index or a stream. After a failure the sink closes the cluster and reads it anew, so no call
+   has to know how far a failed one got. */
+#ifndef NODE_SINK_CLUSTER_H
+#define NODE_SINK_CLUSTER_H
+
+#include "node/sink/documents.h"
+#include "node/sink/holdings.h"
+#include "node/sink/sink_settings.h"
+
+#define CLUSTER_WHY_BYTES   1024
+#define CLUSTER_CHANGES_MAX 1000 /* in one call */
+
+struct cluster_change {
+    uint8_t key[SINK_KEY_BYTES];
+    char cause[16];  /* of a removal; empty: a document is written */
+    size_t at, size; /* of the document, among those of the call */
+    uint64_t handle; /* given with a removal; returned with a document */
+    bool rejected;   /* returned: the cluster will never take this document, and `why` has the reason */
+};
+
+struct cluster_found {
+    uint8_t key[SINK_KEY_BYTES];
+    uint64_t digest, handle;
+    uint64_t written_ms;
+};
+
+struct cluster {
+    const struct cluster_kind *kind;
+    const struct cluster_settings *settings;
+    bool read_only;
+    void *context;
+    /* Called at least once a second during a long call. False: give up. */
+    bool (*waiting)(void *context);
+    /* Called for each document of a listing. False: give up. *surplus: the handle of an earlier document with this key, or 0. */
+    bool (*found)(void *context, const struct cluster_found *found, uint64_t *surplus);
+    uint64_t foreign; /* entries of the last listing that no sink wrote; they are left alone */
+    size_t server;    /* the one that is tried first */
+    void *state;      /* of the kind; null while it is closed */
+    char why[CLUSTER_WHY_BYTES];
+};
+
+/* False comes with cluster->why. */
+struct cluster_kind {
+    void (*document)(struct buf *out, const struct sink_object *object);
+    bool ages; /* its readers ignore documents that were written a month ago */
+    /* Connects, and creates what is missing unless it is read-only. Close it after a failure, too. */
+    bool (*open)(struct cluster *cluster);
+    bool (*list)(struct cluster *cluster);
+    /* No key stands twice among the changes. */
+    bool (*write)(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents);
+    bool (*alive)(struct cluster *cluster); /* without waiting; null: only a call shows it */
+    void (*close)(struct cluster *cluster);
+};
+
+/* Sets cluster->why, and returns false. */
+bool cluster_fail(struct cluster *cluster, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+/* Reads a file that only its owner and group may read. `out` has its text, terminated, without the last line end. False: `why`. */
+bool sink_secret_read(struct buf *out, const char *path, char why[static CLUSTER_WHY_BYTES]) MUST_USE;
+void sink_secret_free(struct buf *secret);
+
+/* For answers in JSON: the number that is a member of an object; 0: there is none. */
+uint64_t cluster_number(const struct jsontree *tree, uint32_t object, const char *key);
+/* Follows keys that are joined by dots. 0: there is no such member. */
+uint32_t cluster_member(const struct jsontree *tree, uint32_t object, const char *path);
+/* The first element of an array; 0: none. */
+uint32_t cluster_first(const struct jsontree *tree, uint32_t array);
+/* The text at such a path; empty: there is none. */
+struct bytes cluster_text(const struct jsontree *tree, uint32_t object, const char *path);
+
+#endif

@@ -1,0 +1,31 @@
+/* documents: an object as a cluster stores it. A document has nothing that differs between an agency's nodes but the author's local
+   name, so a change of nodes rewrites little. Pure. */
+#ifndef NODE_SINK_DOCUMENTS_H
+#define NODE_SINK_DOCUMENTS_H
+
+#include "node/formats/json/jsontree.h"
+#include "node/live/mirror_message.h"
+
+struct sink_object {
+    const struct mirror_put *put;
+    const char *key;             /* in hexadecimal */
+    const struct jsontree *tree; /* has the object's text at `root` */
+    uint32_t root;
+};
+
+/* Is it no indicator, or one with the verdict "block" or "detect" at this time? */
+bool document_wanted(const struct mirror_put *put, uint64_t now_ms);
+/* Is it marked as personal data, or does it describe a person? */
+bool document_personal(const struct sink_object *object);
+
+/* One JSON object each. Only values that may be acted on alone are listed. */
+void document_message(struct buf *out, const struct sink_object *object);
+/* In the Elastic Common Schema, without "@timestamp". */
+void document_ecs(struct buf *out, const struct sink_object *object);
+/* The member "mappings" of an index for these documents. */
+extern const char document_ecs_mappings[];
+
+/* Writes a document that an index returned as document_ecs wrote it. */
+void document_ecs_again(struct buf *out, const struct jsontree *tree, uint32_t source);
+
+#endif

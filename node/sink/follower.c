@@ -1,0 +1,282 @@
+#include "node/sink/follower.h"
+
+#include "node/base/clock.h"
+#include "node/base/log.h"
+
+#include <inttypes.h>
+#include <sodium.h>
+
+#define TURN_MESSAGES    256 /* of one session, before the other has its turn */
+#define POLL_MS          200
+#define GATHER_MS        200 /* the longest that a change waits for others while the node has more */
+#define RETRY_MS         250
+#define NODE_RETRY_MS    8000 /* the longest pauses */
+#define CLUSTER_RETRY_MS 30000
+#define PASSES_APART_MS  500
+#define OPINION_MS       10000 /* until the next node is asked whether it lacks those objects, too */
+
+static bool on_waiting(void *context) {
+    struct follower *follower = context;
+    feed_session_keep(&follower->pass);
+    feed_session_keep(&follower->tail);
+    return !*follower->stopped;
+}
+
+static bool on_found(void *context, const struct cluster_found *found, uint64_t *surplus) {
+    return replica_found(&((struct follower *)context)->replica, found, surplus);
+}
+
+bool follower_init(struct follower *follower, const struct sink_settings *settings, const struct cluster_kind *kind,
+                   const uint8_t keys[static 2 * CURVE_KEY_BYTES], const volatile sig_atomic_t *stopped) {
+    *follower =
+        (struct follower){.settings = settings, .keys = keys, .zmq = zmq_ctx_new(), .stopped = stopped, .swept_node = SIZE_MAX};
+    follower->cluster = (struct cluster){
+        .kind = kind, .settings = &settings->cluster, .context = follower, .waiting = on_waiting, .found = on_found};
+    follower->gauges.behind_ms = clock_monotonic_ms();
+    if (!replica_init(&follower->replica, &follower->cluster, settings->personal)) return false;
+    return follower->zmq || cluster_fail(&follower->cluster, "ZeroMQ does not start");
+}
+
+static void sides_close(struct follower *follower) {
+    feed_session_close(&follower->pass);
+    feed_session_close(&follower->tail);
+    if (follower->cluster.state) follower->cluster.kind->close(&follower->cluster);
+}
+
+void follower_free(struct follower *follower) {
+    sides_close(follower);
+    replica_free(&follower->replica);
+    if (follower->zmq) zmq_ctx_term(follower->zmq);
+}
+
+/* The pause doubles, and a random part of it keeps several sinks from returning at once. */
+static void retry_later(struct retry *retry, uint64_t pause_ms_max) {
+    retry->pause_ms = retry->pause_ms == 0 ? RETRY_MS : 2 * retry->pause_ms;
+    if (retry->pause_ms > pause_ms_max) retry->pause_ms = pause_ms_max;
+    retry->due_ms = clock_monotonic_ms() + retry->pause_ms - randombytes_uniform((uint32_t)retry->pause_ms / 4);
+}
+
+static void behind(struct follower *follower, uint64_t since_ms) {
+    if (follower->gauges.behind_ms == 0) follower->gauges.behind_ms = since_ms;
+}
+
+static const char *address_of(const struct follower *follower, const struct feed_session *session) {
+    return follower->settings->nodes[session->node].address;
+}
+
+/* --- passes --- */
+
+static void review_note(struct follower *follower, uint64_t review_ms) {
+    if (review_ms != 0 && (follower->review_ms == 0 || review_ms < follower->review_ms)) follower->review_ms = review_ms;
+}
+
+static void pass_begin(struct follower *follower) {
+    follower->doubt = false;
+    follower->terms_known = false;
+    follower->review_ms = 0;
+    follower->began_ms = clock_monotonic_ms();
+    replica_pass_begin(&follower->replica);
+    feed_session_open(&follower->pass, follower->zmq, follower->settings, follower->node, follower->keys);
+}
+
+/* Another node may be new, restored or far behind. That it lacks most objects counts only if all nodes do. */
+static bool sweep_waits(struct follower *follower, uint64_t unnamed) {
+    const size_t node = follower->tail.node;
+    if (follower->replica.differs || node == follower->swept_node || 2 * unnamed <= follower->replica.counts.stored) return false;
+    follower->agreeing |= 1u << node;
+    return follower->agreeing != (1u << follower->settings->node_count) - 1;
+}
+
+static bool pass_end(struct follower *follower) {
+    struct replica *replica = &follower->replica;
+    const uint64_t unnamed = replica_unnamed(replica), now_ms = clock_monotonic_ms();
+    feed_session_close(&follower->tail);
+    /* A zmq_msg_t may not be copied. */
+    zmq_msg_close(&follower->pass.frame);
+    follower->tail = follower->pass;
+    zmq_msg_init(&follower->tail.frame);
+    follower->pass.socket = NULL;
+    /* Passes take at most half of the node's time. */
+    follower->node_retry = (struct retry){.due_ms = now_ms + PASSES_APART_MS + (now_ms - follower->began_ms)};
+    if (sweep_waits(follower, unnamed)) {
+        if (follower->gauges.removals_waiting != unnamed)
+            log_warn("%s lacks %" PRIu64 " of the cluster's %" PRIu64 " objects. They stay until all nodes lack them; if a node is "
+                     "gone for good, take it out of `nodes`",
+                     address_of(follower, &follower->tail), unnamed, replica->counts.stored);
+        follower->gauges.removals_waiting = unnamed;
+        follower->doubt = true;
+        follower->node = (follower->tail.node + 1) % follower->settings->node_count;
+        follower->node_retry.due_ms += OPINION_MS;
+        return true;
+    }
+    if (!replica_sweep(replica) || !replica_flush(replica)) return false;
+    if (!replica->differs)
+        log_info("the cluster equals %s: %" PRIu64 " objects; %" PRIu64 " withheld as personal data",
+                 address_of(follower, &follower->tail), replica->counts.stored, replica->counts.withheld);
+    follower->swept_node = follower->tail.node;
+    follower->agreeing = 0;
+    follower->cluster_retry.pause_ms = 0;
+    follower->gauges.removals_waiting = 0;
+    follower->gauges.passes++;
+    return true;
+}
+
+/* --- messages --- */
+
+static void session_lost(struct follower *follower, struct feed_session *session) {
+    log_warn("%s: %s", address_of(follower, session), session->why);
+    behind(follower, session->heard_ms);
+    feed_session_close(session);
+    follower->gauges.node_failures++;
+    if (follower->pass.socket) return;
+    follower->doubt = true;
+    follower->node = (session->node + 1) % follower->settings->node_count;
+    retry_later(&follower->node_retry, NODE_RETRY_MS);
+}
+
+/* `earlier`: as for replica_put. */
+static bool page_take(struct follower *follower, struct feed_session *session, const struct mirror_page *page, bool earlier) {
+    if (session == &follower->tail) follower->current = !page->more;
+    if (earlier) return true;
+    if (follower->terms_known && page->terms != follower->terms) follower->doubt = true;
+    follower->terms_known = true;
+    follower->terms = page->terms;
+    review_note(follower, page->review_ms);
+    if (session != &follower->pass || page->more) return true;
+    follower->current = true;
+    return pass_end(follower);
+}
+
+static bool message_take(struct follower *follower, struct feed_session *session, enum feed_news news,
+                         const union feed_message *message) {
+    const bool earlier = session == &follower->tail && (follower->pass.socket || follower->doubt);
+    const bool passing = earlier && follower->pass.socket;
+    if (news == FEED_PUT || news == FEED_DROP) {
+        if (session == &follower->tail) follower->current = false;
+        behind(follower, session->heard_ms);
+    }
+    switch (news) {
+    case FEED_PUT:
+        if (bytes_equal_text(message->put.reason, verdict_reason_name(VERDICT_NOT_YET_VALID)))
+            review_note(follower, message->put.from_ms);
+        return replica_put(&follower->replica, &message->put, passing, clock_wall_ms());
+    case FEED_DROP: return replica_drop(&follower->replica, &message->drop, passing, &follower->doubt);
+    case FEED_PAGE: return page_take(follower, session, &message->page, earlier);
+    case FEED_RESET:
+        log_info("%s: this client's permissions have changed", address_of(follower, session));
+        feed_session_close(session);
+        follower->doubt |= !follower->pass.socket;
+        return true;
+    default: session_lost(follower, session); return true;
+    }
+}
+
+/* Sets *busy if the session may have more. */
+static bool session_turn(struct follower *follower, struct feed_session *session, bool *busy) {
+    union feed_message message;
+    for (int i = 0; i < TURN_MESSAGES && session->socket; i++) {
+        const enum feed_news news = feed_session_next(session, &message);
+        if (news == FEED_NOTHING) return true;
+        if (!message_take(follower, session, news, &message)) return false;
+    }
+    *busy |= session->socket != NULL;
+    feed_session_keep(session);
+    return true;
+}
+
+/* --- the loop --- */
+
+static bool cluster_read(struct follower *follower) {
+    struct cluster *cluster = &follower->cluster;
+    behind(follower, clock_monotonic_ms());
+    feed_session_close(&follower->pass);
+    if (cluster->state && !replica_flush(&follower->replica)) return false;
+    if (cluster->state) cluster->kind->close(cluster);
+    replica_forget(&follower->replica);
+    cluster->foreign = 0;
+    if (!cluster->kind->open(cluster) || !cluster->kind->list(cluster)) return false;
+    if (cluster->foreign > 0) log_warn("%" PRIu64 " entries in the cluster are not a sink's, and are left alone", cluster->foreign);
+    follower->compare_ms = UINT64_MAX;
+    follower->doubt = true;
+    return true;
+}
+
+static void sides_wait(struct follower *follower, long wait_ms) {
+    zmq_pollitem_t items[2];
+    int count = 0;
+    if (follower->tail.socket) items[count++] = (zmq_pollitem_t){.socket = follower->tail.socket, .events = ZMQ_POLLIN};
+    if (follower->pass.socket)
+        items[count++] =
+            (zmq_pollitem_t){.socket = follower->pass.socket, .events = follower->pass.greeted ? ZMQ_POLLIN : ZMQ_POLLOUT};
+    zmq_poll(items, count, wait_ms);
+}
+
+static void gauges_set(struct follower *follower) {
+    struct sink_gauges *gauges = &follower->gauges;
+    const struct replica_counts *counts = &follower->replica.counts;
+    gauges->node_up = follower->tail.socket || (follower->pass.socket && follower->pass.welcomed);
+    gauges->cluster_up = follower->cluster.state != NULL;
+    gauges->objects = counts->stored;
+    gauges->withheld = counts->withheld;
+    gauges->rejected = counts->rejected;
+    gauges->writes = counts->writes;
+    gauges->removals = counts->removals;
+    if (follower->tail.socket && follower->current && !follower->pass.socket && !follower->doubt &&
+        follower->replica.change_count == 0)
+        gauges->behind_ms = 0;
+    else
+        behind(follower, clock_monotonic_ms());
+}
+
+/* False: the cluster failed. */
+static bool turn(struct follower *follower) {
+    struct cluster *cluster = &follower->cluster;
+    struct replica *replica = &follower->replica;
+    const uint64_t passes = follower->gauges.passes;
+    bool busy = false;
+    if ((!cluster->state || clock_monotonic_ms() >= follower->compare_ms) && !cluster_read(follower)) return false;
+    if (cluster->kind->alive && !cluster->kind->alive(cluster)) return false;
+    if (follower->review_ms != 0 && clock_wall_ms() >= follower->review_ms) follower->doubt = true;
+    if (follower->doubt && !follower->pass.socket && clock_monotonic_ms() >= follower->node_retry.due_ms) pass_begin(follower);
+    if (replica->change_count == 0) follower->gathered_ms = clock_monotonic_ms();
+    if (!session_turn(follower, &follower->tail, &busy) || !session_turn(follower, &follower->pass, &busy)) return false;
+    if (!replica_expire(replica, clock_wall_ms())) return false;
+    const uint64_t now_ms = clock_monotonic_ms();
+    /* The interval counts from the end of the pass, so that a long one is never cut short. */
+    if (follower->compare_ms == UINT64_MAX && follower->gauges.passes > passes)
+        follower->compare_ms = now_ms + follower->settings->compare_ms;
+    const bool all_said = !follower->pass.socket && follower->current;
+    if ((all_said || now_ms - follower->gathered_ms >= GATHER_MS) && !replica_flush(replica)) return false;
+    gauges_set(follower);
+    if (!busy && follower->gauges.passes == passes) sides_wait(follower, POLL_MS);
+    return true;
+}
+
+static void cluster_lost(struct follower *follower) {
+    if (!*follower->stopped) log_warn("%s", follower->cluster.why);
+    sides_close(follower);
+    follower->gauges.cluster_failures++;
+    retry_later(&follower->cluster_retry, CLUSTER_RETRY_MS);
+    gauges_set(follower);
+}
+
+void follower_run(struct follower *follower) {
+    while (!*follower->stopped) {
+        if (clock_monotonic_ms() < follower->cluster_retry.due_ms)
+            sides_wait(follower, POLL_MS);
+        else if (!turn(follower))
+            cluster_lost(follower);
+    }
+}
+
+bool follower_once(struct follower *follower) {
+    const uint64_t passes = follower->gauges.passes, failures = follower->gauges.node_failures + follower->settings->node_count;
+    sides_close(follower);
+    follower->node_retry.due_ms = 0;
+    while (!*follower->stopped && follower->gauges.passes == passes && follower->gauges.node_failures < failures) {
+        if (turn(follower)) continue;
+        cluster_lost(follower);
+        return false;
+    }
+    return follower->gauges.passes > passes;
+}

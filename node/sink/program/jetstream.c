@@ -1,0 +1,248 @@
+/* jetstream: the sink's stream, through JetStream's JSON API. */
+#include "node/base/clock.h"
+#include "node/formats/json/document_map.h"
+#include "node/sink/program/engines.h"
+#include "node/sink/program/nats_link.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#define DESCRIPTION    "Kept by comity-sink"
+#define LISTED_AT_ONCE 500
+#define ERASED_AT_ONCE 100
+#define WITHDRAWN_MS   (30 * 24 * 3600 * 1000ull)
+#define SUBJECT_BYTES  (2 * SINK_TEXT_BYTES)
+
+struct jetstream {
+    struct nats_link link;
+    struct buf body;
+    struct buf surplus; /* sequence numbers of messages that are to be erased, 8 bytes each */
+};
+
+static bool no_memory(struct cluster *cluster) { return cluster_fail(cluster, "%s", err_text(ERR_MEMORY)); }
+
+static bool body_ask(struct cluster *cluster, const char *verb, const char *what) {
+    struct jetstream *stream = cluster->state;
+    if (stream->body.failed) return no_memory(cluster);
+    const bool good = nats_link_ask(&stream->link, verb, bytes_of_buf(&stream->body)) && nats_link_good(&stream->link, what);
+    buf_clear(&stream->body);
+    return good;
+}
+
+/* --- the stream --- */
+
+static bool stream_create(struct cluster *cluster) {
+    const struct cluster_settings *settings = cluster->settings;
+    struct jetstream *stream = cluster->state;
+    buf_put_format(&stream->body,
+                   "{\"name\":\"%s\",\"description\":\"" DESCRIPTION "\",\"subjects\":[\"%s.>\"],\"storage\":\"file\","
+                   "\"retention\":\"limits\",\"max_msgs_per_subject\":1,\"num_replicas\":%u}",
+                   settings->name, settings->subject, settings->copies > 0 ? settings->copies : 1);
+    return body_ask(cluster, "STREAM.CREATE", "creating it");
+}
+
+/* Any other limit or retention would remove objects. */
+static bool stream_check(struct cluster *cluster) {
+    const struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    const struct jsontree *tree = &link->tree;
+    const uint32_t config = cluster_member(tree, link->root, "config");
+    const uint32_t first = cluster_first(tree, cluster_member(tree, config, "subjects"));
+    char subjects[SUBJECT_BYTES];
+    snprintf(subjects, sizeof subjects, "%s.>", cluster->settings->subject);
+    const bool bounded = cluster_number(tree, config, "max_msgs") > 0 || cluster_number(tree, config, "max_bytes") > 0;
+    if (bytes_equal_text(cluster_text(tree, first, ""), subjects) && !jsontree_at(tree, first)->next &&
+        bytes_equal_text(cluster_text(tree, config, "retention"), "limits") && cluster_number(tree, config, "max_age") == 0 &&
+        cluster_number(tree, config, "max_msgs_per_subject") == 1 &&
+        (!bounded || bytes_equal_text(cluster_text(tree, config, "discard"), "new")))
+        return true;
+    return cluster_fail(cluster,
+                        "the stream %s is left alone: it must have only the subjects %s, keep one message for each subject, and "
+                        "discard no others. Choose another name",
+                        cluster->settings->name, subjects);
+}
+
+static bool stream_open(struct cluster *cluster) {
+    struct jetstream *stream = cluster->state = calloc(1, sizeof *stream);
+    if (!stream) return no_memory(cluster);
+    if (!nats_link_open(&stream->link, cluster) || !nats_link_ask(&stream->link, "STREAM.INFO", bytes_of(NULL, 0))) return false;
+    if (nats_link_error(&stream->link) == JSStreamNotFoundErr && !cluster->read_only) return stream_create(cluster);
+    return nats_link_good(&stream->link, "looking for it") && stream_check(cluster);
+}
+
+static bool stream_alive(struct cluster *cluster) { return nats_link_alive(&((struct jetstream *)cluster->state)->link); }
+
+static void stream_close(struct cluster *cluster) {
+    struct jetstream *stream = cluster->state;
+    nats_link_close(&stream->link);
+    buf_free(&stream->body);
+    buf_free(&stream->surplus);
+    free(stream);
+    cluster->state = NULL;
+}
+
+/* Unlike a purge, this overwrites the messages in the servers' files. */
+static bool surplus_erase(struct cluster *cluster) {
+    struct jetstream *stream = cluster->state;
+    struct cursor left = cursor_of(bytes_of_buf(&stream->surplus));
+    char subject[SUBJECT_BYTES], body[64];
+    if (stream->surplus.failed) return no_memory(cluster);
+    snprintf(subject, sizeof subject, "$JS.API.STREAM.MSG.DELETE.%s", cluster->settings->name);
+    while (left.left > 0) {
+        size_t sent = 0, number;
+        for (; sent < ERASED_AT_ONCE && left.left > 0; sent++) {
+            snprintf(body, sizeof body, "{\"seq\":%" PRIu64 "}", cursor_u64(&left));
+            if (!nats_link_send(&stream->link, subject, bytes_of_text(body), sent)) return false;
+        }
+        for (; sent > 0; sent--)
+            if (!nats_link_answer(&stream->link, &number) || !nats_link_good(&stream->link, "erasing a message")) return false;
+    }
+    buf_clear(&stream->surplus);
+    return true;
+}
+
+/* --- listing --- */
+
+struct listing {
+    char consumer[SINK_NAME_BYTES];
+    uint64_t count, last;
+    uint64_t outdated; /* the last notice of a withdrawal that has been kept long enough; 0: none */
+};
+
+/* Does the subject have this word and a key after the sink's own? */
+static bool subject_read(const struct cluster *cluster, const char *subject, const char *word, uint8_t key[static SINK_KEY_BYTES]) {
+    char start[SUBJECT_BYTES];
+    const size_t size = (size_t)snprintf(start, sizeof start, "%s.%s.", cluster->settings->subject, word);
+    return strncmp(subject, start, size) == 0 && sink_key_parse(key, bytes_of_text(subject + size));
+}
+
+/* "$JS.ACK.stream.consumer.deliveries.SEQUENCE.number.TIME.pending"; later servers add two words in front of the stream. */
+static bool place_read(const char *reply, uint64_t *sequence, uint64_t *time_ms) {
+    const char *words[16];
+    size_t count = 0;
+    for (const char *at = reply; at && count < sizeof words / sizeof *words; at = strchr(at + 1, '.')) words[count++] = at + 1;
+    if (count != 9 && count < 11) return false;
+    const size_t first = count == 9 ? 5 : 7;
+    *sequence = strtoull(words[first], NULL, 10);
+    *time_ms = strtoull(words[first + 2], NULL, 10) / 1000000;
+    return *sequence > 0;
+}
+
+static bool message_take(struct cluster *cluster, struct listing *listing) {
+    struct jetstream *stream = cluster->state;
+    const natsMsg *message = stream->link.message;
+    const char *subject = natsMsg_GetSubject(message);
+    struct cluster_found found = {0};
+    uint64_t surplus = 0;
+    if (!place_read(natsMsg_GetReply(message), &found.handle, &found.written_ms))
+        return cluster_fail(cluster, "NATS: a message has no sequence number");
+    listing->count++;
+    listing->last = found.handle;
+    if (subject_read(cluster, subject, "withdrawn", found.key)) {
+        if (found.written_ms + WITHDRAWN_MS < clock_wall_ms()) listing->outdated = found.handle;
+    } else if (subject_read(cluster, subject, "object", found.key)) {
+        found.digest = sink_digest(bytes_of(natsMsg_GetData(message), (size_t)natsMsg_GetDataLength(message)));
+        if (!cluster->found(cluster->context, &found, &surplus)) return false;
+    } else {
+        cluster->foreign++;
+    }
+    if (surplus != 0) buf_put_u64(&stream->surplus, surplus);
+    return true;
+}
+
+/* Reads until the consumer says that it has no more. */
+static bool messages_read(struct cluster *cluster, struct listing *listing) {
+    struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    char subject[SUBJECT_BYTES], body[64];
+    snprintf(subject, sizeof subject, "$JS.API.CONSUMER.MSG.NEXT.%s.%s", cluster->settings->name, listing->consumer);
+    snprintf(body, sizeof body, "{\"batch\":%d,\"no_wait\":true}", LISTED_AT_ONCE);
+    for (;;) {
+        if (!nats_link_send(link, subject, bytes_of_text(body), 0)) return false;
+        for (int i = 0; i < LISTED_AT_ONCE; i++) {
+            if (!nats_link_next(link)) return false;
+            /* A status has no subject to reply to. */
+            if (!natsMsg_GetReply(link->message)) return true;
+            if (!message_take(cluster, listing)) return false;
+        }
+    }
+}
+
+static bool stream_list(struct cluster *cluster) {
+    struct jetstream *stream = cluster->state;
+    struct nats_link *link = &stream->link;
+    const char *name = cluster->settings->name;
+    struct listing listing = {0};
+    char subject[SUBJECT_BYTES];
+    size_t number;
+    if (!body_ask(cluster, "STREAM.INFO", "looking for it")) return false;
+    const uint64_t count = cluster_number(&link->tree, link->root, "state.messages");
+    const uint64_t last = cluster_number(&link->tree, link->root, "state.last_seq");
+    if (count == 0) return true;
+    buf_put_format(&stream->body,
+                   "{\"stream_name\":\"%s\",\"config\":{\"deliver_policy\":\"all\",\"ack_policy\":\"none\",\"mem_storage\":true,"
+                   "\"num_replicas\":1,\"inactive_threshold\":30000000000}}",
+                   name);
+    if (!body_ask(cluster, "CONSUMER.CREATE", "reading it")) return false;
+    const struct bytes consumer = cluster_text(&link->tree, link->root, "name");
+    snprintf(listing.consumer, sizeof listing.consumer, "%.*s", (int)consumer.size, (const char *)consumer.data);
+    if (!messages_read(cluster, &listing)) return false;
+    snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", name, listing.consumer);
+    if (!nats_link_send(link, subject, bytes_of(NULL, 0), 0) || !nats_link_answer(link, &number)) return false;
+    /* The consumer may be at a server that is still catching up. */
+    if (listing.count < count && listing.last < last)
+        return cluster_fail(cluster, "stream %s: a server gave %" PRIu64 " of its %" PRIu64 " messages", name, listing.count,
+                            count);
+    if (cluster->read_only) return true;
+    if (!surplus_erase(cluster)) return false;
+    if (listing.outdated == 0) return true;
+    buf_put_format(&stream->body, "{\"filter\":\"%s.withdrawn.*\",\"seq\":%" PRIu64 "}", cluster->settings->subject,
+                   listing.outdated + 1);
+    return body_ask(cluster, "STREAM.PURGE", "removing old withdrawals");
+}
+
+/* --- writing --- */
+
+static bool change_send(struct cluster *cluster, struct cluster_change *change, size_t number, struct bytes documents,
+                        size_t *sent) {
+    struct jetstream *stream = cluster->state;
+    struct json_out json = json_out_of(&stream->body);
+    char key[SINK_KEY_CHARS + 1], subject[SUBJECT_BYTES];
+    hex_encode(key, bytes_of(change->key, SINK_KEY_BYTES));
+    snprintf(subject, sizeof subject, "%s.%s.%s", cluster->settings->subject, change->cause[0] ? "withdrawn" : "object", key);
+    buf_clear(&stream->body);
+    if (change->cause[0] && change->handle == 0) return true;
+    if (change->cause[0]) json_out_map(&json, KEY("key", key), KEY("cause", change->cause));
+    if (stream->body.failed) return no_memory(cluster);
+    const struct bytes body = change->cause[0] ? bytes_of_buf(&stream->body) : bytes_of(documents.data + change->at, change->size);
+    change->rejected = (int64_t)body.size > natsConnection_GetMaxPayload(stream->link.connection);
+    if (change->rejected) cluster_fail(cluster, "%s: its %zu bytes are more than the servers' max_payload", key, body.size);
+    *sent += !change->rejected;
+    return change->rejected || nats_link_send(&stream->link, subject, body, number);
+}
+
+/* A withdrawal is announced before its object is erased. After a crash in between, the next pass repeats both. */
+static bool stream_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
+    struct jetstream *stream = cluster->state;
+    struct nats_link *link = &stream->link;
+    size_t sent = 0, number;
+    for (size_t i = 0; i < count; i++)
+        if (!change_send(cluster, &changes[i], i, documents, &sent)) return false;
+    buf_clear(&stream->body);
+    for (; sent > 0; sent--) {
+        if (!nats_link_answer(link, &number)) return false;
+        if (number >= count) return cluster_fail(cluster, "NATS: an answer belongs to no request");
+        struct cluster_change *change = &changes[number];
+        change->rejected = !change->cause[0] && nats_link_error(link) == JSStreamMessageExceedsMaximumErr;
+        if (!nats_link_good(link, "writing") && !change->rejected) return false;
+        if (change->cause[0]) buf_put_u64(&stream->surplus, change->handle);
+        change->handle = cluster_number(&link->tree, link->root, "seq");
+    }
+    return surplus_erase(cluster);
+}
+
+const struct cluster_kind jetstream_kind = {.document = document_message,
+                                            .open = stream_open,
+                                            .list = stream_list,
+                                            .write = stream_write,
+                                            .alive = stream_alive,
+                                            .close = stream_close};

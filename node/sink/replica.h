@@ -1,0 +1,61 @@
+/* replica: turns a node's messages into the changes that make a cluster equal to what the node shows.
+
+   The cluster is the sink's only state. The replica reads it, and then takes a *pass*: all objects from the start of the feed. It
+   writes those that differ, and at the end of the pass removes those that the node did not name. So a start, a restore, another
+   node, other permissions and changed verdicts are all mended in one way, and none of them empties the cluster. */
+#ifndef NODE_SINK_REPLICA_H
+#define NODE_SINK_REPLICA_H
+
+#include "node/sink/cluster.h"
+
+struct replica_counts {
+    uint64_t stored, withheld, rejected; /* objects now */
+    uint64_t writes, removals;           /* since the start */
+};
+
+enum replica_difference { REPLICA_MISSING, REPLICA_DIFFERENT, REPLICA_EXTRA, REPLICA_DIFFERENCE_COUNT };
+
+struct replica {
+    struct cluster *cluster;
+    bool personal; /* personal data may be written */
+    /* If it is set, nothing is written, and this is told of each change instead. `id` is empty if it is not known. */
+    void (*differs)(void *context, enum replica_difference difference, const uint8_t *key, struct bytes id);
+    void *context;
+
+    struct holdings holdings;
+    struct replica_counts counts;
+    uint32_t pass;      /* the number of the newest */
+    uint64_t expiry_ms; /* the first until_ms among the holdings; 0: none */
+    uint32_t batch;     /* the number of the one that is gathered */
+    struct cluster_change changes[CLUSTER_CHANGES_MAX];
+    size_t change_count;
+    struct buf documents, document;
+    struct jsontree tree;
+};
+
+/* False comes with cluster->why; then only replica_forget makes the replica usable again. */
+
+bool replica_init(struct replica *replica, struct cluster *cluster, bool personal) MUST_USE;
+void replica_free(struct replica *replica);
+
+/* Forgets all that it knew. Follow it by a listing of the cluster, each document of which is given to replica_found. */
+void replica_forget(struct replica *replica);
+bool replica_found(struct replica *replica, const struct cluster_found *found, uint64_t *surplus) MUST_USE;
+
+void replica_pass_begin(struct replica *replica);
+/* `earlier`: the message is from the session before the pass, which goes on meanwhile so that recalls need not wait. It counts only
+   for objects that the pass has not reached. */
+bool replica_put(struct replica *replica, const struct mirror_put *put, bool earlier, uint64_t now_ms) MUST_USE;
+/* Sets *doubt if only a new pass can show which version counts now. */
+bool replica_drop(struct replica *replica, const struct mirror_drop *drop, bool earlier, bool *doubt) MUST_USE;
+/* The number of documents that the pass did not name. */
+uint64_t replica_unnamed(const struct replica *replica);
+/* Removes them. */
+bool replica_sweep(struct replica *replica) MUST_USE;
+
+/* Removes the indicators whose validity has ended. */
+bool replica_expire(struct replica *replica, uint64_t now_ms) MUST_USE;
+/* Writes the changes that were gathered. */
+bool replica_flush(struct replica *replica) MUST_USE;
+
+#endif

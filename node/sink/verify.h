@@ -1,0 +1,25 @@
+/* verify: compares a cluster with a node, and writes nothing. */
+#ifndef NODE_SINK_VERIFY_H
+#define NODE_SINK_VERIFY_H
+
+#include "node/sink/follower.h"
+
+#define VERIFY_NAMED_MAX 20
+
+struct verification {
+    uint64_t counts[REPLICA_DIFFERENCE_COUNT];
+    struct verify_named {
+        enum replica_difference difference;
+        uint8_t key[SINK_KEY_BYTES];
+        char id[ITEM_ID_BYTES_MAX + 1]; /* empty: the node does not show it */
+    } named[VERIFY_NAMED_MAX];
+    size_t named_count;
+};
+
+/* A running sink is always a moment behind, so only an object that differs in two comparisons counts. False: a side could not be
+   read, which the log says. */
+bool verify_run(struct follower *follower, struct verification *out) MUST_USE;
+bool verify_equal(const struct verification *verification);
+void verify_report(struct buf *out, const struct follower *follower, const struct verification *verification, bool json);
+
+#endif

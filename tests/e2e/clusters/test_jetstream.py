@@ -1,0 +1,98 @@
+#!/usr/bin/python3
+"""comity-sink keeps a stream of three real JetStream servers equal to what its client may see."""
+import os
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import sinking  # noqa: E402
+from engines import JetStream, certificate  # noqa: E402
+from lib import OK, check, check_equal, indicator, main, must  # noqa: E402
+from sinking import UNREACHED, Sink, pair, recall, sink_story  # noqa: E402
+
+
+@sink_story
+def changes(place):
+    """Updates, recalls, expiry, raised labels and lost permissions arrive; personal data does not."""
+    sinking.changes_arrive(place, JetStream(place))
+
+
+@sink_story
+def verdicts(place):
+    """Only values with the verdict block or detect are listed, also when the verdict changes later."""
+    sinking.verdicts_hold(place, JetStream(place, 1))
+
+
+@sink_story
+def verified(place):
+    """`comity-sink verify` finds what somebody changed in the stream, and the sink mends it."""
+    sinking.differences_show(place, JetStream(place, 1))
+
+
+@sink_story
+def other_node(place):
+    """The sink changes to the agency's other node, and empties nothing."""
+    sinking.nodes_change(place, JetStream(place, 1))
+
+
+@sink_story
+def withdrawals(place):
+    """A reader is told of a recall, and the value leaves the servers' files. An object may be too large for the servers."""
+    store = JetStream(place, 3, "max_payload: 4096")
+    a, b = pair(place)
+    made = [indicator("erased.example"), indicator("grown.example"), indicator("stays.example")]
+    sink = Sink([b], store).start()
+    b.publish_good(made, "TLP:GREEN", [a])
+    sink.settles(3)
+    keys = {each["object"]["id"]: key for key, each in store.documents().items()}
+    must(lambda: store.holds("erased.example"), 10, "the files have the value")
+    recall(b, made[0]["id"])
+    key = keys[made[0]["id"]]
+    must(lambda: store.messages("withdrawn") == {key: {"key": key, "cause": "recall"}}, 10, "a message announces it", sink.said)
+    must(lambda: not store.holds("erased.example"), 10, "and no file has the value any more", sink.said)
+    b.publish_good([sinking.later(made[1], description="long " * 1000)], "TLP:GREEN", [a])
+    must(lambda: store.alarms() == {"stays.example"}, 10, "the version before a rejected one is removed", sink.said)
+    must(lambda: sink.metric("rejected_objects") == 1, 10, "and the rejection is counted", sink.metrics)
+    check_equal(sink("verify", "--json").value["missing"], 1, "verify does not call that equal")
+    sink.stop()
+    store.ask("$JS.API.STREAM.CREATE.THEIRS", {"name": "THEIRS", "subjects": ["theirs.>"]})
+    sink.settings["jetstream"].update(stream="THEIRS", subject="theirs")
+    check_equal(sink("run", "--once").code, UNREACHED, "a stream of another kind is refused")
+    check_equal(store.ask("$JS.API.STREAM.INFO.THEIRS")["state"]["messages"], 0, "and gets nothing")
+
+
+@sink_story
+def secured(place):
+    """TLS with a certificate on each side, and a password from a file."""
+    server, client, elsewhere = certificate(place, "server"), certificate(place, "client"), certificate(place, "other", "127.0.0.2")
+    login = 'authorization {user: sink, password: "an invented one"}\n'
+    login += 'tls {cert_file: "%s", key_file: "%s", ca_file: "%s", verify: true}'
+    store, misnamed = (JetStream(place, 1, login % (*each, client[0])) for each in (server, elsewhere))
+    plain = JetStream(place, 1)
+    a, b = pair(place)
+    b.publish_good([indicator("secured.example")], "TLP:GREEN", [a])
+    os.chmod(place.path("password", "an invented one\n"), 0o600)
+    os.chmod(place.path("wrong", "another\n"), 0o600)
+    os.chmod(place.path("open", "an invented one\n"), 0o644)
+    sink = Sink([b], store)
+    at = lambda each: ["tls://127.0.0.1:%d" % each.ports[0]]
+    good = dict(sink.settings["jetstream"], servers=at(store), user="sink", password_file="password", ca_file="server.crt",
+                certificate_file="client.crt", key_file="client.key")
+    for fault, change in (("an unknown authority", {"ca_file": "other.crt"}), ("a wrong password", {"password_file": "wrong"}),
+                          ("a password that all may read", {"password_file": "open"}),
+                          ("a server without TLS", {"servers": at(plain)}),
+                          ("a certificate for another address", {"servers": at(misnamed), "ca_file": "other.crt"})):
+        sink.settings["jetstream"] = dict(good, **change)
+        result = sink("run", "--once")
+        check(result.code == UNREACHED and b"invented" not in result.err, fault + " stops it", result)
+    sink.settings["jetstream"] = good
+    check_equal(sink("run", "--once").code, OK, "with the right files it runs", lambda: sink("run", "--once"))
+    check_equal(sinking.equal(sink)["objects"], 1, "and has written")
+
+
+@sink_story
+def endurance(place):
+    """Sink, node and servers are killed in turn while objects come and change; both sides end equal."""
+    sinking.endures(place, JetStream(place))
+
+
+main()
