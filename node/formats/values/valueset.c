@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/valueset.h"
 
+#include "node/base/huge_pages.h"
 #include "node/formats/values/search_key.h"
 #include "node/formats/text/term.h"
 
@@ -19,8 +20,8 @@ static bool tables_make(struct valueset *set, size_t places) {
     /* size the bitmap that pre-filters lookups: eight bits for each slot of the hash table, which is sixteen for each value,
        because at most half of the slots are used */
     size_t bits = places * 8;
-    set->places = calloc(places, sizeof *set->places);
-    set->bits = calloc(bits / 64, sizeof *set->bits);
+    set->places = huge_pages_new(places * sizeof *set->places);
+    set->bits = huge_pages_new(bits / 8);
     set->mask = places - 1;
     set->bit_mask = bits - 1;
     return set->places && set->bits;
@@ -34,8 +35,8 @@ bool valueset_init(struct valueset *set, uint64_t seed) {
 }
 
 static void tables_free(struct valueset *set) {
-    free(set->places);
-    free(set->bits);
+    huge_pages_free(set->places, (set->mask + 1) * sizeof *set->places);
+    huge_pages_free(set->bits, (set->bit_mask + 1) / 8);
     set->places = set->bits = NULL;
 }
 
