@@ -61,16 +61,20 @@ static void test_framed(void **state) {
 
 /* Reports that honest members know to be false count, and the judging agency's own vote is enough. */
 static void test_false(void **state) {
+    unsigned sum = 0;
     (void)state;
     for (uint64_t seed = 1; seed <= 5; seed++) {
         struct community_parameters parameters = *community_family("voting");
         parameters.seed = seed;
         parameters.targets = TARGETS;
         parameters.burst = BURST_FALSE;
-        assert_in_range(judged_false(&parameters, UINT32_MAX), TARGETS / 2, TARGETS);
+        const unsigned found = judged_false(&parameters, UINT32_MAX);
+        assert_in_range(found, TARGETS / 2, TARGETS); /* well above the 20 that a quarantine needs */
+        sum += found;
         parameters.votes = 1; /* hardly anybody votes */
         assert_in_range(judged_false(&parameters, UINT32_MAX), 0, TARGETS / 5);
     }
+    assert_true(sum >= 5 * TARGETS * 2 / 3);
 }
 
 int main(void) {
