@@ -115,7 +115,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures install uninstall deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures year install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -224,8 +224,11 @@ WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
 WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c)))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait rocksdb_write rocksdb_open_column_families)
 $(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
-$(B)/tests/world/test_%: $(B)/tests/world/test_%.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
+$(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+# What a node keeps for keys and epochs after a year in virtual time.
+year: $(B)/tests/world/year/year
+	@$<
 
 $(B)/tests/e2e/link_relay: $(B)/tests/e2e/link_relay.o $(B)/tests/e2e/caller/caller.o
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@
@@ -356,7 +359,7 @@ $(B)/tests/bench/bench_%: $(B)/tests/bench/bench_%.o $(BENCH_HELPERS) $(ARCHIVES
 bench: all sink
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(E2E_TOOLS)
 	@/usr/bin/python3 -B tests/bench/bench.py --build $(B)
-	@$(MAKE) --no-print-directory figures
+	@$(MAKE) --no-print-directory figures year
 
 # How well the truth is found when agencies err, copy and collude: the product's estimate beside a majority and Dawid-Skene, in made-up communities.
 $(B)/tests/community/community: $(call objects,$(wildcard tests/community/*.c)) $(ARCHIVES)

@@ -99,3 +99,10 @@ enum err block_body_read(struct block_body *out, struct bytes body) {
     if (out->seal.payload_bytes <= BLOCK_OVERHEAD_BYTES || out->seal.payload_bytes > BLOCK_PAYLOAD_BYTES_MAX) return ERR_TOO_BIG;
     return out->seal.plain_class <= 22 ? OK : ERR_TOO_BIG; /* 4 MiB, BLOCK_PLAIN_BYTES_MAX */
 }
+
+struct block_body block_body_of_texts(uint64_t seq, struct bytes texts, uint64_t expires_ms) {
+    struct block_body body = {.epoch_seq = seq, .carriage = CARRIAGE_RELAY, .expires_ms = expires_ms};
+    body.seal.payload_bytes = (uint32_t)texts.size;
+    hash_of(body.seal.payload_hash, "comity-payload", texts, bytes_of(NULL, 0));
+    return body;
+}

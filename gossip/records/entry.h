@@ -67,5 +67,9 @@ enum err entry_parse_draft(struct entry *out, struct bytes bytes) MUST_USE;
 
 void block_body_write(uint8_t out[static BLOCK_BODY_BYTES], const struct block_body *body);
 enum err block_body_read(struct block_body *out, struct bytes body) MUST_USE;
+/* A BLOCK entry that names its own number as its epoch carries no items: its payload is a KEM_TEXTS body. PROTOCOL.md 5.15 */
+static inline bool block_has_texts(const struct block_body *body, uint64_t seq) { return body->epoch_seq == seq; }
+/* The body of such an entry with the number `seq`. */
+struct block_body block_body_of_texts(uint64_t seq, struct bytes texts, uint64_t expires_ms);
 
 #endif

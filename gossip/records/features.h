@@ -33,9 +33,11 @@
 /* the node can protect statements sent directly over a link (SAY) with a pre-shared key, and understands `pre_shared_key` in the
    policy file */
 #define FEATURE_STRENGTH 512u
+/* the node finds its ML-KEM ciphertexts in payloads, which expire, and not only in KEM_TEXTS entries */
+#define FEATURE_TEXTS_PAYLOAD 16384u
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \
-     FEATURE_GIVES_BACK | FEATURE_STRENGTH)
+     FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_TEXTS_PAYLOAD)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / FEATURES_MINUTE_MS;

@@ -41,7 +41,7 @@ static void later(struct engine *engine, const struct action *action) {
 static void own_payload_store(struct engine *engine, const struct action *action) {
     struct page_head head;
     struct draft *draft = publisher_store_payload(engine, action, &head);
-    if (!draft) return;
+    if (!draft || draft->type != ENTRY_BLOCK) return;
     uint64_t first = store_cursor_next(engine->store);
     if (reader_pages(engine, draft->batch, &head, draft->block) != OK) engine_fail(engine, "an own block cannot be read back");
     owed_block(engine, draft->batch, draft, first ? first : 1, store_cursor_next(engine->store));

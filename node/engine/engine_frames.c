@@ -7,6 +7,7 @@
 #include "node/engine/admin/hooks.h"
 #include "node/engine/trust/own_chain.h"
 #include "node/engine/trust/trust.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/upkeep.h"
 #include "node/engine/blocking/neverblock.h"
@@ -117,7 +118,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
         break;
     case KEY_TAG_LEDGER: ledger_signed(engine, data); break;
     case KEY_TAG_KEM: pairs_key(engine, (uint32_t)which, refused ? bytes_of(NULL, 0) : frame->body); break;
-    case KEY_TAG_PAIR: pairs_found(engine, which, refused ? bytes_of(NULL, 0) : frame->body); break;
+    case KEY_TAG_PAIR: pair_texts_found(engine, which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_SAY: say_answered(engine, which, frame); break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;
     case KEY_TAG_RENEW: own_renewed(engine, refused ? bytes_of(NULL, 0) : frame->body); break;

@@ -39,6 +39,7 @@
 #include "node/engine/objects/heldlabels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/ownlog/preshared.h"
@@ -83,6 +84,7 @@ static const struct module list[] = {
     {.name = "expiry", .work = expiry_pump},
     {.name = "ML-KEM keys", STATE(kem_keys)},
     {.name = "pairs", STATE(pairs), .free = pairs_free},
+    {.name = "ML-KEM ciphertexts", STATE(pair_texts)},
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "narrow", STATE(narrowing), .load = narrow_load, .free = narrow_free, .work = recall_ask_pump},
@@ -90,7 +92,7 @@ static const struct module list[] = {
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
-    {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work},
+    {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
     {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},
     {.name = "groups",

@@ -13,6 +13,7 @@
 #include "node/engine/trust/own_chain.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/trust/trust.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/ownlog/prekeys.h"
@@ -222,6 +223,7 @@ void upkeep_new_prekey(struct engine *engine, struct bytes body) {
 }
 
 void upkeep_prekey_stored(struct engine *engine) {
+    engine->upkeep_due_ms = 0; /* its ML-KEM key follows at once */
     buf_clear(&engine->scratch_entry);
     if (!own_prekey_find(engine, engine->node_id, &engine->scratch_entry)) return;
     own_card_write(engine, bytes_of_buf(&engine->scratch_entry));
@@ -248,8 +250,10 @@ static bool prekey_look(struct engine *engine, uint64_t now_ms) {
 static void minute(struct engine *engine, uint64_t now_ms, uint64_t monotonic_ms) {
     uint8_t body[13];
     author_expire(publisher_of(engine)->author, now_ms);
+    epochs_retry(engine, NULL); /* a payload for which they wait may be overdue by now */
     if (!clock_check(engine)->clocks.confirmed) return; /* the code below deletes old data */
     post_store_forget(engine, now_ms);
+    pair_texts_forget(engine, now_ms);
     tombstones_tick(engine, now_ms, subscriptions_heard(engine));
     put_be64(body, now_ms);
     /* "Caught up" is trusted only if the node has a link and has been running for a while. */
@@ -273,7 +277,7 @@ void upkeep_tick(struct engine *engine) {
         minute(engine, now_ms, monotonic_ms);
     }
     /* At start-up this node's log opens a little after the node. A prekey that is due must not wait for the next minute. */
-    bool done = prekey_look(engine, now_ms) && pairs_look(engine, now_ms), certified = own_renew_tick(engine, now_ms);
+    bool done = prekey_look(engine, now_ms) && pairs_look(engine), certified = own_renew_tick(engine, now_ms);
     recovery_tick(engine, monotonic_ms);
     common_records_begin(engine);
     if (common_records_due(engine)) pins_look(engine);

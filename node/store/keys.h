@@ -90,8 +90,8 @@
 /* followed by another node's id and the number of an entry in its log; stores the ML-KEM ciphertext that this entry addresses to
    this node */
 #define META_PAIR_TEXT         "pair/"
-/* per node id and entry number: a flag that the key process was asked whether that log entry has an ML-KEM ciphertext addressed to
-   this node, and has not answered yet */
+/* per node id and entry number: that log entry, or its payload, has ML-KEM ciphertexts that have not been searched yet for one
+   addressed to this node */
 #define META_PAIR_ASKED        "pair-asked/"
 #define META_PRESHARED         "secret/preshared/"        /* per agency id: the pre-shared keys with that partner */
 #define META_PRESHARED_PROOF   "secret/preshared-told/"   /* per node id: that node's proof that it holds the pre-shared key */

@@ -261,6 +261,18 @@ static bool slot_unlock(const struct unlock *unlock, const struct epoch_author *
            epoch_open(secret, epoch->body, author, &mixed, prekey->secret) == OK;
 }
 
+/* Reads a payload, and removes the store's own lock from it. */
+static bool payload_of(struct unlock *unlock, const uint8_t *node_id, uint64_t seq, struct buf *out) {
+    static const uint8_t nonce[crypto_stream_chacha20_ietf_NONCEBYTES];
+    struct buf place = {0};
+    const bool held = value_of(unlock, ROCKS_PLACES, node_id, seq, &place) && place.size == 36 &&
+                      value_of(unlock, ROCKS_PAYLOADS, node_id, seq, out) && out->size > 8;
+    if (held) out->size -= 8;
+    if (held) crypto_stream_chacha20_ietf_xor(out->data, out->data, out->size, nonce, place.data + 4);
+    buf_free(&place);
+    return held;
+}
+
 /* With what the author shared by ML-KEM in front of the epoch, if anything. */
 static bool paired_unlock(struct unlock *unlock, const struct epoch_author *author, struct epoch_reader *reader,
                           const struct keyfile_prekey *prekey, const struct entry *epoch, uint8_t *secret) {
@@ -274,9 +286,15 @@ static bool paired_unlock(struct unlock *unlock, const struct epoch_author *auth
     for (uint64_t seq = epoch->seq; keyfile_kem_seed(kem_seed, prekey) == OK && --seq > 0 && !opened;) {
         struct entry entry;
         if (!value_of(unlock, ROCKS_ENTRIES, author->node_id, seq, &raw) ||
-            entry_parse(&entry, bytes_of(raw.data + 1, raw.size - 1)) != OK || entry.type != ENTRY_KEM_TEXTS)
+            entry_parse(&entry, bytes_of(raw.data + 1, raw.size - 1)) != OK)
             continue;
-        const uint8_t *text = pair_find(entry.body, author, reader, prekey->secret);
+        struct block_body body;
+        struct bytes texts = entry.type == ENTRY_KEM_TEXTS ? entry.body : bytes_of(NULL, 0);
+        if (entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq) &&
+            payload_of(unlock, author->node_id, seq, &raw))
+            texts = bytes_of_buf(&raw);
+        if (pair_check(texts) != OK) continue;
+        const uint8_t *text = pair_find(texts, author, reader, prekey->secret);
         if (!text) continue;
         pair_open(reader, author, text, kem_seed);
         opened = slot_unlock(unlock, author, reader, prekey, epoch, secret);
@@ -328,22 +346,18 @@ static void block_look(struct unlock *unlock, const uint8_t *node_id, uint64_t s
 }
 
 static void payloads_look(struct unlock *unlock) {
-    static const uint8_t nonce[crypto_stream_chacha20_ietf_NONCEBYTES];
     struct rocks_range range;
     struct bytes key, value;
     size_t opened = 0;
     rocks_range_begin(&range, &unlock->rocks, ROCKS_PLACES, bytes_of(NULL, 0), bytes_of(NULL, 0));
     while (rocks_range_next(&range, &key, &value)) {
-        struct buf locked = {0}, raw = {0};
+        struct buf payload = {0}, raw = {0};
         struct entry entry;
         uint64_t seq = get_be64(key.data + NODE_ID_BYTES);
-        if (value.size == 36 && value_of(unlock, ROCKS_PAYLOADS, key.data, seq, &locked) && locked.size > 8 &&
-            value_of(unlock, ROCKS_ENTRIES, key.data, seq, &raw) &&
-            entry_parse(&entry, bytes_of(raw.data + 1, raw.size - 1)) == OK) {
-            crypto_stream_chacha20_ietf_xor(locked.data, locked.data, locked.size - 8, nonce, value.data + 4);
-            block_look(unlock, key.data, seq, &entry, bytes_of(locked.data, locked.size - 8), &opened);
-        }
-        buf_free(&locked);
+        if (payload_of(unlock, key.data, seq, &payload) && value_of(unlock, ROCKS_ENTRIES, key.data, seq, &raw) &&
+            entry_parse(&entry, bytes_of(raw.data + 1, raw.size - 1)) == OK)
+            block_look(unlock, key.data, seq, &entry, bytes_of_buf(&payload), &opened);
+        buf_free(&payload);
         buf_free(&raw);
     }
     if (rocks_range_end(&range) != OK) die("the payloads cannot be read");

@@ -189,7 +189,10 @@ static void errors_wait(void **state) {
     }
     world_run(world, 5 * MINUTE);
     assert_non_null(held(world));
-    assert_non_null(strstr(world_said(world), "30 of 30 reports that e published on one day are false, say a, b and c"));
+    const char *why = strstr(world_said(world), "30 of 30 reports that e published on one day are false, say ");
+    char who[4] = "";
+    assert_true(why && sscanf(strstr(why, "say "), "say %c, %c and %c:", &who[0], &who[1], &who[2]) == 3);
+    assert_true(strchr(who, 'a') && strchr(who, 'b') && strchr(who, 'c'));
     world_publish(world, E, "later.example", "green", "all");
     world_run(world, MINUTE);
     assert_true(world_finds(world, D, "later.example"));

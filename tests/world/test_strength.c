@@ -46,14 +46,18 @@ static void slot_try(struct attack *attack) {
 static bool ciphertext_try(void *context, uint64_t seq, bool verified, struct bytes bytes) {
     struct attack *attack = context;
     struct entry entry;
-    (void)seq;
+    struct block_body body;
+    struct buf payload = {0};
     (void)verified;
-    if (bytes.data[1] != ENTRY_KEM_TEXTS) return true;
     assert_int_equal(entry_parse(&entry, bytes), OK);
-    const uint8_t *text = pair_find(entry.body, &attack->self, &attack->reader, attack->prekey->secret);
-    if (!text) return true;
-    pair_open(&attack->reader, &attack->self, text, attack->kem_seed);
-    slot_try(attack);
+    const bool in_payload = entry.type == ENTRY_BLOCK && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq);
+    if (!in_payload && entry.type != ENTRY_KEM_TEXTS) return true;
+    if (in_payload) assert_int_equal(store_payload(attack->author->store, entry.node_id, seq, &payload), OK);
+    const struct bytes texts = in_payload ? bytes_of_buf(&payload) : entry.body;
+    const uint8_t *text = pair_find(texts, &attack->self, &attack->reader, attack->prekey->secret);
+    if (text) pair_open(&attack->reader, &attack->self, text, attack->kem_seed);
+    if (text) slot_try(attack);
+    buf_free(&payload);
     return true;
 }
 

@@ -228,6 +228,33 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
     }
 }
 
+/* Schedules asking a node for the secrets of its epochs since this time. */
+static void ask_later(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t since_ms) {
+    char node[STORE_META_KEY_BYTES_MAX + 1];
+    char name[STORE_META_KEY_BYTES_MAX + 18];
+    name_of(node, META_GRANT_ASK, node_id);
+    snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)since_ms);
+    meta_numbers_put(batch, name, &since_ms, 1);
+    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+}
+
+void grants_epoch_known(struct engine *engine, const struct epoch *epoch) {
+    if (epoch->state != EPOCH_NOT_OURS || epoch->missed_ms == 0 || memcmp(epoch->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) {
+        engine_fail(engine, "out of memory for an epoch that did not open");
+        return;
+    }
+    if (grants_of(engine)->ask_ms == 0)
+        engine_notice(engine,
+                      "ML-KEM ciphertexts of %s did not arrive in time, so this node cannot tell whether it is a recipient of some "
+                      "blocks: it asks their author, and reads them once that node answers",
+                      engine_agency_name(engine, epoch->agency_id));
+    ask_later(engine, batch, epoch->node_id, epoch->missed_ms);
+    store_commit(engine->store, batch, 0);
+}
+
 void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     const uint64_t gone_ms = prekeys_of(engine)->gone[1];
     char node[STORE_META_KEY_BYTES_MAX + 1];
@@ -241,11 +268,7 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
     const bool given = store_meta(engine->store, name, &secret) == OK;
     if (secret.size > 0) secret_wipe(secret.data, secret.size);
     buf_free(&secret);
-    if (given) return;
-    name_of(node, META_GRANT_ASK, entry->node_id);
-    snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)entry->time_ms);
-    meta_numbers_put(batch, name, &entry->time_ms, 1);
-    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    if (!given) ask_later(engine, batch, entry->node_id, entry->time_ms);
 }
 
 struct asking {

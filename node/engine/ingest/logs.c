@@ -1,5 +1,6 @@
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
@@ -164,6 +165,7 @@ void logs_truncate(struct engine *engine, const uint8_t node_id[static NODE_ID_B
     }
     recall_truncate(engine, batch, node_id, seq);
     epochs_truncate(engine, batch, node_id, seq);
+    pair_texts_truncate(engine, batch, node_id, seq);
     reader_truncate(engine, node_id, seq);
     store_commit(engine->store, batch, ticket);
 }

@@ -4,6 +4,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/lost_recall.h"
@@ -43,8 +44,10 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
             snprintf(name, sizeof name, META_PREKEY "%s", hex);
             store_batch_meta(batch, name, entry.body);
             grants_prekey(engine, batch, &entry);
+            pairs_prekey_entry(engine, &entry);
         }
-        if (entry.type == ENTRY_KEM_KEY || entry.type == ENTRY_KEM_TEXTS) pairs_entry(engine, batch, &entry);
+        if (entry.type == ENTRY_KEM_KEY) pairs_key_entry(engine, batch, &entry);
+        pair_texts_entry(engine, batch, &entry);
         if (entry.type == ENTRY_RECALL) recall_entry(engine, batch, &entry, ticket);
         entries = bytes_of(entries.data + entry.size, entries.size - entry.size);
     }
@@ -194,6 +197,7 @@ static void payload_write(struct engine *engine, uint64_t ticket, const uint8_t 
             engine_fail(engine, "out of memory while storing a payload");
         refuse(engine, 0);
     }
+    if (block_has_texts(body, seq)) pair_texts_payload(engine, batch, node_id, seq, payload);
     store_batch_payload(batch, node_id, seq, payload);
     uint64_t most = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS;
     store_batch_due_payload(batch, body->expires_ms < most ? body->expires_ms : most, node_id, seq);
@@ -208,18 +212,22 @@ static void payload_store(struct engine *engine, uint64_t ticket, const uint8_t 
     meter_stop(engine, &meter, 0);
 }
 
-static size_t held_bytes_of(const struct reader *reader, const uint8_t *agency_id) {
-    size_t bytes = 0;
-    for (size_t i = 0; i < reader->held_count; i++)
-        if (memcmp(reader->held[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) bytes += reader->held[i].payload.size;
-    return bytes;
+/* Is there room for one more waiting payload of this agency, of this size? */
+static bool agency_has_room(const struct reader *reader, const uint8_t *agency_id, size_t bytes) {
+    size_t count = 1;
+    for (size_t i = 0; i < reader->held_count; i++) {
+        if (memcmp(reader->held[i].agency_id, agency_id, AGENCY_ID_BYTES) != 0) continue;
+        bytes += reader->held[i].payload.size;
+        count++;
+    }
+    return bytes <= READER_HELD_BYTES_EACH && count <= READER_HELD_EACH;
 }
 
 /* False: too many payloads or bytes are waiting already. */
 static bool hold(struct engine *engine, const struct action *action, const struct epoch *epoch) {
     struct reader *reader = reader_of(engine);
     struct bytes payload = action->store_payload.payload;
-    if (held_bytes_of(reader, epoch->agency_id) + payload.size > READER_HELD_BYTES_EACH) return false;
+    if (!agency_has_room(reader, epoch->agency_id, payload.size)) return false;
     if (reader->held_count == reader->held_capacity) {
         size_t capacity = reader->held_capacity ? 2 * reader->held_capacity : 16;
         struct held *grown = capacity <= READER_HELD_MAX ? realloc(reader->held, capacity * sizeof *grown) : NULL;

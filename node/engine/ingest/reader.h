@@ -13,6 +13,7 @@ struct engine;
 
 #define READER_HELD_MAX 1024
 /* payloads of one agency that wait for their epochs; further payloads are requested again */
+#define READER_HELD_EACH       256
 #define READER_HELD_BYTES_EACH (8 * 1024 * 1024)
 /* A payload that waits for its epoch. */
 struct held {

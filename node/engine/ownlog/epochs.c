@@ -2,7 +2,7 @@
 
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/pairs.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/preshared.h"
 #include "node/store/keys.h"
 
@@ -51,7 +51,7 @@ static void epoch_ask(struct engine *engine, const struct epoch *epoch, struct b
     struct buf frame = {0};
     buf_put_raw(&frame, epoch->agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&frame, epoch->node_id, NODE_ID_BYTES);
-    pairs_give(engine, epoch->node_id, &frame);
+    pair_texts_give(engine, epoch->node_id, &frame);
     preshared_give(engine, epoch->agency_id, &frame);
     buf_put(&frame, body);
     if (!frame.failed)
@@ -94,6 +94,7 @@ static struct epoch *epoch_begin(struct engine *engine, const struct entry *entr
     memcpy(epoch->agency_id, entry->agency_id, AGENCY_ID_BYTES);
     memcpy(epoch->node_id, entry->node_id, NODE_ID_BYTES);
     epoch->seq = entry->seq;
+    epoch->dated_ms = entry->time_ms;
     epoch->used = ++epochs_of(engine)->clock;
     if (secret_known(engine, epoch))
         epoch->state = EPOCH_OURS;
@@ -102,14 +103,14 @@ static struct epoch *epoch_begin(struct engine *engine, const struct entry *entr
     return epoch;
 }
 
-/* Remembers an epoch for which there was no room. Its entry is stored, or will be in a moment. */
-static void postpone(struct engine *engine, const struct entry *entry) {
+/* Adds an epoch to the postponed range of its log. Its entry is stored, or will be in a moment. */
+static void postpone(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t seq, bool awaits) {
     struct epochs *epochs = epochs_of(engine);
     for (size_t i = 0; i < epochs->postponed_count; i++) {
         struct postponed *postponed = &epochs->postponed[i];
-        if (memcmp(postponed->node_id, entry->node_id, NODE_ID_BYTES) != 0) continue;
-        if (postponed->from > entry->seq) postponed->from = entry->seq;
-        if (postponed->until < entry->seq) postponed->until = entry->seq;
+        if (postponed->awaits != awaits || memcmp(postponed->node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        if (postponed->from > seq) postponed->from = seq;
+        if (postponed->until < seq) postponed->until = seq;
         return;
     }
     struct postponed *grown = array_room(epochs->postponed, epochs->postponed_count, &epochs->postponed_capacity, sizeof *grown);
@@ -119,13 +120,35 @@ static void postpone(struct engine *engine, const struct entry *entry) {
     }
     epochs->postponed = grown;
     struct postponed *postponed = &epochs->postponed[epochs->postponed_count++];
-    *postponed = (struct postponed){.from = entry->seq, .until = entry->seq};
-    memcpy(postponed->agency_id, entry->agency_id, AGENCY_ID_BYTES);
-    memcpy(postponed->node_id, entry->node_id, NODE_ID_BYTES);
+    *postponed = (struct postponed){.from = seq, .until = seq, .awaits = awaits};
+    memcpy(postponed->agency_id, agency_id, AGENCY_ID_BYTES);
+    memcpy(postponed->node_id, node_id, NODE_ID_BYTES);
 }
 
 static void epoch_want(struct engine *engine, const struct entry *entry) {
-    if (!epoch_begin(engine, entry)) postpone(engine, entry);
+    if (!epoch_begin(engine, entry)) postpone(engine, entry->agency_id, entry->node_id, entry->seq, false);
+}
+
+/* Returns the range of this log that waits for ML-KEM ciphertexts; null: there is none. */
+static const struct postponed *awaiting(const struct epochs *epochs, const uint8_t *node_id) {
+    for (size_t i = 0; i < epochs->postponed_count; i++)
+        if (epochs->postponed[i].awaits && memcmp(epochs->postponed[i].node_id, node_id, NODE_ID_BYTES) == 0)
+            return &epochs->postponed[i];
+    return NULL;
+}
+
+bool epochs_await_texts(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return awaiting(epochs_of(engine), node_id) != NULL;
+}
+
+void epochs_retry(struct engine *engine, const uint8_t *node_id) {
+    struct epochs *epochs = epochs_of(engine);
+    for (size_t i = 0; i < epochs->postponed_count; i++)
+        if (!node_id || memcmp(epochs->postponed[i].node_id, node_id, NODE_ID_BYTES) == 0) epochs->postponed[i].awaits = false;
+    for (size_t i = 0; node_id && i < EPOCHS_HELD; i++) {
+        struct epoch *epoch = &epochs->table[i];
+        if (epoch->state == EPOCH_PENDING && memcmp(epoch->node_id, node_id, NODE_ID_BYTES) == 0) epoch->again = true;
+    }
 }
 
 /* --- state that survives restarts --- */
@@ -170,6 +193,8 @@ static enum ours verdict_of(struct engine *engine, const uint8_t *node_id, uint6
     *asked = epoch != NULL;
     if (epoch && epoch->state != EPOCH_PENDING) return epoch->state == EPOCH_OURS ? OURS_YES : OURS_NO;
     if (epoch) return OURS_UNKNOWN;
+    const struct postponed *waits = awaiting(epochs_of(engine), node_id);
+    *asked = waits && waits->from <= seq && seq <= waits->until;
     verdict_name(name, node_id, seq);
     enum err err = store_meta(engine->store, name, &verdict);
     bool ours = err == OK && epochs_row_ours(bytes_of_buf(&verdict));
@@ -263,7 +288,7 @@ const struct epoch *epochs_of_block(struct engine *engine, const uint8_t node_id
 
 struct resume {
     struct engine *engine;
-    uint64_t next;
+    uint64_t next, until;
     unsigned seen;
 };
 
@@ -272,7 +297,7 @@ static bool resume_visit(void *context, uint64_t seq, bool verified, struct byte
     struct entry entry;
     (void)verified;
     resume->next = seq;
-    if (resume->seen++ == RESUME_ENTRIES) return false;
+    if (seq > resume->until || resume->seen++ == RESUME_ENTRIES) return false;
     /* The type alone tells most entries apart. */
     bool epoch = bytes.size > ENTRY_HEADER_BYTES && bytes.data[1] == ENTRY_EPOCH && entry_parse(&entry, bytes) == OK;
     if (epoch && open_question(resume->engine, &entry) && !epoch_begin(resume->engine, &entry)) return false;
@@ -284,11 +309,11 @@ void epochs_resume(struct engine *engine) {
     struct epochs *epochs = epochs_of(engine);
     for (size_t i = 0; i < epochs->postponed_count;) {
         struct postponed *postponed = &epochs->postponed[i];
-        if (pending_of(epochs, postponed->agency_id) > EPOCHS_PENDING_EACH / 2) {
+        if (postponed->awaits || pending_of(epochs, postponed->agency_id) > EPOCHS_PENDING_EACH / 2) {
             i++;
             continue;
         }
-        struct resume resume = {.engine = engine, .next = postponed->from};
+        struct resume resume = {.engine = engine, .next = postponed->from, .until = postponed->until};
         enum err err = store_entries(engine->store, postponed->node_id, postponed->from, resume_visit, &resume);
         if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "stored entries cannot be read: %s", err_text(err));
         postponed->from = resume.next;
@@ -321,6 +346,14 @@ void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret,
         secret_wipe(epoch, sizeof *epoch);
         return;
     }
+    struct unsearched texts = {0};
+    if (!secret) texts = pair_texts_unsearched(engine, epoch->node_id, epoch->seq, epoch->dated_ms);
+    if (!secret && (epoch->again || texts.awaited)) { /* the answer is open: free the slot for other epochs meanwhile */
+        postpone(engine, epoch->agency_id, epoch->node_id, epoch->seq, !epoch->again);
+        secret_wipe(epoch, sizeof *epoch);
+        return;
+    }
+    epoch->missed_ms = texts.missed_ms;
     epoch->state = secret ? EPOCH_OURS : EPOCH_NOT_OURS;
     if (secret) memcpy(epoch->secret, secret, EPOCH_SECRET_BYTES);
     /* PROTOCOL.md 5.1: a slot that is ours and does not open is the author's fault. */

@@ -25,7 +25,10 @@ struct epoch {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
+    uint64_t dated_ms; /* EPOCH_PENDING: the date of its entry */
     uint64_t used;
+    bool again; /* EPOCH_PENDING: an ML-KEM ciphertext was found after the key process was asked, so a refusal is not final */
+    uint64_t missed_ms; /* EPOCH_NOT_OURS: the date of ML-KEM ciphertexts that never arrived and might have opened it; 0: none */
     uint8_t secret[EPOCH_SECRET_BYTES];
 };
 /* A range of a log whose EPOCH entries were postponed: the key process has yet to be asked to open them. */
@@ -33,6 +36,7 @@ struct postponed {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t from, until;
+    bool awaits; /* they did not open, and wait for ML-KEM ciphertexts (pair_texts.h) until epochs_retry */
 };
 struct epochs {
     struct epoch *table; /* the table of epochs in memory, with their secrets: EPOCHS_HELD entries, in guarded memory */
@@ -71,6 +75,10 @@ enum ours epochs_ours(struct engine *engine, const uint8_t node_id[static NODE_I
 /* Asks the key process to open the epochs that were postponed because the table of epochs was full, as far as the table now has
    room. */
 void epochs_resume(struct engine *engine);
+/* Do epochs of this node wait for ML-KEM ciphertexts? */
+bool epochs_await_texts(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Has such epochs tried again: those of one node, or of all nodes if `node_id` is null. */
+void epochs_retry(struct engine *engine, const uint8_t *node_id);
 /* Handles the key process's reply to a request to open an epoch: the epoch's secret, or null and the reason `why`. Work that waited
    for the epoch then continues (reader_released). */
 void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret, enum err why);

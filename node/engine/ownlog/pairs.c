@@ -2,7 +2,10 @@
 
 #include "crypto/pair.h"
 #include "crypto/secret.h"
+#include "gossip/records/features.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/sealing.h"
 #include "node/store/keys.h"
@@ -14,26 +17,13 @@
 #define SECRET_BYTES (4 + 32 + NODE_ID_BYTES)
 /* index of the row with the ML-KEM secret that this node uses to seal to itself; never stored, because the key process derives it
    from the node's key */
-#define OWN_ROW    0
-#define KEY_BYTES  96
-#define TEXT_BYTES (8 + PAIR_GIVEN_BYTES)
-/* how many of an author's newest ML-KEM ciphertexts are passed to the key process when it is asked to open one of that author's
-   epochs */
-#define TEXTS_GIVEN 8
-/* interval between deletions of the stored ML-KEM ciphertexts whose decryption keys no longer exist */
-#define FORGET_EVERY PREKEY_DAY_MS
-#define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
+#define OWN_ROW   0
+#define KEY_BYTES 96
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
     hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     snprintf(out, KEY_BYTES, "%s%s", prefix, hex);
-}
-
-static void entry_key(char out[static KEY_BYTES], const char *prefix, const uint8_t *node_id, uint64_t seq) {
-    char hex[2 * NODE_ID_BYTES + 1];
-    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, KEY_BYTES, "%s%s/%016llx", prefix, hex, (unsigned long long)seq);
 }
 
 /* --- secrets shared with recipient nodes --- */
@@ -57,12 +47,14 @@ static struct pair_row *row_get(struct pairs *pairs, const uint8_t *node_id) {
 static bool row_load(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
-    bool good = value.size == SECRET_BYTES && memcmp(value.data + 4 + 32, engine->node_id, NODE_ID_BYTES) == 0 &&
+    const bool expires = value.size == SECRET_BYTES + 1;
+    bool good = (expires || value.size == SECRET_BYTES) && memcmp(value.data + 4 + 32, engine->node_id, NODE_ID_BYTES) == 0 &&
                 hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_PAIR_SECRET)));
     struct pair_row *row = good ? row_get(pairs_of(engine), node_id) : NULL;
     if (!row) return true;
     row->prekey_id = get_be32(value.data);
     memcpy(row->secret, value.data + 4, sizeof row->secret);
+    row->expires = expires;
     return true;
 }
 
@@ -78,6 +70,7 @@ static void key_note(struct engine *engine, const uint8_t *node_id, uint32_t pre
     kem_keys_of(engine)->count += at == kem_keys_of(engine)->count;
     memcpy(kem_keys_of(engine)->list[at].node_id, node_id, NODE_ID_BYTES);
     kem_keys_of(engine)->list[at].prekey_id = prekey_id;
+    kem_keys_of(engine)->list[at].replaced = false;
     engine->facts_changes++;
 }
 
@@ -97,6 +90,35 @@ static bool kem_key(struct engine *engine, const struct epoch_reader *reader, st
            get_be32(out->data) == reader->prekey_id;
 }
 
+static struct pair_key *key_find(const struct engine *engine, const uint8_t *node_id) {
+    for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
+        if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return &kem_keys_of(engine)->list[i];
+    return NULL;
+}
+
+void pairs_prekey_entry(struct engine *engine, const struct entry *entry) {
+    struct pair_key *known = key_find(engine, entry->node_id);
+    struct prekey before;
+    struct buf body = {0};
+    char key[KEY_BYTES];
+    key_of(key, META_PREKEY, entry->node_id);
+    if (known && store_meta(engine->store, key, &body) == OK && prekey_read(&before, bytes_of_buf(&body)) == OK &&
+        before.id == known->prekey_id) {
+        memcpy(known->prekey_public, before.public_key, PREKEY_PUBLIC_BYTES);
+        known->replaced = true;
+    }
+    buf_free(&body);
+}
+
+void pairs_prekey_before(struct engine *engine, struct epoch_reader *reader) {
+    const struct pair_key *known = key_find(engine, reader->node_id);
+    const struct prekey *newest = gossip_prekey(engine->gossip, reader->node_id);
+    if (!known || !known->replaced || !newest || newest->id != known->prekey_id + 1) return;
+    if (engine_wall_ms(engine) > newest->created_ms + PREKEY_DAY_MS) return; /* long before the node deletes the earlier key */
+    reader->prekey_id = known->prekey_id;
+    memcpy(reader->prekey_public, known->prekey_public, PREKEY_PUBLIC_BYTES);
+}
+
 bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
     const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
     const bool shared = row && row->prekey_id == reader->prekey_id;
@@ -105,17 +127,26 @@ bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
     return shared;
 }
 
+/* Returns the form in which this recipient gets its next ciphertext, given the form that the caller prefers. */
+static enum pairs_form form_of(const struct engine *engine, const struct epoch_reader *reader, enum pairs_form preferred) {
+    uint32_t features = 0;
+    const bool reads_payloads =
+        announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_TEXTS_PAYLOAD);
+    return reads_payloads ? preferred : PAIRS_IN_ENTRY;
+}
+
 /* Should a new ML-KEM secret be shared with this recipient? `reserved`: the number of secrets that are about to be added to the
    table, and so count towards its limit. */
-static bool due(const struct engine *engine, const struct epoch_reader *reader, size_t reserved) {
+static bool due(const struct engine *engine, const struct epoch_reader *reader, enum pairs_form form, size_t reserved) {
     const struct pair_row *row = row_find(pairs_of(engine), reader->node_id);
-    if (row ? row->prekey_id == reader->prekey_id : pairs_of(engine)->count + reserved >= PAIRS_MAX) return false;
+    const bool serves = row && (!row->expires || form == PAIRS_IN_PAYLOAD);
+    if (row ? serves && row->prekey_id == reader->prekey_id : pairs_of(engine)->count + reserved >= PAIRS_MAX) return false;
     return row != &pairs_of(engine)->rows[OWN_ROW] && sealing_kem_known(engine, reader->node_id, reader->prekey_id);
 }
 
-bool pairs_due(const struct engine *engine, const struct audience *audience) {
+bool pairs_due(const struct engine *engine, const struct audience *audience, enum pairs_form preferred) {
     for (size_t i = 0; i < audience->count; i++)
-        if (due(engine, &audience->readers[i], 0)) return true;
+        if (due(engine, &audience->readers[i], preferred, 0)) return true;
     return false;
 }
 
@@ -126,7 +157,7 @@ static bool announced_key(struct engine *engine, const struct epoch_reader *read
     return kem_key(engine, reader, out);
 }
 
-enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) {
+enum err pairs_share(struct engine *engine, struct audience *audience, enum pairs_form preferred, struct shared_pairs *out) {
     static struct buf keys[PAIR_TEXTS_MAX];
     struct pairs *pairs = pairs_of(engine);
     struct pair fresh[PAIR_TEXTS_MAX];
@@ -134,20 +165,24 @@ enum err pairs_share(struct engine *engine, struct audience *audience, struct bu
     size_t count = 0;
     for (size_t i = 0; i < audience->count && count < PAIR_TEXTS_MAX; i++) {
         struct epoch_reader *reader = &audience->readers[i];
-        if (!due(engine, reader, count) || !announced_key(engine, reader, &keys[count])) continue;
+        if (!due(engine, reader, preferred, count)) continue;
+        const enum pairs_form form = form_of(engine, reader, preferred);
+        if ((count > 0 && form != out->form) || !announced_key(engine, reader, &keys[count])) continue;
+        out->form = form;
         fresh[count] = (struct pair){reader, keys[count].data + 4};
         count++;
     }
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
-    enum err err = count > 0 ? pair_seal(body, &self, fresh, count, &engine->random) : OK;
+    enum err err = count > 0 ? pair_seal(&out->texts, &self, fresh, count, &engine->random) : OK;
     for (size_t i = 0; i < count; i++) {
         struct pair_row *row = err == OK ? row_get(pairs, fresh[i].reader->node_id) : NULL;
         buf_free(&keys[i]);
         if (!row) continue;
         row->prekey_id = fresh[i].reader->prekey_id;
         memcpy(row->secret, fresh[i].reader->pair_secret, sizeof row->secret);
-        buf_put_raw(kept, row, sizeof *row);
+        row->expires = out->form == PAIRS_IN_PAYLOAD;
+        buf_put_raw(&out->secrets, row, sizeof *row);
     }
     return err;
 }
@@ -155,14 +190,15 @@ enum err pairs_share(struct engine *engine, struct audience *audience, struct bu
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept) {
     for (size_t at = 0; at + sizeof(struct pair_row) <= kept.size; at += sizeof(struct pair_row)) {
         struct pair_row row;
-        uint8_t value[SECRET_BYTES];
+        uint8_t value[SECRET_BYTES + 1];
         char key[KEY_BYTES];
         memcpy(&row, kept.data + at, sizeof row);
         key_of(key, META_PAIR_SECRET, row.node_id);
         put_be32(value, row.prekey_id);
         memcpy(value + 4, row.secret, sizeof row.secret);
         memcpy(value + 4 + 32, engine->node_id, NODE_ID_BYTES);
-        store_batch_meta(batch, key, bytes_of(value, sizeof value));
+        value[SECRET_BYTES] = 1;
+        store_batch_meta(batch, key, bytes_of(value, row.expires ? sizeof value : SECRET_BYTES));
         secret_wipe(&row, sizeof row);
         secret_wipe(value, sizeof value);
     }
@@ -180,26 +216,6 @@ size_t pairs_count(const struct engine *engine) {
 
 /* --- this node's ML-KEM key --- */
 
-struct forgetting {
-    struct store_batch *batch;
-    uint64_t before_ms;
-};
-
-static bool text_forget(void *context, const char *key, struct bytes value) {
-    const struct forgetting *forgetting = context;
-    if (value.size != TEXT_BYTES || get_be64(value.data) < forgetting->before_ms) store_batch_meta_delete(forgetting->batch, key);
-    return true;
-}
-
-static void texts_forget(struct engine *engine, uint64_t now_ms) {
-    struct forgetting forgetting = {store_batch_new(engine->store), now_ms > FORGET_MS ? now_ms - FORGET_MS : 0};
-    if (!forgetting.batch) return;
-    if (store_meta_each(engine->store, META_PAIR_TEXT, text_forget, &forgetting) == OK && store_batch_bytes(forgetting.batch) > 0)
-        store_commit(engine->store, forgetting.batch, 0);
-    else
-        store_batch_free(forgetting.batch);
-}
-
 static bool key_told(struct engine *engine, uint32_t prekey_id) {
     struct epoch_reader self = {.prekey_id = prekey_id};
     struct buf value = {0};
@@ -209,14 +225,10 @@ static bool key_told(struct engine *engine, uint32_t prekey_id) {
     return told;
 }
 
-bool pairs_look(struct engine *engine, uint64_t now_ms) {
+bool pairs_look(struct engine *engine) {
     struct pairs *pairs = pairs_of(engine);
     const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
     uint8_t body[4];
-    if (clock_check(engine)->clocks.confirmed && now_ms >= pairs->forget_ms) {
-        pairs->forget_ms = now_ms + FORGET_EVERY;
-        texts_forget(engine, now_ms);
-    }
     if (!newest || newest->id == pairs->without) return true;
     if (newest->id != pairs->told && key_told(engine, newest->id)) pairs->told = newest->id;
     const bool own_secret = pairs->rows[OWN_ROW].prekey_id == newest->id;
@@ -242,90 +254,17 @@ void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
         pairs->told = prekey_id;
 }
 
-/* --- ML-KEM ciphertexts that other nodes made for this node --- */
-
-static void text_ask(struct engine *engine, const struct entry *entry) {
-    struct buf frame = {0};
-    buf_put_raw(&frame, entry->agency_id, AGENCY_ID_BYTES);
-    buf_put_raw(&frame, entry->node_id, NODE_ID_BYTES);
-    buf_put(&frame, entry->body);
-    if (!frame.failed) engine_to_key(engine, FRAME_KEY_PAIR, key_tag(KEY_TAG_PAIR, entry->seq), bytes_of_buf(&frame));
-    buf_free(&frame);
-}
-
-void pairs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
+void pairs_key_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     char key[KEY_BYTES];
-    if (entry->type == ENTRY_KEM_KEY && entry->body.size == 4 + MLKEM_PUBLIC_BYTES) {
-        key_of(key, META_KEM_KEY, entry->node_id);
-        store_batch_meta(batch, key, entry->body);
-        key_note(engine, entry->node_id, get_be32(entry->body.data));
-    } else if (entry->type == ENTRY_KEM_TEXTS && pair_check(entry->body) == OK) {
-        entry_key(key, META_PAIR_ASKED, entry->node_id, entry->seq);
-        store_batch_meta(batch, key, bytes_of(NULL, 0));
-        text_ask(engine, entry);
-    }
-}
-
-void pairs_found(struct engine *engine, uint64_t seq, struct bytes body) {
-    char key[KEY_BYTES];
-    uint8_t value[TEXT_BYTES];
-    struct store_batch *batch = body.size >= NODE_ID_BYTES ? store_batch_new(engine->store) : NULL;
-    if (!batch) return;
-    entry_key(key, META_PAIR_ASKED, body.data, seq);
-    store_batch_meta_delete(batch, key);
-    if (body.size == NODE_ID_BYTES + PAIR_GIVEN_BYTES) {
-        entry_key(key, META_PAIR_TEXT, body.data, seq);
-        put_be64(value, engine_wall_ms(engine));
-        memcpy(value + 8, body.data + NODE_ID_BYTES, PAIR_GIVEN_BYTES);
-        store_batch_meta(batch, key, bytes_of(value, sizeof value));
-    }
-    store_commit(engine->store, batch, 0);
-}
-
-static bool text_give(void *context, const char *key, struct bytes value) {
-    struct buf *texts = context;
-    (void)key;
-    if (value.size != TEXT_BYTES) return true;
-    if (texts->size == TEXTS_GIVEN * PAIR_GIVEN_BYTES) { /* the buffer is full: drop the oldest ML-KEM ciphertext */
-        memmove(texts->data, texts->data + PAIR_GIVEN_BYTES, texts->size - PAIR_GIVEN_BYTES);
-        texts->size -= PAIR_GIVEN_BYTES;
-    }
-    buf_put_raw(texts, value.data + 8, PAIR_GIVEN_BYTES);
-    return true;
-}
-
-void pairs_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out) {
-    struct buf texts = {0};
-    char prefix[KEY_BYTES];
-    key_of(prefix, META_PAIR_TEXT, node_id);
-    if (store_meta_each(engine->store, prefix, text_give, &texts) != OK) buf_clear(&texts);
-    buf_put_u8(out, (uint8_t)(texts.size / PAIR_GIVEN_BYTES));
-    buf_put(out, bytes_of_buf(&texts));
-    buf_free(&texts);
-}
-
-static bool asked_again(void *context, const char *key, struct bytes value) {
-    struct engine *engine = context;
-    struct buf bytes = {0};
-    struct entry entry;
-    uint8_t node_id[NODE_ID_BYTES];
-    bool verified;
-    const char *name = key + strlen(META_PAIR_ASKED);
-    (void)value;
-    bool known =
-        strlen(name) == 2 * NODE_ID_BYTES + 1 + 16 && hex_decode(node_id, sizeof node_id, bytes_of(name, 2 * NODE_ID_BYTES));
-    uint64_t seq = known ? strtoull(name + 2 * NODE_ID_BYTES + 1, NULL, 16) : 0;
-    if (known && store_entry(engine->store, node_id, seq, &bytes, &verified) == OK &&
-        entry_parse(&entry, bytes_of_buf(&bytes)) == OK)
-        text_ask(engine, &entry);
-    buf_free(&bytes);
-    return true;
+    if (entry->body.size != 4 + MLKEM_PUBLIC_BYTES) return;
+    key_of(key, META_KEM_KEY, entry->node_id);
+    store_batch_meta(batch, key, entry->body);
+    key_note(engine, entry->node_id, get_be32(entry->body.data));
 }
 
 void pairs_key_restarted(struct engine *engine) {
     pairs_of(engine)->asked = false;
-    if (store_meta_each(engine->store, META_PAIR_ASKED, asked_again, engine) != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of pending ML-KEM ciphertexts cannot be read");
+    pair_texts_resume(engine);
 }
 
 enum err pairs_load(struct engine *engine) {

@@ -1,12 +1,11 @@
-/* pairs: the ML-KEM half of sealing. This node publishes the ML-KEM key of its newest prekey (short-lived encryption key). It
-   shares a secret with each reader whose key it knows, once per prekey, and finds the ciphertexts that other nodes made for it. A
-   reader that publishes no key is sealed to with X25519 alone. PROTOCOL.md 5.15
+/* pairs: the author's side of sealing with ML-KEM. This node publishes the ML-KEM key of its newest prekey (short-lived encryption
+   key). It shares a secret with each reader whose key it knows, once per prekey. A reader that publishes no key is sealed to with
+   X25519 alone. pair_texts.h has the reader's side. PROTOCOL.md 5.15
 
    Meta keys:
      "kem/NODE": the newest key that a node published. Value: prekey id (4 bytes), key.
-     "secret/pair/NODE": the secret shared with a reader. Value: prekey id (4 bytes), secret (32), this node's id (16).
-     "pair/NODE/NUMBER": the ciphertext in an author's entry NUMBER. Value: arrival time (8 bytes), prekey id (4), ciphertext.
-     "pair-asked/NODE/NUMBER": the key process is searching that entry for a ciphertext. */
+     "secret/pair/NODE": the secret shared with a reader. Value: prekey id (4 bytes), secret (32), this node's id (16), and, if
+     its ciphertext is in a payload, a byte 1. */
 #ifndef NODE_PAIRS_H
 #define NODE_PAIRS_H
 
@@ -16,6 +15,13 @@
 
 #define PAIRS_MAX 2048 /* most recipient nodes with an ML-KEM shared secret; for further ones we encrypt with X25519 alone */
 
+/* How long a payload with ML-KEM ciphertexts is kept: as long as blocks are, so that a reader that catches up with blocks from relays
+   gets their ciphertexts there too. No prekey is sealed to for that long, so no new epoch depends on an expired payload. */
+#define PAIRS_PAYLOAD_KEPT_MS PREKEY_KEEP_MS
+
+/* Where ML-KEM ciphertexts travel: in a KEM_TEXTS entry, which every node keeps for ever, or in a payload that expires. */
+enum pairs_form { PAIRS_IN_ENTRY, PAIRS_IN_PAYLOAD };
+
 struct engine;
 struct store_batch;
 
@@ -23,6 +29,7 @@ struct pair_row {
     uint8_t node_id[NODE_ID_BYTES];
     uint32_t prekey_id;
     uint8_t secret[32];
+    bool expires; /* its ciphertext is in a payload */
 };
 struct pairs {
     struct pair_row *rows; /* the ML-KEM secrets that this node shares with recipient nodes, in guarded memory */
@@ -31,36 +38,42 @@ struct pairs {
     /* Ids of two of this node's prekeys. `told`: the prekey whose ML-KEM key was published last. `without`: a prekey that the first
        release made, and that therefore has no ML-KEM key. */
     uint32_t told, without;
-    uint64_t forget_ms;
 };
 MODULE_STATE(pairs);
 
 enum err pairs_load(struct engine *engine) MUST_USE;
 void pairs_free(struct engine *engine);
 
-/* Publishes this node's newest ML-KEM public key if necessary, and deletes old ML-KEM ciphertexts. False: the key cannot be
-   published yet. */
-bool pairs_look(struct engine *engine, uint64_t now_ms);
+/* Publishes this node's newest ML-KEM public key if necessary. False: the key cannot be published yet. */
+bool pairs_look(struct engine *engine);
 /* Receives this node's ML-KEM public key from the key process; an empty `body` means that there is none. */
 void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body);
 
+/* A prekey's ML-KEM key follows it in a later entry. Until that has arrived, pairs_prekey_before gives the reader its previous
+   prekey, so that no epoch falls back to X25519. For this, call pairs_prekey_entry for each PREKEY entry that is being stored. */
+void pairs_prekey_entry(struct engine *engine, const struct entry *entry);
+void pairs_prekey_before(struct engine *engine, struct epoch_reader *reader);
+
 /* Sets reader->pair_secret to the ML-KEM secret shared with that node. False: there is none, and the field is zeroed. */
 bool pairs_fill(const struct engine *engine, struct epoch_reader *reader);
-/* Has any recipient node published an ML-KEM key for which we have not yet made a shared secret? */
-bool pairs_due(const struct engine *engine, const struct audience *audience);
-/* Makes an ML-KEM shared secret for some of the recipient nodes with which this node shares none yet. `body` receives the
-   ciphertexts, as the body of a log entry that must precede the EPOCH entry. `kept` receives the secrets; pass it to pairs_keep
-   when the entry with the ciphertexts is stored. */
-enum err pairs_share(struct engine *engine, struct audience *audience, struct buf *body, struct buf *kept) MUST_USE;
+/* Does any recipient node with an ML-KEM key need a new shared secret? With PAIRS_IN_ENTRY, a secret whose ciphertext travelled in
+   a payload does not count as shared. */
+bool pairs_due(const struct engine *engine, const struct audience *audience, enum pairs_form preferred);
+/* New ML-KEM secrets. Zero-initialise. */
+struct shared_pairs {
+    struct buf texts; /* their ciphertexts, as a KEM_TEXTS body, which must precede the EPOCH entry; empty: none was due */
+    enum pairs_form form;
+    struct buf secrets; /* for pairs_keep, when the entry is stored */
+};
+/* Makes secrets for some of the recipient nodes that need one, all of the same form. Nodes of earlier releases get PAIRS_IN_ENTRY,
+   whatever is preferred. */
+enum err pairs_share(struct engine *engine, struct audience *audience, enum pairs_form preferred,
+                     struct shared_pairs *out) MUST_USE;
 void pairs_keep(const struct engine *engine, struct store_batch *batch, struct bytes kept);
 
-/* Called when a log entry of another node is stored: picks up the ML-KEM key or ciphertexts that it may carry. */
-void pairs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* Receives the ML-KEM ciphertext for this node that the key process found in log entry `seq`; an empty `body` means none. */
-void pairs_found(struct engine *engine, uint64_t seq, struct bytes body);
+/* Called when a KEM_KEY entry is stored: keeps the node's ML-KEM public key. */
+void pairs_key_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 void pairs_key_restarted(struct engine *engine);
-/* Appends a count (1 byte) and the ML-KEM ciphertexts that node `node_id` made for this node, in the format of FRAME_KEY_OPEN. */
-void pairs_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out);
 
 /* Returns the number of nodes with which we share an ML-KEM secret for their current key. */
 size_t pairs_count(const struct engine *engine);

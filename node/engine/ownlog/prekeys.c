@@ -13,9 +13,6 @@
 #define WEEK_MS  (7 * PREKEY_DAY_MS)
 #define SAVE_MS  (10ull * 60000)
 #define STILL_MS (25ull * 3600 * 1000)
-/* for every this many nodes in the mesh, a prekey is used a day longer, because each new prekey costs one ML-KEM ciphertext from
-   every node that seals to this one */
-#define NODES_EACH 100
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
@@ -40,7 +37,7 @@ const char *prekeys_kept_for(const struct engine *engine) {
 
 /* Returns the time between two rotations of this node's short-lived key. */
 static uint64_t every_ms(const struct engine *engine) {
-    uint64_t days = (gossip_log_count(engine->gossip) + NODES_EACH - 1) / NODES_EACH;
+    uint64_t days = (gossip_log_count(engine->gossip) + PREKEYS_NODES_EACH - 1) / PREKEYS_NODES_EACH;
     return days < 1 ? PREKEY_DAY_MS : days * PREKEY_DAY_MS < PREKEY_ROTATE_MS ? days * PREKEY_DAY_MS : PREKEY_ROTATE_MS;
 }
 

@@ -10,6 +10,9 @@
 #include "node/engine/runtime/state.h"
 
 #define PREKEYS_NOTED 16
+/* for every this many nodes in the mesh, a prekey is used a day longer, because each new prekey costs one ML-KEM ciphertext from
+   every node that seals to this one */
+#define PREKEYS_NODES_EACH 100
 
 struct engine;
 

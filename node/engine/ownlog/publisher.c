@@ -110,32 +110,64 @@ enum err publisher_entry(struct engine *engine, enum entry_type type, struct byt
     return OK;
 }
 
+/* Returns the number that the next draft gets. */
+static uint64_t next_seq(struct engine *engine) {
+    uint8_t previous[HASH_BYTES];
+    return publisher_of(engine)->count ? publisher_of(engine)->head + 1 : gossip_own_next(engine->gossip, previous);
+}
+
+/* Returns the expiry of a payload that is kept for `ms`. It uses the best known time: with a clock that is months behind, the
+   payload would expire everywhere before it arrives. */
+static uint64_t expiry_after(struct engine *engine, uint64_t ms) {
+    return clocks_best_ms(&clock_check(engine)->clocks, engine_wall_ms(engine)) + ms;
+}
+
+/* Drafts a BLOCK entry whose payload is ML-KEM ciphertexts. */
+static struct draft *texts_payload_draft(struct engine *engine, struct bytes texts) {
+    const struct block_body body = block_body_of_texts(next_seq(engine), texts, expiry_after(engine, PAIRS_PAYLOAD_KEPT_MS));
+    uint8_t bytes[BLOCK_BODY_BYTES];
+    block_body_write(bytes, &body);
+    struct draft *draft = draft_new(engine, ENTRY_BLOCK, bytes_of(bytes, sizeof bytes));
+    if (!draft) return NULL;
+    draft->type = ENTRY_KEM_TEXTS;
+    draft->body = body;
+    buf_put(&draft->payload, texts);
+    return draft;
+}
+
+static enum err texts_draft(struct engine *engine, const struct shared_pairs *shared) {
+    const struct bytes texts = bytes_of_buf(&shared->texts);
+    struct draft *draft =
+        shared->form == PAIRS_IN_PAYLOAD ? texts_payload_draft(engine, texts) : draft_new(engine, ENTRY_KEM_TEXTS, texts);
+    if (!draft) return ERR_MEMORY;
+    buf_put(&draft->readers, bytes_of_buf(&shared->secrets));
+    if (draft->payload.failed || draft->readers.failed) engine_fail(engine, "out of memory for ML-KEM ciphertexts");
+    publisher_of(engine)->shared_seq = draft->seq;
+    draft_sign(engine, draft);
+    return OK;
+}
+
 /* Drafts the entries that share secrets with new readers, leaving room for the epoch and its block. ERR_BUSY: the remaining readers
    must wait for free drafts. */
-static enum err secrets_share(struct engine *engine, struct audience *audience) {
-    struct publisher *publisher = publisher_of(engine);
+static enum err secrets_share(struct engine *engine, struct audience *audience, enum pairs_form form) {
     enum err err = OK;
-    for (bool more = true; more && err == OK && pairs_due(engine, audience);) {
+    for (bool more = true; more && err == OK && pairs_due(engine, audience, form);) {
         err = publisher_room(engine, 3);
         if (err != OK) return err;
-        struct buf body = {0}, kept = {0};
-        err = pairs_share(engine, audience, &body, &kept);
-        more = err == OK && body.size > 0;
-        struct draft *draft = more ? draft_new(engine, ENTRY_KEM_TEXTS, bytes_of_buf(&body)) : NULL;
-        if (more && !draft) err = ERR_MEMORY;
-        if (draft) buf_put(&draft->readers, bytes_of_buf(&kept));
-        if (draft) publisher->shared_seq = draft->seq;
-        if (draft) draft_sign(engine, draft);
-        if (kept.size > 0) secret_wipe(kept.data, kept.size);
-        buf_free(&kept);
-        buf_free(&body);
+        struct shared_pairs shared = {0};
+        err = pairs_share(engine, audience, form, &shared);
+        more = err == OK && shared.texts.size > 0;
+        if (more) err = texts_draft(engine, &shared);
+        if (shared.secrets.size > 0) secret_wipe(shared.secrets.data, shared.secrets.size);
+        buf_free(&shared.secrets);
+        buf_free(&shared.texts);
     }
     return err;
 }
 
-enum err publisher_slots(struct engine *engine, struct audience *audience) {
+enum err publisher_slots(struct engine *engine, struct audience *audience, enum pairs_form form) {
     slots_renew(engine, audience);
-    enum err err = secrets_share(engine, audience);
+    enum err err = secrets_share(engine, audience, form);
     if (err == OK) slots_fill(engine, audience);
     return err;
 }
@@ -146,13 +178,11 @@ static enum err epoch_get(struct engine *engine, struct audience *audience, stru
     uint64_t now_ms = engine_wall_ms(engine);
     struct epoch_author self;
     struct buf body = {0};
-    uint8_t previous[HASH_BYTES];
     *out = author_epoch_find(publisher->author, audience, now_ms);
     if (*out) return OK;
     memcpy(self.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(self.node_id, engine->node_id, NODE_ID_BYTES);
-    uint64_t seq = (publisher->count ? publisher->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
-    enum err err = author_epoch_start(publisher->author, &body, &self, audience, seq, now_ms, &engine->random, out);
+    enum err err = author_epoch_start(publisher->author, &body, &self, audience, next_seq(engine), now_ms, &engine->random, out);
     struct draft *draft = err == OK ? draft_new(engine, ENTRY_EPOCH, bytes_of_buf(&body)) : NULL;
     if (err == OK && !draft) err = ERR_MEMORY;
     for (size_t i = 0; draft && i < audience->count; i++) buf_put_raw(&draft->readers, audience->readers[i].node_id, NODE_ID_BYTES);
@@ -166,7 +196,7 @@ static enum err epoch_get(struct engine *engine, struct audience *audience, stru
 static enum err epoch_for(struct engine *engine, struct publication *publication, unsigned labels, struct author_epoch **out) {
     struct audience *audience = &publication->audience;
     const bool objects = publication->decision.verdict.rule != NULL;
-    enum err err = publisher_slots(engine, audience);
+    enum err err = publisher_slots(engine, audience, PAIRS_IN_PAYLOAD);
     if (err != OK) return err;
     if (!strength_covers(audience->strength, publication->needs)) return ERR_DENIED;
     if (objects && !slots_allowed(engine, audience, labels)) return ERR_DENIED;
@@ -186,8 +216,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
     uint64_t now_ms = engine_wall_ms(engine);
     body.epoch_seq = epoch->seq;
     body.index = author_block_index(epoch, now_ms);
-    /* Use the best known time: with a clock that is months behind, the block would expire everywhere before it arrives. */
-    body.expires_ms = clocks_best_ms(&clock_check(engine)->clocks, now_ms) + PUBLISHER_EXPIRE_MS;
+    body.expires_ms = expiry_after(engine, PUBLISHER_EXPIRE_MS);
     if (builder->valid_until_ms < body.expires_ms) body.expires_ms = builder->valid_until_ms;
     err = block_close(builder->block, &payload, &body.seal, epoch->secret, body.index, &engine->random);
     if (err == OK) {
@@ -469,7 +498,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
         snprintf(name, sizeof name, META_PREKEY "%s", hex);
         store_batch_meta(draft->batch, name, entry.body);
     }
-    if (draft->type == ENTRY_KEM_KEY) pairs_entry(engine, draft->batch, &entry);
+    if (draft->type == ENTRY_KEM_KEY) pairs_key_entry(engine, draft->batch, &entry);
     if (draft->type == ENTRY_KEM_TEXTS) {
         pairs_keep(engine, draft->batch, bytes_of_buf(&draft->readers));
         secret_wipe(draft->readers.data, draft->readers.size);

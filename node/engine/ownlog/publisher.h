@@ -13,6 +13,7 @@
 #include "node/engine/runtime/principal.h"
 #include "node/control/protocol.h"
 #include "node/engine/ownlog/inflight.h"
+#include "node/engine/ownlog/pairs.h"
 #include "node/engine/runtime/counters.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/state.h"
@@ -29,7 +30,7 @@ struct client;
 /* An entry of this node's log in progress: drafted, then signed, then stored and distributed. */
 struct draft {
     uint64_t seq; /* the entry's sequence number in the log; 0: free slot */
-    enum entry_type type;
+    enum entry_type type; /* ENTRY_KEM_TEXTS also for a BLOCK entry whose payload is ML-KEM ciphertexts */
     struct buf entry; /* the encoded entry: header and body, then the signature */
     struct buf payload;
     struct block *block;       /* the plaintext items, kept to build the store's pages; returned to the pool afterwards */
@@ -228,7 +229,7 @@ void publisher_free(struct engine *engine);
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) MUST_USE;
 /* Prepares to encrypt for these recipients: drafts the log entries that share ML-KEM secrets with recipients that have none yet,
    then sets each recipient's secrets (slots.h). ERR_BUSY: too many log entries are in progress to draft those now. */
-enum err publisher_slots(struct engine *engine, struct audience *audience) MUST_USE;
+enum err publisher_slots(struct engine *engine, struct audience *audience, enum pairs_form form) MUST_USE;
 /* Adds an encoded statement to the publication's block, unless it is already published. If the statement carries an object, `cause`
    gives the grounds on which that object may be disclosed. Fails with ERR_BUSY or ERR_MEMORY. */
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,

@@ -3,6 +3,7 @@
 #include "crypto/hash.h"
 #include "crypto/secret.h"
 #include "crypto/verify.h"
+#include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
@@ -83,12 +84,14 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
 
 /* Sets the secrets that protect the session key for direct messages to this recipient. A new ML-KEM secret is shared only if
    `needs`, the required kinds of keys, includes ML-KEM: sharing one takes a log entry, which reveals that this node has a message
-   to send. */
+   to send. The ciphertext goes into the entry itself, because such messages also serve nodes that missed a payload. */
 static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, unsigned needs, unsigned *strength) {
     struct audience one = {.readers = reader, .count = 1};
+    const uint32_t newest = reader->prekey_id;
     uint32_t features = 0;
-    enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one) : OK;
+    enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one, PAIRS_IN_ENTRY) : OK;
     if (err != OK) return err;
+    if (reader->prekey_id != newest) return ERR_DENIED; /* sessions use the newest prekey, and its ML-KEM key is not known yet */
     /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
     /* Use a pre-shared key only if the recipient announced FEATURE_STRENGTH: earlier releases do not try one when they decrypt a
@@ -179,7 +182,7 @@ static enum err session_take(struct engine *engine, const uint8_t *node_id, cons
     memcpy(session->commitment, opening + 4, sizeof session->commitment);
     buf_put_raw(&frame, log.agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&frame, node_id, NODE_ID_BYTES);
-    pairs_give(engine, node_id, &frame);
+    pair_texts_give(engine, node_id, &frame);
     preshared_give(engine, log.agency_id, &frame);
     buf_put_raw(&frame, opening, EPOCH_BYTES);
     if (frame.failed)

@@ -17,10 +17,11 @@ static bool is_partner(const struct engine *engine, const struct epoch_reader *r
 
 /* --- choosing each recipient's secrets --- */
 
-void slots_renew(const struct engine *engine, struct audience *audience) {
+void slots_renew(struct engine *engine, struct audience *audience) {
     for (size_t i = 0; i < audience->count; i++) {
         struct epoch_reader *reader = &audience->readers[i];
         const struct prekey *prekey = gossip_prekey(engine->gossip, reader->node_id);
+        pairs_prekey_before(engine, reader);
         if (!prekey || prekey->id <= reader->prekey_id || !sealing_kem_known(engine, reader->node_id, prekey->id)) continue;
         reader->prekey_id = prekey->id;
         memcpy(reader->prekey_public, prekey->public_key, PREKEY_PUBLIC_BYTES);

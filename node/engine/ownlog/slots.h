@@ -26,7 +26,7 @@ MODULE_STATE(slots);
 
 /* Updates a list of recipient nodes, which may have been made before their newest prekeys arrived: each recipient is switched to
    its newest prekey, provided that an ML-KEM key is known for that prekey. */
-void slots_renew(const struct engine *engine, struct audience *audience);
+void slots_renew(struct engine *engine, struct audience *audience);
 /* Sets reader->pair_secret from the ML-KEM and pre-shared secrets now shared with that node. Returns the kinds of keys used, as
    STRENGTH_ bits. */
 unsigned slots_fill_one(const struct engine *engine, struct epoch_reader *reader);

@@ -220,7 +220,7 @@ static enum err audience_resolve(struct engine *engine, struct audience *audienc
 /* ERR_DENIED: an epoch for this audience would be too weak now. ERR_BUSY. */
 static enum err strength_check(struct engine *engine, struct audience *audience, unsigned needs) {
     if (needs == STRENGTH_X25519) return OK;
-    enum err err = publisher_slots(engine, audience);
+    enum err err = publisher_slots(engine, audience, PAIRS_IN_PAYLOAD);
     return err != OK || strength_covers(audience->strength, needs) ? err : ERR_DENIED;
 }
 

@@ -5,6 +5,7 @@
 #define NODE_SEALING_H
 
 #include "crypto/agency.h"
+#include "crypto/prekey.h"
 #include "gossip/records/strength.h"
 #include "node/engine/runtime/state.h"
 
@@ -20,6 +21,8 @@ struct policy_settings;
 struct pair_key {
     uint8_t node_id[NODE_ID_BYTES];
     uint32_t prekey_id;
+    bool replaced; /* the node has published a newer prekey; prekey_public is then the X25519 key of `prekey_id` */
+    uint8_t prekey_public[PREKEY_PUBLIC_BYTES];
 };
 struct kem_keys {
     struct pair_key *list; /* the known ML-KEM keys, loaded from "kem/NODE" in the store (ownlog/pairs.c) */

@@ -15,7 +15,7 @@
    receipt for each step. Only one commit that changes pages is in progress at a time. */
 
 #define SOON_MS      50
-#define UNKNOWN_EACH 64 /* per pass: erased blocks that are checked although the key process has not opened their epoch yet */
+#define UNKNOWN_EACH 64 /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
 
 /* --- pages --- */
 
@@ -364,13 +364,15 @@ static void round_finish(struct engine *engine) {
     uint64_t finished = store_erased(engine->store), gone = 0;
     struct store_batch *batch = NULL;
     size_t kept = 0;
-    unsigned unknown = 0;
+    uint8_t unknown[UNKNOWN_EACH][NODE_ID_BYTES]; /* the other blocks of these logs wait too, and hold up no other log */
+    size_t unknown_count = 0;
     for (size_t i = 0; i < recalls->count; i++) {
         struct recall_waiting waiting = recalls->waiting[i];
-        bool over = waiting.begun && waiting.round <= finished && unknown < UNKNOWN_EACH;
+        bool over = waiting.begun && waiting.round <= finished && unknown_count < UNKNOWN_EACH;
+        for (size_t k = 0; over && k < unknown_count; k++) over = memcmp(unknown[k], waiting.node_id, NODE_ID_BYTES) != 0;
         if (over && !batch) batch = store_batch_new(engine->store);
         bool done = over && batch && erased(engine, batch, &waiting);
-        unknown += over && !done;
+        if (over && !done) memcpy(unknown[unknown_count++], waiting.node_id, NODE_ID_BYTES);
         if (done)
             gone++;
         else
