@@ -1,4 +1,5 @@
 /* store_usage: the bytes that each node's log takes in this store. The sums are written with the batches that change them. */
+#include "crypto/pair.h"
 #include "node/store/keys.h"
 #include "node/store/store_private.h"
 
@@ -99,7 +100,9 @@ static enum err family_count(struct store *store, enum rocks_family family) {
         if (!row || memcmp(row->node_id, node_id, NODE_ID_BYTES) != 0) row = row_of(&store->usage, node_id);
         memory = row != NULL;
         if (row && page) row->usage.object_bytes += key.size + value.size;
-        if (row && family == ROCKS_PLACES) row->usage.payloads++;
+        const bool sealed = row && family == ROCKS_PLACES && value.size >= 4 && !pair_sized(get_be32(value.data));
+        if (sealed) row->usage.payloads++;
+        store->totals.payloads += sealed;
         if (row && family == ROCKS_ENTRIES) {
             row->usage.entries++;
             row->usage.entry_bytes += key.size + value.size;
@@ -120,6 +123,7 @@ enum err store_usage_open(struct store *store) {
     /* The per-node usage counters do not add up to the store's totals, as when an earlier release wrote this store, so recount them
        from zero. Index entries name no author, and stay uncounted. */
     for (size_t i = 0; i < store->usage.count; i++) store->usage.list[i].usage = (struct store_usage){0};
+    store->totals.payloads = 0; /* earlier releases also counted payloads with ML-KEM ciphertexts, which they relayed */
     store->usage_recounted = true;
     enum err error = family_count(store, ROCKS_ENTRIES);
     if (error == OK) error = family_count(store, ROCKS_PLACES);

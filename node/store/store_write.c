@@ -1,4 +1,5 @@
 /* store: batches and their way through the committer. */
+#include "crypto/pair.h"
 #include "node/store/store_private.h"
 
 #include "crypto/secret.h"
@@ -105,7 +106,7 @@ void store_batch_payload(struct store_batch *batch, const uint8_t node_id[static
     pages_random(store->pages, place + 4, 32);
     store_payload_lock(out, payload, place + 4);
     uint32_t before = 0;
-    if (!stands(store, ROCKS_PLACES, key, &before)) {
+    if (!stands(store, ROCKS_PLACES, key, &before) && !pair_sized(payload.size)) {
         batch->added.payloads++;
         store_batch_usage(batch, node_id)->payloads++;
     }
@@ -121,11 +122,11 @@ void store_batch_payload_delete(struct store_batch *batch, const uint8_t node_id
     uint8_t raw[STORE_RECORD_KEY_BYTES];
     struct bytes key = store_record_key(raw, node_id, seq);
     uint32_t before = 0;
-    if (stands(batch->store, ROCKS_PLACES, key, &before)) {
+    if (stands(batch->store, ROCKS_PLACES, key, &before) && !pair_sized(before)) {
         batch->added.payloads--;
         store_batch_usage(batch, node_id)->payloads--;
-        batch->added.payload_bytes -= before;
     }
+    batch->added.payload_bytes -= before;
     drop(batch, ROCKS_PAYLOADS, key);
     drop(batch, ROCKS_PLACES, key);
 }
