@@ -4,7 +4,7 @@ signed it, in this wording, and who its author permitted to have it. AGENCY: the
 from the author; or, which proves less, its fingerprint or id in hexadecimal. Prints what the author signed, then what the exporter
 only claims, then what was not checked. Exit 0: every signature is good; 1: not, with each fault. Needs verify_ledger.py beside it,
 Python 3.7 and cryptography (Debian: python3-cryptography), and nothing of Comity."""
-import hashlib, json, sys
+import base64, hashlib, json, sys
 from verify_ledger import DAMAGE, Signers, digest, escaped, moment, number, run, shown, signed, unpack
 
 LABELS = ["no label", "TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"]
@@ -108,6 +108,18 @@ def claim_lines(told):
                                                                           for each in told["consents"]]
     return ["claimed by the exporter, not signed:"] + ["  %s: %s" % (words, shown(value)) for words, value in claims if value]
 
+def content_line(version, parts, signers):
+    """For a file: checks its parts, and their content against the hash in the file object."""
+    signed_part = lambda each: json.loads(bytes.fromhex(proven(bytes.fromhex(each["evidence"]["proof"]), signers)[0][6]))
+    file, own = signed_part(version), [each for each in parts if each["evidence"]["agency"] == version["evidence"]["agency"]]
+    payloads = {part["id"]: base64.b64decode(part["payload_bin"]) for part in map(signed_part, own)}
+    if any(name not in payloads for name in file["x_comity_parts"]):
+        raise Fault("a part of the file's content is missing")
+    content = b"".join(payloads[name] for name in file["x_comity_parts"])
+    if hashlib.sha256(content).hexdigest() != file["hashes"]["SHA-256"]:
+        raise Fault("the file's content does not have the hash that its author signed")
+    return "  content: %d bytes in this export, with the SHA-256 above" % len(content)
+
 def main():
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
@@ -124,7 +136,10 @@ def main():
             signers = authors[version["evidence"]["agency"]]
             if not signers.meant:
                 raise Fault("its author is agency %s" % signers.agency.hex())
-            lines = signed_lines(version, signers) + claim_lines(version["evidence"])
+            lines = signed_lines(version, signers)
+            if "parts" in evidence:
+                lines.append(content_line(version, evidence["parts"], signers))
+            lines += claim_lines(version["evidence"])
             print("proven: version %d%s: %s" % (at, "" if signers.by_card else ", if the file's own list of nodes is true",
                                                 "\n".join(lines)))
         except (Fault, *DAMAGE) as fault:

@@ -46,9 +46,11 @@ bool policy_names_has(const struct policy_names *names, struct bytes name);
 /* What one exit takes at most. */
 struct policy_exit_limits {
     bool closed;
-    bool world;         /* whoever comes can read it: TLP:CLEAR only */
-    enum tlp label_max; /* the most restrictive label that passes */
-    enum pap pap_max;   /* likewise; of POLICY_BLOCKING never above PAP:GREEN */
+    bool world;            /* whoever comes can read it: TLP:CLEAR only */
+    bool own_records;      /* the agency's own records, and matters about them, may pass; of the console and of hooks only */
+    bool own_records_said; /* the file has that setting, which earlier releases refuse */
+    enum tlp label_max;    /* the most restrictive label that passes */
+    enum pap pap_max;      /* likewise; of POLICY_BLOCKING never above PAP:GREEN */
 };
 
 /* An authority whose levels this node understands, from the lowest to the highest. */

@@ -33,11 +33,15 @@
 /* the node can protect statements sent directly over a link (SAY) with a pre-shared key, and understands `pre_shared_key` in the
    policy file */
 #define FEATURE_STRENGTH 512u
+/* the node keeps cases and own records, and exchanges them with the other nodes of its agency */
+#define FEATURE_CASES 1024u
+/* the node passes corrections on to the agencies to which it passed the corrected object */
+#define FEATURE_CORRECTIONS 2048u
 /* the node finds its ML-KEM ciphertexts in payloads, which expire, and not only in KEM_TEXTS entries */
 #define FEATURE_TEXTS_PAYLOAD 16384u
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \
-     FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_TEXTS_PAYLOAD)
+     FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_TEXTS_PAYLOAD)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / FEATURES_MINUTE_MS;

@@ -14,6 +14,8 @@
 #define INQUIRY_TEXT_BYTES_MAX 8192
 #define INQUIRY_WORD_BYTES_MAX 512 /* legal basis, purpose, reason */
 #define INQUIRY_OBJECTS_MAX    256 /* that an answer names */
+/* The reason of an answer without objects that says that the asked agency holds nothing on the subject. */
+#define INQUIRY_NO_RECORD "No record."
 
 /* What is asked for, as a number that is part of the protocol: inquiry_kind_name. */
 #define INQUIRY_KIND_LAST 16

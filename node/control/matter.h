@@ -24,6 +24,8 @@
     X(AGREEMENT, "agreement")     /* an expiring agreement */                                                                      \
     X(HELD, "held")               /* objects kept out of block lists until a person decides */                                     \
     X(SEEN, "seen")               /* a value seen in own logs before its indicator came */                                         \
+    X(CASE, "case")               /* a partner's object that meets an own record */                                                \
+    X(CORRECTION, "correction")   /* a correction of personal data */                                                              \
     X(DELIVERY, "delivery")       /* objects that do not reach a partner or this node */                                           \
     X(PROBLEM, "problem")         /* a problem of this node */
 

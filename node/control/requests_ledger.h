@@ -113,6 +113,7 @@ struct told_erased {
     uint64_t rows;
     uint64_t waited;
     uint64_t statuses;
+    uint64_t records; /* own records */
 };
 SCHEMA_FOR(told_erased);
 

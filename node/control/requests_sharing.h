@@ -5,6 +5,8 @@
 VERBS(110, ASK_GROUP)
 VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN, 0, group_ask_list)
 VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN, 0, group_ask_show)
+/* Reply: {purpose, retain_until_ms, tlp_max}: the marks that the agreements with the members demand of the group's tasks. */
+VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN, 0, group_ask_terms)
 VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN, CHANGES | NAME, group_ask_create)
 VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
 VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
@@ -31,6 +33,13 @@ VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN, 0, top
 VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_refuse)
 REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME, reshare_ask)
 REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN, 0, sighting_ask)
+
+VERBS(162, ASK_CORRECT)
+/* Corrects an object of this agency (node/engine/sharing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
+   [{agency, through}], recalled, recipients: [{agency, gets, note}]}. */
+VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(SHARE), correction_ask_make)
+/* Shows an object's latest correction, which then counts as read. The note names the author, and may be empty. */
+VERB(ASK_CORRECT, "show", "correct show", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS, correction_ask_show)
 
 VERBS(123, ASK_REQUEST)
 VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN, CHANGES, inquiry_send)
@@ -109,6 +118,14 @@ struct ask_share {
     struct schema_list readers;
 };
 SCHEMA_FOR(ask_share);
+
+/* See struct correction (node/formats/stix/correction.h). */
+struct ask_correct {
+    struct bytes id, reason, text;
+    struct schema_list changes;
+    struct bytes own_source; /* as in struct ask_publish */
+};
+SCHEMA_FOR(ask_correct);
 
 /* Reports a sighting of an object. `count` is the number of sightings or, for an opinion, its grade; 0 retracts all earlier reports
    of that kind. */

@@ -8,6 +8,10 @@
 #include "gossip/codec/schema.h"
 #include "gossip/records/label.h"
 
+/* A bit of `closed` below that is no exit's: the source is an own record. Beyond the command line, such data needs an exit for
+   which the policy says `own_records: yes`, and in the console the user's right as well. */
+#define SECRECY_OWN_RECORD 1u
+
 /* Who may see a piece of derived data: the label, group and handling restrictions of its source. All zeros means no source:
    secrecy_join ignores it, and a reader must treat it as secrecy_unknown(). */
 struct secrecy {

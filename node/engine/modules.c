@@ -5,6 +5,8 @@
 #include "node/engine/admin/allowances.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/admin/root_keys.h"
+#include "node/engine/cases/case_sync.h"
+#include "node/engine/cases/meetings.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -22,6 +24,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
+#include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/suspensions.h"
@@ -177,6 +180,16 @@ static const struct module list[] = {
      .busy = tallies_busy,
      .arrived = tallies_arrived,
      .withdrawn = tallies_withdrawn},
+    {.name = "corrections",
+     STATE(corrections),
+     .load = corrections_load,
+     .free = corrections_free,
+     .work = corrections_work,
+     .arrived = corrections_arrived,
+     .withdrawn = corrections_withdrawn,
+     .matters = corrections_matters,
+     CLIENT(correcting),
+     .left = correcting_left},
     {.name = "re-shares", .work = reshare_pump},
     {.name = "sightings", .work = sightings_pump},
     {.name = "sources",
@@ -193,6 +206,21 @@ static const struct module list[] = {
      .work = retro_work,
      .withdrawn = retro_withdrawn,
      .matters = retro_matters},
+    {.name = "retention of cases", STATE(case_expiry), .work = cases_expire},
+    {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
+    {.name = "cases at all nodes",
+     STATE(case_sync),
+     .load = case_sync_load,
+     .free = case_sync_free,
+     .work = case_sync_work,
+     .matters = case_sync_matters},
+    {.name = "meetings",
+     STATE(meetings),
+     .free = meetings_free,
+     .work = meetings_work,
+     .busy = meetings_busy,
+     .withdrawn = meetings_withdrawn,
+     .matters = meetings_matters},
     {.name = "publications", CLIENT(publishing), .left = publish_left},
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
@@ -287,6 +315,8 @@ static const struct message_type messages[] = {
     {LOST_ASK_TYPE, lost_epochs_asked, true},
     {LOST_GIVEN_TYPE, lost_epochs_given, true},
     {QUESTION_TYPE, node_question_take, true},
+    {CASE_SUMS_TYPE, case_sums_take, true},
+    {CASE_ROWS_TYPE, case_part_take, true},
     {ANSWER_TYPE, node_answer_take, true},
     {0},
 };

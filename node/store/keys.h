@@ -259,6 +259,13 @@
 #define META_ALERT             "secret/alert/"
 #define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* followed by a serial number; stores the receipt for an alert */
 
+/* --- Cases (cases/) --- */
+/* followed by a serial number; stores a case, an own record or a note that lies with a case. The name sorts just before
+   META_LINK_STATEMENT, so that one short range of files is rewritten when a row is erased from both */
+#define META_CASE_ROW          "secret/row-of-case/"
+/* followed by a serial number; stores what a partner's correction leaves to be done: to read it, or to pass it on */
+#define META_CORRECTION        "secret/correction/"
+
 /* --- Users, and state that all nodes of this agency share (policy/, sharing/) --- */
 /* per index in the engine's table of sessions: a console user's session */
 #define META_SESSION           "secret/session/"

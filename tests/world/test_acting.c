@@ -45,9 +45,15 @@ static const struct {
     enum user_right right;
     const char *names;
 } opened[] = {
-    {RIGHT_RECORDS, ","}, {RIGHT_SHARE, ","},    {RIGHT_REQUESTS, ","},
-    {RIGHT_DECIDE, ","},  {RIGHT_EVIDENCE, ","}, {RIGHT_GROUPS, ","},
-    {RIGHT_PIN, ","},     {RIGHT_ACCOUNTS, ","}, {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
+    {RIGHT_RECORDS, ",case list,case show,case records,"},
+    {RIGHT_SHARE, ",correct,"},
+    {RIGHT_REQUESTS, ","},
+    {RIGHT_DECIDE, ","},
+    {RIGHT_EVIDENCE, ","},
+    {RIGHT_GROUPS, ","},
+    {RIGHT_PIN, ","},
+    {RIGHT_ACCOUNTS, ","},
+    {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
 };
 
 static unsigned right_listed(const struct request *request) {

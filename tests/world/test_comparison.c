@@ -7,6 +7,7 @@
 #include "node/engine/requests.h"
 #include "tests/world/askers.h"
 #include "tests/world/parts.h"
+#include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
@@ -99,6 +100,8 @@ static const char *list_of(struct world *world, const char *stem, unsigned count
 
 static void open_before(const struct story *story) {
     struct world *world = story->world;
+    world_must(world, A, "case open open-case --tlp green");
+    world_must(world, A, "case add open-case --value common.example --value asked.example");
     world_must(world, A, "group create daylight");
     world_must(world, A, "group add daylight b");
     world_must(world, A, "observed start --purpose 'find break-ins' --days 30");
@@ -148,6 +151,11 @@ static void secrets(const struct story *story) {
     world_run(world, 5 * SECOND);
     secret_objects(world, story->above, NULL, (const char *const[]){ID(3), ID(4), ID(5), ID(6)});
     secret_objects(world, "green", "group:nightfall", (const char *const[]){ID(7), ID(8), ID(9), ID(a)});
+    world_must(world, A, "case open covert-case --tlp %s", story->above);
+    world_must(world, A, "case add covert-case --value common.example --value asked.example");
+    world_must(world, A, "case add open-case --value day.example --tlp %s", story->above);
+    world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name'");
+    world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name'");
     world_must(world, B, "request send --to a --kind context --about suspect.example --text 'Whose?' --tlp %s", story->above);
     world_must(world, B, "alert send --kind warning --text 'At dawn' --tlp %s --to a", story->above);
 }
@@ -162,6 +170,7 @@ static void open_after(const struct story *story) {
     publish(world, A, ID(b), "mistake.example", 1, "--tlp green --to b");
     world_run(world, 5 * SECOND);
     world_must(world, A, "recall " ID(b) " --reason 'a typing error'");
+    world_must(world, B, "correct " ID(1) " --set name=common --reason 'it had no name'");
 }
 
 /* --- generating requests --- */
@@ -184,6 +193,8 @@ static const char *const words[] = {"",
                                     "group:nightfall",
                                     "group:daylight",
                                     "tap",
+                                    "open-case",
+                                    "covert-case",
                                     "request-1",
                                     "held",
                                     "b",
@@ -350,8 +361,9 @@ static size_t askers_open(const struct story *story, struct asker *out) {
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
-    return is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") || is(request, "factor show") ||
-           request_right(request) == RIGHT_CONFIRM;
+    /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
+    return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
+           is(request, "factor show") || request_right(request) == RIGHT_CONFIRM;
 }
 
 static void everything_ask(const struct story *story, struct buf *out) {
@@ -378,6 +390,9 @@ static void everything_ask(const struct story *story, struct buf *out) {
 
 static void story_run(struct story story, struct buf *answers) {
     struct world *world = story.world = world_open(4, 31);
+    const char *const policy = "version: 1\nexits:\n  console: {own_records: yes}\n  hook: {own_records: yes}\n";
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", bytes_of_text(policy), 0600), OK);
+    world_must(world, A, "reload");
     open_before(&story);
     next_period(&story, 1);
     world_stop(world, D); /* d is stopped, so that it never confirms a recall */
@@ -412,8 +427,8 @@ static size_t differences(const char *one, const char *other) {
 }
 
 static void compare(const char *ceiling, const char *above) {
-    static const char *const shown[] = {"asked.example", "a typing error", "id=permission-",  "id=held-",
-                                        "id=seen-",      "day.example",    "released.example"};
+    static const char *const shown[] = {"asked.example", "a typing error",   "id=permission-", "id=held-",      "id=seen-",
+                                        "day.example",   "released.example", "id=case-",       "it had no name"};
     struct buf plain = {0}, secret = {0};
     story_run((struct story){.ceiling = ceiling, .above = above}, &plain);
     story_run((struct story){.ceiling = ceiling, .above = above, .secrets = true}, &secret);

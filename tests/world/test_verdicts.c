@@ -30,7 +30,8 @@ static const struct state {
     enum deed deed;
     size_t by;          /* of AGAIN: who publishes `second`. An id of 0 stands for that of the first. */
     struct said second; /* of the same value */
-    bool also_c;        /* c reports the value as well, before the deed */
+    enum { NO_RECORD, ALSO_RECORD, ONLY_RECORD } record; /* a keeps the value under a case; ONLY_RECORD: and b does not report it */
+    bool also_c;                                         /* c reports the value as well, before the deed */
 } states[] = {
     {"live.example", "reported", .deed = NOTHING},
     {"early.example", "not-yet-valid", .first.starts_ms = 20 * DAY},
@@ -47,6 +48,9 @@ static const struct state {
     {"amber.example", "reported", "unreported", .first.how = "--tlp amber --to a"},
     {"red.example", "policy", "unreported", .first.how = "--tlp red --to a"},
     {"grouped.example", "reported", "unreported", .first.how = "--tlp green --to group:nightfall"},
+    /* An own record is no report, and changes none. */
+    {"suspected.example", "unreported", .record = ONLY_RECORD},
+    {"confirmed.example", "reported", .record = ALSO_RECORD},
     /* A partner cancels only its own report. */
     {"retracted.example", "benign", .deed = AGAIN, .by = B, .second = {.id = 1, .more = SAID_BENIGN}},
     {"disputed.example", "reported", .deed = AGAIN, .by = C, .second = {.id = 2, .more = SAID_BENIGN}},
@@ -63,7 +67,11 @@ static void state_report(struct world *world, size_t index) {
     struct said said = states[index].first;
     said.id = 100 + (unsigned)index;
     said.value = states[index].value;
-    said_publish(world, B, said);
+    if (states[index].record != NO_RECORD) {
+        world_must(world, A, "case open K-1 --tlp clear");
+        world_must(world, A, "case add K-1 --value %s", said.value);
+    }
+    if (states[index].record != ONLY_RECORD) said_publish(world, B, said);
     if (states[index].also_c) said_publish(world, C, (struct said){200 + (unsigned)index, .value = said.value});
 }
 
@@ -318,6 +326,7 @@ static void seams(void **unused) {
     assert_true(!follower.told.reset && follower.told.count == 0);
     table_check(world, A, &follower, "after a restart");
 
+    world_must(world, second, "case find suspected.example");
     table_check(world, second, &follower, "at the second node");
     world_close(world);
 }

@@ -1,13 +1,20 @@
 #include "node/cmd/cli/file_parts.h"
 
+#include "gossip/records/proof.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/json/jsonwalk.h"
+#include "node/formats/json/jsontree.h"
+#include "node/formats/stix/file_object.h"
+#include "node/formats/values/stixid.h"
+#include "node/formats/json/document.h"
 #include "node/formats/text/uuid.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sodium.h>
@@ -15,8 +22,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define PARTS_KEY "x_comity_parts"
-#define PARTS_MAX (FILE_PARTS_BYTES_MAX / FILE_PART_BYTES)
+#define ABOUT_BYTES_MAX 256
+
+static_assert(FILE_PARTS_BYTES_MAX / FILE_PART_BYTES <= FILE_OBJECT_PARTS_MAX, "a file object lists all of its parts");
 
 /* --- splitting a file into objects --- */
 
@@ -59,8 +67,18 @@ static void part_put(struct json_out *json, const char *id, struct bytes part) {
     json_out_object_end(json);
 }
 
-static void bundle_put(struct buf *out, const char *path, struct bytes content) {
-    char ids[PARTS_MAX][64], id[64];
+static void link_put(struct json_out *json, const char *file_id, const char *other_id) {
+    char id[64];
+    id_new(id, "relationship");
+    object_begin(json, "relationship", id);
+    json_out_keys(json, KEY_MOMENT("created", clock_wall_ms()), KEY_MOMENT("modified", clock_wall_ms()),
+                  KEY("relationship_type", "related-to"), KEY("source_ref", file_id), KEY("target_ref", other_id));
+    json_out_object_end(json);
+}
+
+static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, struct bytes content) {
+    const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
+    char ids[FILE_OBJECT_PARTS_MAX][64], id[64];
     const char *slash = strrchr(path, '/');
     struct json_out json = json_out_of(out);
     size_t count = 0;
@@ -84,17 +102,19 @@ static void bundle_put(struct buf *out, const char *path, struct bytes content) 
     json_out_key(&json, "size");
     json_out_uint(&json, content.size);
     sha256_put(&json, content);
+    if (about) json_out_keys(&json, KEY("x_comity_about", about));
     if (count == 1) {
         json_out_key(&json, "content_ref");
         json_out_text(&json, ids[0]);
         /* if the file's content fits into one artifact object, also name that artifact under the standard key content_ref, which
            every STIX reader understands */
     }
-    json_out_key(&json, PARTS_KEY);
+    json_out_key(&json, FILE_OBJECT_PARTS_KEY);
     json_out_array(&json);
     for (size_t i = 0; i < count; i++) json_out_text(&json, ids[i]);
     json_out_array_end(&json);
     json_out_object_end(&json);
+    if (linked) link_put(&json, id, linked);
     json_out_array_end(&json);
     json_out_object_end(&json);
 }
@@ -117,7 +137,7 @@ static enum outcome file_read(const struct invocation *invocation, const char *p
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
     else
-        bundle_put(out, path, bytes_of_buf(&content));
+        bundle_put(invocation, out, path, bytes_of_buf(&content));
     if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
@@ -125,8 +145,21 @@ static enum outcome file_read(const struct invocation *invocation, const char *p
     return outcome;
 }
 
+enum outcome file_parts_links_check(const struct invocation *invocation) {
+    const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
+    if (about && (!*about || strlen(about) > ABOUT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(about))))
+        return command_usage(invocation, "--about takes a person's name, of 1 to %d bytes in UTF-8", ABOUT_BYTES_MAX);
+    if (linked && stixid_type(bytes_of_text(linked)).size == 0)
+        return command_usage(invocation, "--linked-to takes an object's whole id, as `comity search` shows it");
+    return OUTCOME_SUCCESS;
+}
+
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) {
-    enum outcome outcome = command_has(invocation, "file") ? file_read(invocation, path, out) : OUTCOME_SUCCESS;
+    const bool file = command_has(invocation, "file");
+    if (!file && (command_has(invocation, "about") || command_has(invocation, "linked-to")))
+        return command_usage(invocation, "--about and --linked-to describe a photograph or document: give --file too");
+    enum outcome outcome = file_parts_links_check(invocation);
+    if (outcome == OUTCOME_SUCCESS && file) outcome = file_read(invocation, path, out);
     if (outcome != OUTCOME_SUCCESS) buf_free(out);
     return outcome;
 }
@@ -134,8 +167,9 @@ enum outcome file_parts_option(const struct invocation *invocation, const char *
 /* --- reassembling a file from its objects --- */
 
 struct joining {
-    struct jsonwalk *walk;
-    char key[32]; /* the key of the JSON value that comes next */
+    struct client *client;
+    enum file_source source;
+    struct bytes id; /* of the object that is asked for */
     char author[TRUST_NAME_BYTES_MAX + 1];
     struct buf ids; /* ids of the artifact objects that hold the file's content, as MessagePack strings */
     uint32_t count;
@@ -143,17 +177,6 @@ struct joining {
     struct buf content;
     bool found, damaged;
 };
-
-static void on_bracket(void *context, bool object) {
-    (void)context;
-    (void)object;
-}
-
-static void on_key(void *context, struct bytes key) {
-    struct joining *joining = context;
-    snprintf(joining->key, sizeof joining->key, "%.*s", (int)(key.size < sizeof joining->key ? key.size : sizeof joining->key - 1),
-             (const char *)key.data);
-}
 
 static void payload_take(struct joining *joining, struct bytes text) {
     size_t size = 0;
@@ -165,63 +188,70 @@ static void payload_take(struct joining *joining, struct bytes text) {
     joining->content.size = before + size;
 }
 
-static void on_string(void *context, struct bytes value) {
-    struct joining *joining = context;
-    if (strcmp(joining->key, PARTS_KEY) == 0 && joining->count < PARTS_MAX) {
-        pack_write_str(&joining->ids, value);
-        joining->count++;
-    }
-    if (strcmp(joining->key, "SHA-256") == 0 && value.size < sizeof joining->sha256) {
-        memcpy(joining->sha256, value.data, value.size);
-        joining->sha256[value.size] = 0;
-    }
-    if (strcmp(joining->key, "payload_bin") == 0) payload_take(joining, value);
-}
-
-static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    (void)context;
-    (void)scalar;
-    (void)number;
-}
-
-/* Reads the STIX file object. If several authors have one with this id, the first is used, and the content is requested from that
-   author. */
-static enum err object_take(void *context, const struct answer *answer) {
-    struct joining *joining = context;
+/* Reads the file object or one of its parts. If several authors have a file with this id, the first is used, and the parts must be
+   that author's. */
+static enum err item_take(struct joining *joining, struct bytes author, const struct item *item) {
+    struct jsontree tree;
     struct jsonwalk_fault fault;
-    if (joining->found) return OK;
+    uint32_t root;
+    if (joining->found || !bytes_equal(item->id, joining->id)) return OK;
+    if (joining->source != FILE_OWN_RECORD && joining->author[0] && !bytes_equal_text(author, joining->author)) return OK;
+    if (jsontree_init(&tree) != OK) return ERR_MEMORY;
     joining->found = true;
-    joining->key[0] = 0;
-    snprintf(joining->author, sizeof joining->author, "%.*s", (int)answer->author.size, (const char *)answer->author.data);
-    joining->damaged |= jsonwalk_run(joining->walk, answer->item.text, joining, &fault) != OK;
-    return OK;
+    snprintf(joining->author, sizeof joining->author, "%.*s", (int)author.size, (const char *)author.data);
+    if (jsontree_add(&tree, item->text, &root, &fault) != OK) {
+        joining->damaged = true;
+    } else if (bytes_equal_text(item->type, "file")) {
+        const uint32_t hashes = jsontree_member(&tree, root, bytes_of_text("hashes"));
+        const struct bytes hash = hashes ? jsontree_string(&tree, hashes, "SHA-256") : bytes_of(NULL, 0);
+        if (hash.size == sizeof joining->sha256 - 1) memcpy(joining->sha256, hash.data, hash.size);
+        joining->count = file_object_parts(&joining->ids, item);
+    } else {
+        payload_take(joining, jsontree_string(&tree, root, "payload_bin"));
+    }
+    jsontree_free(&tree);
+    return buf_result(&joining->ids);
 }
 
-static enum outcome object_ask(struct client *client, struct joining *joining, struct bytes id, const char *from) {
-    struct client_answers answers = {client, object_take, joining};
+static enum err stored_take(void *context, const struct answer *answer) {
+    return item_take(context, answer->author, &answer->item);
+}
+
+static enum err record_take(void *context, const struct told_own_record *told, const struct item *item) {
+    (void)told;
+    return item_take(context, bytes_of_text(""), item);
+}
+
+static enum err evidence_take(void *context, const struct frame *frame) {
+    struct bytes encoded = document_bin(frame->body, "item");
+    struct proof proof;
+    struct item item;
+    if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
+    if (encoded.size == 0 && proof_decode(&proof, document_bin(frame->body, "proof")) == OK) encoded = proof.item;
+    return item_decode(&item, encoded) == OK ? item_take(context, document_string(frame->body, "author"), &item) : OK;
+}
+
+static enum outcome object_ask(struct joining *joining, struct bytes id) {
+    struct client *client = joining->client;
+    struct client_answers answers = {client, stored_take, joining};
     joining->found = false;
-    return client_exchange(client, QUESTION(GET, ask_get, id, asked_text(from)), client_answer, &answers, NULL);
-}
-
-static enum outcome joining_open(const struct invocation *invocation, struct joining *joining) {
-    static const struct jsonwalk_events events = {
-        .open = on_bracket, .close = on_bracket, .key = on_key, .string = on_string, .scalar = on_scalar};
-    *joining = (struct joining){.walk = jsonwalk_new(&events)};
-    if (joining->walk) return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    joining->id = id;
+    if (joining->source == FILE_OWN_RECORD) return own_records_each(client, bytes_of(NULL, 0), id, record_take, joining);
+    if (joining->source == FILE_EVIDENCE)
+        return client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), id), evidence_take, joining, NULL);
+    return client_exchange(client, QUESTION(GET, ask_get, id, asked_text(joining->author[0] ? joining->author : NULL)),
+                           client_answer, &answers, NULL);
 }
 
 static void joining_close(struct joining *joining) {
-    jsonwalk_free(joining->walk);
     buf_free(&joining->ids);
     buf_free(&joining->content);
 }
 
-enum outcome file_parts_ids(struct client *client, const char *id, struct buf *ids, uint32_t *count) {
-    struct joining joining;
-    if (strncmp(id, "file--", strlen("file--")) != 0) return OUTCOME_SUCCESS;
-    enum outcome outcome = joining_open(client->invocation, &joining);
-    if (outcome == OUTCOME_SUCCESS) outcome = object_ask(client, &joining, bytes_of_text(id), NULL);
+enum outcome file_parts_ids(struct client *client, enum file_source source, struct bytes id, struct buf *ids, uint32_t *count) {
+    struct joining joining = {.client = client, .source = source};
+    if (!bytes_equal_text(stixid_type(id), "file")) return OUTCOME_SUCCESS;
+    enum outcome outcome = object_ask(&joining, id);
     if (outcome == OUTCOME_SUCCESS) {
         buf_put(ids, bytes_of_buf(&joining.ids));
         *count += joining.count;
@@ -240,21 +270,40 @@ static enum outcome whole(const struct invocation *invocation, const struct join
     return command_fail(invocation, OUTCOME_REFUSED, "the content of %s does not match its author's hash; nothing was written", id);
 }
 
-enum outcome file_parts_save(const struct invocation *invocation, const char *id, const char *from, const char *path) {
-    struct joining joining;
+/* Finds the file object. What is not stored may be an own record. */
+static enum outcome file_find(struct joining *joining, const char *id) {
+    enum outcome outcome = object_ask(joining, bytes_of_text(id));
+    if (outcome == OUTCOME_SUCCESS && !joining->found && joining->source == FILE_STORED && !joining->author[0] && *id) {
+        joining->source = FILE_OWN_RECORD;
+        outcome = object_ask(joining, bytes_of_text(id));
+    }
+    if (outcome != OUTCOME_SUCCESS || joining->count > 0) return outcome;
+    struct buf held = {0};
+    uint32_t count = 0;
+    if (joining->source != FILE_EVIDENCE)
+        outcome = file_parts_ids(joining->client, FILE_EVIDENCE, bytes_of_text(id), &held, &count);
+    buf_free(&held);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (count == 0 || joining->author[0])
+        return command_fail(joining->client->invocation, OUTCOME_NOT_FOUND, "%s is not a file stored here", id);
+    return command_fail(joining->client->invocation, OUTCOME_NOT_FOUND,
+                        "this file is only kept as evidence: `comity evidence export %s --out FILE` writes it", id);
+}
+
+enum outcome file_parts_save(const struct invocation *invocation, enum file_source source, const char *id, const char *from,
+                             const char *path) {
     struct client client = {.link.channel.fd = -1};
+    struct joining joining = {.client = &client, .source = source};
     struct private_file file = {0};
-    enum outcome outcome = joining_open(invocation, &joining);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = object_ask(&client, &joining, bytes_of_text(id), from);
-    if (outcome == OUTCOME_SUCCESS && joining.count == 0)
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "%s is not a file stored here", id);
+    snprintf(joining.author, sizeof joining.author, "%s", from ? from : "");
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_find(&joining, id);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&joining.ids));
-    for (uint32_t i = 0, count = joining.count; i < count && outcome == OUTCOME_SUCCESS; i++) {
-        outcome = object_ask(&client, &joining, pack_read_str(&ids), joining.author);
+    for (uint32_t i = 0; i < joining.count && outcome == OUTCOME_SUCCESS; i++) {
+        outcome = object_ask(&joining, pack_read_str(&ids));
         if (outcome == OUTCOME_SUCCESS && !joining.found)
             outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "part %u of %u of %s has not arrived yet, or was recalled", i + 1,
-                                   count, id);
+                                   joining.count, id);
     }
     if (outcome == OUTCOME_SUCCESS) outcome = whole(invocation, &joining, id);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, invocation, path);

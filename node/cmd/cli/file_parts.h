@@ -8,14 +8,29 @@
 #define FILE_PARTS_BYTES_MAX (32u * 1024 * 1024)
 #define FILE_PART_BYTES      (128u * 1024)
 
+/* Rows for the table of options of a command that takes --file; `verbs` begins their help. */
+#define FILE_LINK_OPTIONS(verbs)                                                                                                   \
+    {"about", "NAME",                                                                                                              \
+     verbs "the person in the file: searches, answers to citizens and erasures then find it; implies --personal"},                 \
+    {                                                                                                                              \
+        "linked-to", "STIX-ID", verbs "the object, such as a person, that the file belongs to"                                     \
+    }
+
+/* Where a file's objects are looked for. Evidence includes the stored objects. */
+enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
+
+/* Checks the values of --about and --linked-to. */
+enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
 /* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the
    reason and appends nothing. */
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) MUST_USE;
 /* Reassembles the file with this id, checks it, and writes it to `path`, readable only by the user. `from`: its author's name;
    null: any author. */
-enum outcome file_parts_save(const struct invocation *invocation, const char *id, const char *from, const char *path) MUST_USE;
+enum outcome file_parts_save(const struct invocation *invocation, enum file_source source, const char *id, const char *from,
+                             const char *path) MUST_USE;
 /* Appends, as MessagePack strings, the ids of the artifact objects that hold the file's content; nothing if `id` is not that of a
    file. */
-enum outcome file_parts_ids(struct client *client, const char *id, struct buf *ids, uint32_t *count) MUST_USE;
+enum outcome file_parts_ids(struct client *client, enum file_source source, struct bytes id, struct buf *ids,
+                            uint32_t *count) MUST_USE;
 
 #endif

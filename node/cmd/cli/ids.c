@@ -46,6 +46,7 @@ static bool command_is(const struct invocation *invocation, const char *name) {
    it. */
 static bool only_own(const struct invocation *invocation) {
     return command_is(invocation, "recall") ||
+           (command_is(invocation, "correct") && strcmp(invocation->arguments[0], "show") != 0) ||
            (command_is(invocation, "permission") && strcmp(invocation->arguments[0], "ask") != 0);
 }
 
@@ -110,9 +111,15 @@ static void matter_take(void *context, struct bytes matter) {
     candidate_add(look->found, id, document_string(matter, "cause"));
 }
 
+static struct bytes without_options(struct bytes command) {
+    for (size_t i = 0; i + 1 < command.size; i++)
+        if (command.data[i] == ' ' && command.data[i + 1] == '-') return bytes_of(command.data, i);
+    return command;
+}
+
 static void alike_count(void *context, struct bytes matter) {
     struct matter_look *look = context;
-    look->alike += bytes_equal(document_string(matter, "command"), look->command);
+    look->alike += bytes_equal(without_options(document_string(matter, "command")), without_options(look->command));
 }
 
 /* The user typed a matter's id: replaces it with the id that the matter's settling command contains, such as the ID of "comity

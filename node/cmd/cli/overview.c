@@ -13,7 +13,7 @@ static const struct group {
     {"Partners", "invite"},
     {"Publish and recall", "publish"},
     {"Look up and assess", "search"},
-    {"Work with other agencies", "group"},
+    {"Work with other agencies", "case"},
     {"Feed tools", "feed"},
     {"Policy and audit", "policy"},
     {"Operate", "status"},

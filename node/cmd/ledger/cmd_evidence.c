@@ -27,16 +27,19 @@ struct finding {
 
 struct exporting {
     struct answer_reader reader;
-    struct buf chains, versions;
-    struct json_out chains_json, versions_json;
+    struct buf chains, versions, parts;
+    struct json_out chains_json, versions_json, parts_json;
+    struct json_out *json; /* where the next version goes: among the object's versions, or among a file's parts */
+    struct buf agencies;   /* ids of the agencies whose chains were written */
     uint64_t count, unproved;
+    uint64_t missing; /* parts of a file that are not here */
 };
 
 /* Writes one version of the object into the JSON export, as its author wrote it. Writes null if its text is not JSON, as with
    requests between agencies. */
 static enum err object_put(struct exporting *exporting, struct bytes document) {
     struct bytes encoded = document_bin(document, "item"), proved = document_bin(document, "proof");
-    struct json_out *json = &exporting->versions_json;
+    struct json_out *json = exporting->json;
     const struct answer *answer = &exporting->reader.answer;
     struct proof proof;
     if (proved.size > 0) {
@@ -48,7 +51,7 @@ static enum err object_put(struct exporting *exporting, struct bytes document) {
     json_out_key(json, "object");
     enum err err = answer_of_item(&exporting->reader, 0, bytes_of(NULL, 0), TLP_NONE, 0, encoded);
     if (err != OK) return err;
-    if (answer_text_is_json(answer))
+    if (answer_text_is_json(answer) && json != &exporting->parts_json) /* the proof has a part's content already */
         json_out_raw(json, answer->item.text);
     else
         json_out_null(json);
@@ -57,13 +60,16 @@ static enum err object_put(struct exporting *exporting, struct bytes document) {
 
 static enum err document_take(void *context, const struct frame *frame) {
     struct exporting *exporting = context;
-    struct json_out *json = &exporting->versions_json;
+    struct json_out *json = exporting->json;
     struct bytes chain = document_bin(frame->body, "chain");
     char agency[2 * AGENCY_ID_BYTES + 1];
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
     if (chain.size > 0) {
         struct bytes id = document_bin(frame->body, "agency");
         if (id.size != AGENCY_ID_BYTES) return ERR_FORMAT;
+        for (size_t at = 0; at < exporting->agencies.size; at += AGENCY_ID_BYTES)
+            if (memcmp(exporting->agencies.data + at, id.data, AGENCY_ID_BYTES) == 0) return OK;
+        buf_put(&exporting->agencies, id);
         hex_encode(agency, id);
         json_out_key(&exporting->chains_json, agency);
         json_out_hex(&exporting->chains_json, chain);
@@ -75,7 +81,7 @@ static enum err document_take(void *context, const struct frame *frame) {
     json_out_key(json, "evidence");
     if (err == OK) err = document_json(json, &reader);
     json_out_object_end(json);
-    exporting->count++;
+    exporting->count += json != &exporting->parts_json;
     return err;
 }
 
@@ -88,9 +94,32 @@ static void file_put(struct buf *out, const struct exporting *exporting, const c
     json_out_raw(&json, bytes_of_buf(&exporting->chains));
     json_out_key(&json, "versions");
     json_out_raw(&json, bytes_of_buf(&exporting->versions));
+    if (exporting->parts.size > 0) {
+        json_out_key(&json, "parts");
+        json_out_raw(&json, bytes_of_buf(&exporting->parts));
+    }
     json_out_object_end(&json);
     json_out_line(&json);
-    out->failed |= exporting->chains.failed || exporting->versions.failed;
+    out->failed |= exporting->chains.failed || exporting->versions.failed || exporting->parts.failed;
+}
+
+/* The content of a file is in its parts, each of which its author signed. */
+static enum outcome parts_ask(struct client *client, struct exporting *exporting, const char *id) {
+    struct buf ids = {0};
+    uint32_t count = 0;
+    enum outcome outcome = file_parts_ids(client, FILE_EVIDENCE, bytes_of_text(id), &ids, &count);
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&ids));
+    exporting->json = &exporting->parts_json;
+    if (count > 0) json_out_array(exporting->json);
+    for (uint32_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
+        uint64_t versions = 0;
+        outcome = client_counts(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&reader)), document_take,
+                                exporting, &versions, 1);
+        exporting->missing += versions == 0;
+    }
+    if (count > 0) json_out_array_end(exporting->json);
+    buf_free(&ids);
+    return outcome;
 }
 
 static enum outcome versions_ask(const struct invocation *invocation, struct exporting *exporting, const char *id) {
@@ -101,6 +130,7 @@ static enum outcome versions_ask(const struct invocation *invocation, struct exp
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(&client, QUESTION(EVIDENCE, ask_named, asked_text("export"), asked_text(id)), document_take,
                                   exporting, NULL);
+    if (outcome == OUTCOME_SUCCESS) outcome = parts_ask(&client, exporting, id);
     json_out_object_end(&exporting->chains_json);
     json_out_array_end(&exporting->versions_json);
     client_close(&client);
@@ -119,9 +149,14 @@ static enum outcome export_object(const struct invocation *invocation) {
     struct private_file file = {0};
     struct card_file own = {0};
     struct buf out = {0};
+    const char *content = command_value(invocation, "out");
+    const enum outcome saved = content ? file_parts_save(invocation, FILE_EVIDENCE, id, NULL, content) : OUTCOME_SUCCESS;
+    if (content && (saved != OUTCOME_SUCCESS || invocation->argument_count == 2)) return saved;
     if (answer_reader_init(&exporting.reader) != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     exporting.chains_json = json_out_of(&exporting.chains);
     exporting.versions_json = json_out_of(&exporting.versions);
+    exporting.parts_json = json_out_of(&exporting.parts);
+    exporting.json = &exporting.versions_json;
     enum outcome outcome = versions_ask(invocation, &exporting, id);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, invocation, path);
@@ -134,6 +169,9 @@ static enum outcome export_object(const struct invocation *invocation) {
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "%" PRIu64 " of %" PRIu64 " versions could not be proved to be their author's: see \"problem\"",
                                exporting.unproved, exporting.count);
+    if (outcome == OUTCOME_SUCCESS && exporting.missing > 0)
+        outcome = command_fail(invocation, OUTCOME_REFUSED,
+                               "the file's content is incomplete: %" PRIu64 " of its parts are not here", exporting.missing);
     if (outcome == OUTCOME_SUCCESS && strcmp(path, "-") != 0) {
         buf_put_format(&out, "%" PRIu64 " version%s of %s, with the author's signature, in %s\n", exporting.count,
                        exporting.count == 1 ? "" : "s", id, path);
@@ -143,6 +181,8 @@ static enum outcome export_object(const struct invocation *invocation) {
     answer_reader_free(&exporting.reader);
     buf_free(&exporting.chains);
     buf_free(&exporting.versions);
+    buf_free(&exporting.parts);
+    buf_free(&exporting.agencies);
     buf_free(&out);
     return outcome;
 }
@@ -183,6 +223,32 @@ static enum outcome ids_find(const struct invocation *invocation, struct client 
     return outcome;
 }
 
+static bool listed(const struct finding *finding, struct bytes id) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&finding->ids));
+    for (uint64_t i = 0; i < finding->count; i++)
+        if (bytes_equal(pack_read_str(&ids), id)) return true;
+    return false;
+}
+
+/* Adds the parts of the files among the objects, also of files that only a hold keeps. */
+static enum outcome parts_add(struct client *client, struct finding *finding) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&finding->ids));
+    struct buf parts = {0};
+    uint32_t count = 0;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (uint64_t i = 0; i < finding->count && outcome == OUTCOME_SUCCESS; i++)
+        outcome = file_parts_ids(client, FILE_EVIDENCE, pack_read_str(&ids), &parts, &count);
+    ids = pack_reader_of(bytes_of_buf(&parts));
+    for (uint32_t i = 0; i < count; i++) {
+        const struct bytes id = pack_read_str(&ids);
+        if (listed(finding, id)) continue;
+        pack_write_str(&finding->ids, id);
+        finding->count++;
+    }
+    buf_free(&parts);
+    return outcome;
+}
+
 static enum outcome holds_change(const struct invocation *invocation) {
     const char *verb = invocation->arguments[0], *filter = command_value(invocation, "filter");
     const bool hold = strcmp(verb, "hold") == 0;
@@ -196,12 +262,9 @@ static enum outcome holds_change(const struct invocation *invocation) {
                                               : "give a reason: --reason TEXT; the ledger records it");
     enum outcome worst = client_open(&client, invocation);
     if (worst == OUTCOME_SUCCESS && filter) worst = ids_find(invocation, &client, filter, &finding);
-    for (size_t i = 1; i < invocation->argument_count && worst == OUTCOME_SUCCESS; i++) {
-        uint32_t parts = 0;
+    for (size_t i = 1; i < invocation->argument_count; i++, finding.count++)
         pack_write_str(&finding.ids, bytes_of_text(invocation->arguments[i]));
-        worst = file_parts_ids(&client, invocation->arguments[i], &finding.ids, &parts);
-        finding.count += 1 + parts;
-    }
+    if (worst == OUTCOME_SUCCESS) worst = parts_add(&client, &finding);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&finding.ids));
     for (uint64_t i = 0; i < finding.count && (worst == OUTCOME_SUCCESS || worst == OUTCOME_REFUSED || worst == OUTCOME_NOT_FOUND);
          i++) {
@@ -232,6 +295,7 @@ static const struct command_verb verbs[] = {{"export", "OBJECT-ID [FILE]", expor
                                             {0}};
 
 static const struct command_option options[] = {
+    {"out", "FILE", "export: of a photograph or another file, write the content itself to FILE"},
     {"order", "TEXT", "hold: the court order, such as its file number"},
     {"reason", "TEXT", "release: why the hold ends"},
     {"filter", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
@@ -240,12 +304,13 @@ static const struct command_option options[] = {
 
 const struct command cmd_evidence = {
     .name = "evidence",
-    .synopsis = "export OBJECT-ID [FILE] | hold OBJECT-ID... --order TEXT | hold --filter FILTER --order TEXT |\n"
+    .synopsis = "export OBJECT-ID [FILE] [--out FILE] | hold OBJECT-ID... --order TEXT | hold --filter FILTER --order TEXT |\n"
                 "                release OBJECT-ID... --reason TEXT | list",
     .summary = "keep objects for a court, and export them with their authors' signatures",
     .details =
         "`export` writes every stored version, with the author's signature, certificates, consents and the time of arrival.\n"
-        "verify_evidence.py (/usr/share/doc/comity/audit/) checks the file without a node.\n"
+        "verify_evidence.py (/usr/share/doc/comity/audit/) checks the file without a node. The export of a photograph or\n"
+        "another file includes its content.\n"
         "\n"
         "`hold` keeps a sealed copy until `release`. If the author recalls the object, if it expires, if its group ends or if it\n"
         "is erased here, nobody can find it any more, but `export` still writes it. The author is notified that the object is\n"

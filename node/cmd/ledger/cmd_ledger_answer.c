@@ -3,7 +3,10 @@
 #include "node/cmd/ledger/cmd_ledger.h"
 
 #include "gossip/records/marks.h"
+#include "gossip/statements/share.h"
 #include "node/base/clock.h"
+#include "node/control/requests_sharing.h"
+#include "node/formats/json/document.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/ledger/subject.h"
 #include "node/engine/ledger/ledger_scan.h"
@@ -19,9 +22,10 @@ struct letter {
     const struct subject *subject;
     struct jsonwalk *walk;
     struct buf out;
-    char key[64];       /* the key of the JSON value that comes next */
-    bool passed_over;   /* the current JSON key is a technical one, so its value is left out of the answer to the person */
-    const char *reason; /* why the object's content may have to be withheld; null: no reason */
+    struct buf permissions; /* the node's list of permissions to pass objects on */
+    char key[64];           /* the key of the JSON value that comes next */
+    bool passed_over;       /* the current JSON key is a technical one, so its value is left out of the answer to the person */
+    const char *reason;     /* why the object's content may have to be withheld; null: no reason */
 };
 
 /* --- writing text --- */
@@ -67,6 +71,8 @@ static void on_key(void *context, struct bytes key) {
                                             "lang",
                                             "revoked",
                                             "extension_type",
+                                            "x_comity_parts",
+                                            "x_comity_corrected",
                                             NULL};
     struct letter *letter = context;
     letter->passed_over = false;
@@ -113,29 +119,110 @@ static void words_put(struct letter *letter, const struct item *item) {
 static const char *reason_of(const struct letter *letter, const struct held *held, const struct item *item,
                              const struct marks *marks) {
     if (strcmp(held->author, letter->subject->source.own.card.agency.name) != 0) return "another agency's: ask it first";
+    if (held->own_record) return "an own record of a case: could disclosure harm the investigation?";
     if (marks->level_count > 0) return "classified";
     if (marks->police) return "police data: could disclosure harm an investigation, a prosecution or somebody's safety?";
     return item->tlp >= TLP_AMBER_STRICT ? "its label restricts who may read it" : NULL;
 }
 
-static void readers_put(struct letter *letter, const struct held *held, const char *reason) {
-    struct ledger_names names = letter->subject->names;
-    struct buf readers = {0};
-    for (size_t at = 0; at < held->readers.size; at += AGENCY_ID_BYTES) {
-        const char *name = ledger_names_find(&names, held->readers.data + at);
-        if (at > 0) buf_put_text(&readers, ", ");
-        buf_put_text(&readers, name ? name : "a former partner");
+/* Decodes an object, also one that an agency passed on. */
+static bool object_of(const struct held *held, struct item *item, bool *passed_on) {
+    struct share_facts facts;
+    if (item_decode(item, bytes_of_buf(&held->encoded)) != OK) return false;
+    *passed_on = bytes_equal_text(item->type, SHARE_TYPE);
+    return !*passed_on || share_read(&facts, item, item->text) == OK;
+}
+
+static bool is_ours(const struct letter *letter, const struct held *held) {
+    return strcmp(held->author, letter->subject->source.own.card.agency.name) == 0;
+}
+
+/* Is `other` this agency's message that passed the object on? */
+static bool passes_on(const struct letter *letter, const struct held *other, const struct item *object) {
+    struct item item;
+    bool passed_on;
+    return is_ours(letter, other) && object_of(other, &item, &passed_on) && passed_on && bytes_equal(item.id, object->id) &&
+           item.modified_ms == object->modified_ms;
+}
+
+static void names_add(const struct letter *letter, struct buf *names, struct buf *ids, struct bytes readers) {
+    struct ledger_names known = letter->subject->names;
+    for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
+        bool again = false;
+        for (size_t k = 0; k < ids->size; k += AGENCY_ID_BYTES)
+            again |= memcmp(ids->data + k, readers.data + at, AGENCY_ID_BYTES) == 0;
+        if (again) continue;
+        const char *name = ledger_names_find(&known, readers.data + at);
+        buf_put_format(names, "%s%s", names->size > 0 ? ", " : "", name ? name : "a former partner");
+        buf_put_raw(ids, readers.data + at, AGENCY_ID_BYTES);
     }
-    line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), reason);
-    letter->out.failed |= readers.failed;
+}
+
+struct onward {
+    struct bytes id;
+    struct buf words;
+};
+
+/* A permission that was withdrawn may have been used before. */
+static void onward_add(void *context, struct bytes row) {
+    struct onward *onward = context;
+    const struct bytes state = document_string(row, "state"), reader = document_string(row, "reader");
+    const struct bytes by = document_string(row, "agency");
+    struct buf one = {0};
+    if (!bytes_equal(document_string(row, "object"), onward->id) ||
+        !bytes_equal_text(document_string(row, "direction"), "asked of us"))
+        return;
+    if (bytes_equal_text(state, "asked") || bytes_equal_text(state, "denied")) return;
+    buf_put_format(&one, "%.*s (by %.*s, with our permission)", (int)reader.size, (const char *)reader.data, (int)by.size,
+                   (const char *)by.data);
+    bool again = false;
+    for (size_t at = 0; at + one.size <= onward->words.size; at++)
+        again |= (at == 0 || onward->words.data[at - 1] == ' ') && memcmp(onward->words.data + at, one.data, one.size) == 0;
+    if (!again) buf_put_format(&onward->words, "%s%.*s", onward->words.size > 0 ? "; " : "", (int)one.size, (const char *)one.data);
+    buf_free(&one);
+}
+
+static void readers_put(struct letter *letter, const struct held *held, const struct item *item, const struct marks *marks) {
+    const struct subject *subject = letter->subject;
+    struct onward onward = {.id = item->id};
+    struct buf readers = {0}, ids = {0};
+    names_add(letter, &readers, &ids, bytes_of_buf(&held->readers));
+    for (size_t i = 0; i < subject->held_count && !held->own_record; i++)
+        if (subject->held[i].readers.size > 0 && passes_on(letter, &subject->held[i], item))
+            names_add(letter, &readers, &ids, bytes_of_buf(&subject->held[i].readers));
+    line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), letter->reason);
+    if (!held->own_record && is_ours(letter, held))
+        (void)document_each(bytes_of_buf(&letter->permissions), "permissions", onward_add, &onward);
+    line_put(&letter->out, "passed on to", bytes_of_buf(&onward.words), letter->reason);
+    if (readers.size > 0 && !share_needs_permission(item->tlp, marks))
+        line_put(&letter->out, "passed on to", bytes_of_text("not known: its recipients may pass it on without asking us"), NULL);
+    else if (readers.size > 0 && marks->group.size > 0)
+        line_put(&letter->out, "passed on to", bytes_of_text("the members of a joint operation, if its leaders forward to them"),
+                 "it concerns an operation");
+    letter->out.failed |= readers.failed || ids.failed || onward.words.failed;
     buf_free(&readers);
+    buf_free(&ids);
+    buf_free(&onward.words);
+}
+
+/* The message by which this agency passed an object on is listed with that object, if the object is still held. */
+static bool is_listed(const struct letter *letter, const struct held *held) {
+    struct item item, other;
+    bool passed_on, other_passed_on;
+    if (!object_of(held, &item, &passed_on)) return false;
+    for (size_t i = 0; passed_on && is_ours(letter, held) && i < letter->subject->held_count; i++) {
+        const struct held *one = &letter->subject->held[i];
+        if (!is_ours(letter, one) && object_of(one, &other, &other_passed_on) && passes_on(letter, held, &other)) return false;
+    }
+    return true;
 }
 
 static void object_put(struct letter *letter, const struct held *held, unsigned number) {
     struct item item;
     struct marks marks;
     struct buf purposes = {0};
-    if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK || marks_decode(&marks, item.marks) != OK) return;
+    bool passed_on;
+    if (!object_of(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);
     buf_put_format(&letter->out, "<h2>%u. ", number);
     text_put(&letter->out, statement_is(item.type) ? bytes_of_text("request for information") : item.type);
@@ -159,7 +246,7 @@ static void object_put(struct letter *letter, const struct held *held, unsigned 
         moment_put(&letter->out, "held until", end_ms);
     else
         line_put(&letter->out, "held until", bytes_of_text("(say when, or by which rule)"), "no end date is recorded");
-    readers_put(letter, held, letter->reason);
+    readers_put(letter, held, &item, &marks);
     buf_put_text(&letter->out, "</table>\n");
     buf_free(&purposes);
 }
@@ -186,7 +273,8 @@ static size_t objects_put(struct letter *letter, bool named) {
     const struct subject *subject = letter->subject;
     unsigned number = 0;
     for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].named == named) object_put(letter, &subject->held[i], ++number);
+        if (subject->held[i].named == named && is_listed(letter, &subject->held[i]))
+            object_put(letter, &subject->held[i], ++number);
     return number;
 }
 
@@ -220,7 +308,9 @@ enum outcome ledger_answer(const struct subject *subject, const char *path) {
     struct letter letter = {.subject = subject, .walk = jsonwalk_new(&events)};
     struct private_file file = {0};
     if (!letter.walk) return command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    enum outcome outcome = private_file_open(&file, subject->invocation, path);
+    enum outcome outcome =
+        client_fetch(subject->invocation, QUESTION(PERMISSION, ask_number, VERB_PERMISSION_LIST), &letter.permissions);
+    if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, subject->invocation, path);
     if (outcome == OUTCOME_SUCCESS) {
         letter_put(&letter);
         private_file_write(&file, &letter.out);
@@ -228,5 +318,6 @@ enum outcome ledger_answer(const struct subject *subject, const char *path) {
     outcome = private_file_finish(&file, outcome);
     jsonwalk_free(letter.walk);
     buf_free(&letter.out);
+    buf_free(&letter.permissions);
     return outcome;
 }

@@ -37,13 +37,19 @@ static void marks_json(struct json_out *json, struct bytes encoded) {
     json_out_keys(json, KEY("legal_basis", marks.legal_basis), KEY_TIME("retain_until", marks.retain_until_ms));
 }
 
+static struct bytes case_of(const struct item *item) {
+    struct marks marks;
+    return marks_decode(&marks, item->marks) == OK ? marks.case_ref : bytes_of(NULL, 0);
+}
+
 static void held_json(struct json_out *json, const struct held *held) {
     struct item item;
     if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
     json_out_object(json);
-    json_out_keys(json, KEY("cursor", held->cursor), KEY("author", held->author), KEY_HEX("node", held->node_id, NODE_ID_BYTES),
-                  KEY("seq", held->seq), KEY_MOMENT("arrived", held->arrived_ms), KEY("tlp", tlp_name(item.tlp)),
-                  KEY("personal", held->personal));
+    json_out_keys(json, KEY("cursor", held->own_record ? 0 : held->cursor), KEY("author", held->author),
+                  KEY_HEX("node", held->node_id, NODE_ID_BYTES), KEY("seq", held->seq), KEY_MOMENT("arrived", held->arrived_ms),
+                  KEY("tlp", tlp_name(item.tlp)), KEY("personal", held->personal));
+    if (held->own_record) json_out_keys(json, KEY("own_record", (bool)true), KEY("case", case_of(&item)));
     if (held->personal) marks_json(json, item.marks);
     json_out_keys(json, KEY("id", item.id));
     json_out_key(json, "kept"); /* only as evidence, by a court's order */
@@ -120,13 +126,16 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
         const struct held *held = &subject->held[i];
         if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
         moment_text(moment, held->arrived_ms);
-        buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, entry %" PRIu64 "%s%.8s\n", held->personal ? "PERSONAL " : "",
+        buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
                        held->kept ? "KEPT BY A COURT'S ORDER " : "",
                        held->named             ? ""
                        : subject->wanted.named ? "SIMILAR NAME "
                                                : "SIMILAR ",
-                       (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author, held->seq,
-                       held->at[0] ? ", at node " : "", held->at);
+                       (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
+        if (held->own_record)
+            buf_put_format(out, "own record of the case %.*s\n", (int)case_of(&item).size, (const char *)case_of(&item).data);
+        else
+            buf_put_format(out, "entry %" PRIu64 "%s%.8s\n", held->seq, held->at[0] ? ", at node " : "", held->at);
         if (!held->named)
             buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
                            particular_birth_text(held->match.birth));
@@ -228,14 +237,16 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     if (outcome == OUTCOME_SUCCESS && invocation->json)
         buf_put_format(&out,
                        "{\"own\":%" PRIu64 ",\"others\":%" PRIu64 ",\"rows\":%" PRIu64 ",\"statuses\":%" PRIu64
-                       ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",",
-                       erased.own, erased.told.others, rows, erased.told.statuses, erased.told.waited, kept);
+                       ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",\"records\":%" PRIu64 ",",
+                       erased.own, erased.told.others, rows, erased.told.statuses, erased.told.waited, kept, erased.told.records);
     else if (outcome == OUTCOME_SUCCESS)
         buf_put_format(&out,
                        "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64
                        " of others erased here, details of %" PRIu64 " rows erased, %" PRIu64
                        " rows removed from the status reports of clients' posts\n",
                        erased.own, erased.told.waited, erased.told.others, rows, erased.told.statuses);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && erased.told.records > 0)
+        buf_put_format(&out, "%" PRIu64 " own records erased from their cases\n", erased.told.records);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && kept > 0)
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && similar > 0 && !all)

@@ -3,6 +3,7 @@
 #include "gossip/records/marks.h"
 #include "gossip/records/proof.h"
 #include "node/control/requests_ledger.h"
+#include "node/cmd/cli/own_records.h"
 #include "node/control/answer.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
@@ -170,6 +171,27 @@ static enum outcome kept_ask(struct subject *subject) {
     return outcome;
 }
 
+/* Own records are the same at all nodes of the agency, so only this node is asked for them. */
+static enum err record_take(void *context, const struct told_own_record *told, const struct item *item) {
+    struct subject *subject = context;
+    (void)item;
+    subject->more |= subject->held_count >= SUBJECT_HELD_MAX;
+    if (subject->held_count >= SUBJECT_HELD_MAX) return OK;
+    struct held *held = held_new(subject);
+    if (!held) return ERR_MEMORY;
+    *held = (struct held){.cursor = CASE_CURSOR | told->number,
+                          .arrived_ms = told->changed_ms,
+                          .personal = personal_is(told->encoded),
+                          .by_text = true,
+                          .named = told->exact,
+                          .match = match_of(subject, told->encoded),
+                          .own_record = true};
+    snprintf(held->author, sizeof held->author, "%s", subject->source.own.card.agency.name);
+    buf_put(&held->encoded, told->encoded);
+    subject->held_count++;
+    return buf_result(&held->encoded);
+}
+
 static enum outcome held_ask(struct subject *subject) {
     struct buf list = {0};
     uint64_t counts[2];
@@ -181,6 +203,8 @@ static enum outcome held_ask(struct subject *subject) {
     subject->more = counts[1] != 0;
     outcome = texts_ask(subject);
     if (outcome == OUTCOME_SUCCESS) outcome = kept_ask(subject);
+    if (outcome == OUTCOME_SUCCESS && asked_text(subject->value).size > 0)
+        outcome = own_records_each(&subject->source.client, bytes_of(NULL, 0), asked_text(subject->value), record_take, subject);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
     return OUTCOME_SUCCESS;
@@ -233,6 +257,7 @@ static void readers_note(struct subject *subject, const struct disclosure_record
     const uint64_t seq = ledger_details_uint(details, "seq");
     for (size_t i = 0; i < subject->held_count; i++) {
         struct held *held = &subject->held[i];
+        if (held->own_record) continue;
         bool here = held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
         if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK)
             here = ledger_details_asked(details, record->salt, 0, item.id);
@@ -350,7 +375,7 @@ enum outcome subject_nodes(struct subject *subject) {
 bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct subject *subject, size_t index) {
     static const char *const places[] = {
         "the outbox",
-        "titles of groups and agreements",
+        "titles of cases, groups and agreements",
         "reasons of permissions and recalls",
         "files that were exported, and backups",
         "what partners hold",

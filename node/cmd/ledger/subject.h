@@ -22,6 +22,7 @@ struct held {
     struct particular_match match; /* how close it is, if the text scan found it */
     bool on_hold;                  /* a court order will keep a copy even after an erasure */
     bool kept;                     /* no longer searchable, but kept under a court order */
+    bool own_record;               /* it is kept under a case, and has no log entry */
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;

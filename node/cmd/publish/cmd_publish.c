@@ -484,6 +484,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (invocation->command == &cmd_lint && !policy && lint_alone_asked(invocation)) return lint_alone(invocation);
     enum outcome outcome = audience_options(invocation, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    marks.personal = outcome == OUTCOME_SUCCESS && (marks.personal || command_has(invocation, "about"));
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
     request.lint = rehearses(invocation);
     uint64_t sourceless = 0, missing = 0;
@@ -532,6 +533,7 @@ static const struct command_option options_known[] = {
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
     {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
     FOLLOW_OPTION,
+    FILE_LINK_OPTIONS("with --file, "),
     TABLE_OPTIONS,
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},

@@ -174,8 +174,8 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
 }
 
 static enum outcome status(const struct invocation *invocation) {
-    if (invocation->argument_count != 2) return command_usage(invocation, "name the object: comity recall status OBJECT-ID");
-    return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(invocation->arguments[1])), NULL);
+    const char *id = invocation->argument_count == 2 ? invocation->arguments[1] : "";
+    return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(id)), NULL);
 }
 
 /* A request for information is named by 32 digits, and travels as an object with them as its UUID. A file goes with its parts. */
@@ -184,7 +184,7 @@ static enum outcome one_add(struct recalling *recalling, const char *name) {
     char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS], text[UUID_CHARS + 1];
     if (!hex_decode(uuid, sizeof uuid, bytes_of_text(name))) {
         id_add(recalling, bytes_of_text(name));
-        return file_parts_ids(&recalling->client, name, &recalling->ids, &recalling->id_count);
+        return file_parts_ids(&recalling->client, FILE_STORED, bytes_of_text(name), &recalling->ids, &recalling->id_count);
     }
     uuid_text(text, uuid);
     snprintf(id, sizeof id, INQUIRY_TYPE "--%s", text);
@@ -226,13 +226,14 @@ static const struct command_option options[] = {
 
 const struct command cmd_recall = {
     .name = "recall",
-    .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --filter FILTER --reason TEXT | status OBJECT-ID",
+    .synopsis = "OBJECT-ID|REQUEST-ID --reason TEXT | --filter FILTER --reason TEXT | status [OBJECT-ID]",
     .summary = "recall objects that this agency published, and see which readers complied",
     .details =
         "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
         "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
         "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency can recall an object.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
+        "Without an id it lists the readers of the oldest recalls that are not complete.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
         "The node completes a recall even if the command is interrupted. If the node itself stopped meanwhile, repeat the\n"

@@ -79,7 +79,7 @@ static void get_words(struct buf *out, const struct answer *answer) {
 
 static enum outcome get_run(const struct invocation *invocation) {
     const char *path = command_value(invocation, "out");
-    if (path) return file_parts_save(invocation, invocation->arguments[0], command_value(invocation, "from"), path);
+    if (path) return file_parts_save(invocation, FILE_STORED, invocation->arguments[0], command_value(invocation, "from"), path);
     uint64_t count = 0;
     const struct ask_get ask = {asked_text(invocation->arguments[0]), asked_text(command_value(invocation, "from"))};
     enum outcome outcome = client_objects(invocation, QUESTION_OF(GET, ask_get, &ask), get_words, &count, 1);

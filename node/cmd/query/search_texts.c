@@ -1,5 +1,6 @@
 #include "node/cmd/query/search_texts.h"
 
+#include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
@@ -138,6 +139,26 @@ static enum outcome requests_ask(struct search_texts *search) {
     return outcome;
 }
 
+/* --- own records --- */
+
+/* They are no objects, so they change neither the count nor the exit code. */
+static enum outcome records_ask(struct search_texts *search) {
+    const struct bytes value = asked_text(search->value);
+    struct document_rows rows = {0};
+    struct buf found = {0};
+    enum outcome outcome = value.size > 0 ? own_records_rows(search->client, bytes_of(NULL, 0), value, &rows) : OUTCOME_SUCCESS;
+    if (rows.count > 0 && search->client->invocation->json) {
+        command_fail(search->client->invocation, outcome, "note: own records mention it, too: `comity case find VALUE --json`");
+    } else if (rows.count > 0) {
+        document_map(&found, KEY("records", &rows));
+        print_table(&search->out, bytes_of_buf(&found), "records", "own record: id, case, match, about: summary", NULL);
+        command_print_buf(&search->out);
+    }
+    buf_free(&rows.values);
+    buf_free(&found);
+    return outcome;
+}
+
 /* --- searching both objects and requests --- */
 
 static void words_put(struct search_texts *search) {
@@ -153,6 +174,7 @@ enum outcome search_texts_run(struct search_texts *search) {
     if (caveat) command_fail(search->client->invocation, OUTCOME_SUCCESS, "note: %s", caveat);
     enum outcome outcome = search->read_objects ? objects_ask(search) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = requests_ask(search);
+    if (outcome == OUTCOME_SUCCESS) outcome = records_ask(search);
     if (outcome == OUTCOME_SUCCESS && search->more)
         command_fail(search->client->invocation, outcome, "note: more than %d objects have these words; add others", SHOWN_MAX);
     if (outcome == OUTCOME_SUCCESS && search->requests > 0 && search->client->invocation->json)

@@ -37,6 +37,13 @@ static enum err list_words(struct buf *out, struct bytes document) {
                     "agency, asked: direction, state, object, for: reader, until (UTC): until_ms 16, consents to, why: reason",
                     cells) == 0)
         buf_put_text(out, "No permission was asked for or given.\n");
+    const struct bytes codes = document_string(document, "codes_in_force");
+    if (codes.size > 0)
+        buf_put_format(
+            out,
+            "\nThe object's handling code %.*s stays in force: under H2 nobody can pass it on, and under H1 not to a court.\n"
+            "To consent, grant again with --for NAME --to NAME --codes %.*s.\n",
+            (int)codes.size, (const char *)codes.data, (int)codes.size, (const char *)codes.data);
     document_each(document, "permissions", open_count, &open);
     if (open > 0)
         buf_put_format(out, "\n%zu wait%s for an answer of this agency: `comity permission grant OBJECT-ID`, or deny.\n", open,

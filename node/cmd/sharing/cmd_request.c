@@ -1,10 +1,11 @@
 /* comity request: requests for information between agencies: send, list, take, answer, refuse. */
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
-#include "node/cmd/publish/cmd_publish.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/sharing/request_answer.h"
 #include "node/cmd/sharing/request_copy.h"
 #include "node/control/requests_sharing.h"
 #include "node/formats/text/uuid.h"
@@ -116,6 +117,14 @@ static enum err one_words(struct buf *out, struct bytes document) {
                 "conditions, id, agency, asked: direction, kind, urgency, asked (UTC): asked_ms, received (UTC): received_ms, seen "
                 "(UTC): seen_ms, deadline (UTC): deadline_ms, takes longer: delay, about, question: text, purpose, legal basis: "
                 "legal_basis, state, answer: reason, objects");
+    if (!bytes_equal_text(document_string(document, "direction"), "asked of us") || document_string(document, "about").size == 0)
+        return buf_result(out);
+    buf_put_text(out, "\nWhat this agency holds on the subject (the requester does not see this):\n");
+    if (print_table(out, document, "own_records", "own record: id, case, match, about: summary", NULL) == 0)
+        buf_put_text(out, "no own record\n");
+    if (print_table(out, document, "stored", "object: id, author, label: tlp, about: summary", NULL) == 0)
+        buf_put_text(out, "no stored object with this value\n");
+    buf_put_text(out, "`comity search` also reads the texts of stored objects, for names.\n");
     return buf_result(out);
 }
 
@@ -130,17 +139,16 @@ static enum outcome list_run(const struct invocation *invocation) {
 
 /* --- replies to the other side --- */
 
-static enum outcome tell(const struct invocation *invocation, enum inquiry_state state, const struct publish_ids *ids) {
+static enum outcome tell(const struct invocation *invocation, enum inquiry_state state) {
     struct ask_request_tell ask = {.id = bytes_of_text(invocation->arguments[1]), .state = state};
     enum outcome outcome = text_option(invocation, "reason", INQUIRY_WORD_BYTES_MAX, &ask.reason);
-    if (ids) ask.objects = (struct schema_list){ids->count, bytes_of_buf(&ids->packed)};
     if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_print(invocation, QUESTION_OF(REQUEST, ask_request_tell, &ask), NULL);
 }
 
 static enum outcome refuse_run(const struct invocation *invocation) {
     if (dealing_value(invocation, "reason").size == 0) return command_usage(invocation, "a refusal needs a reason: --reason TEXT");
-    return tell(invocation, INQUIRY_REFUSED, NULL);
+    return tell(invocation, INQUIRY_REFUSED);
 }
 
 #define EXTENSION_MS_MAX (366ull * 24 * INQUIRY_HOUR_MS)
@@ -157,74 +165,27 @@ static enum outcome extend_run(const struct invocation *invocation) {
     return client_print(invocation, QUESTION_OF(REQUEST, ask_request_extend, &ask), NULL);
 }
 
-/* The request that is answered: who asked (it must be pinned here still, or nothing can be sealed to it), and under which marks. */
-struct answered {
-    char asker[256];
-    struct marks marks;
-    uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
-};
-
-static enum outcome answered_find(const struct invocation *invocation, struct answered *out) {
-    struct buf document = {0};
-    enum outcome outcome = client_fetch(
-        invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
-    if (outcome == OUTCOME_SUCCESS) {
-        struct bytes name = document_string(bytes_of_buf(&document), "asker");
-        struct bytes digits = document_string(bytes_of_buf(&document), "marks");
-        size_t size = digits.size / 2;
-        bool good = name.size > 0 && name.size < sizeof out->asker && size <= sizeof out->encoded;
-        if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
-        if (!good || !hex_decode(out->encoded, size, digits) || marks_decode(&out->marks, bytes_of(out->encoded, size)) != OK)
-            outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
-    }
-    buf_free(&document);
-    return outcome;
-}
-
-/* An answer is for the purpose of its request, under the same legal basis, and as protected; options say otherwise. */
-static void marks_inherit(struct marks *marks, const struct marks *request) {
-    if (marks->purposes.count == 0) marks->purposes = request->purposes;
-    if (marks->legal_basis.size == 0) marks->legal_basis = request->legal_basis;
-    if (marks->case_ref.size == 0) marks->case_ref = request->case_ref;
-    if (marks->retain_until_ms == 0) marks->retain_until_ms = request->retain_until_ms;
-    marks->personal = marks->personal || request->personal;
-    marks->police = marks->police || request->police;
-}
-
 static enum outcome answer_run(const struct invocation *invocation) {
-    struct answered answered = {0};
-    struct marks marks;
-    struct publish_ids ids = {0};
-    struct audience_request request = {.to = answered.asker};
-    struct publish_task task = {.request = &request, .marks = &marks, .path = invocation->arguments[2], .ids = &ids};
-    enum outcome outcome = dealing_label(invocation, "tlp", &request.tlp);
-    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
-    if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
-    if (outcome == OUTCOME_SUCCESS) {
-        marks_inherit(&marks, &answered.marks);
-        outcome = publish_run(invocation, &task);
-        if (outcome == OUTCOME_REFUSED) command_fail(invocation, outcome, "the request stays open: part of its answer was refused");
-    }
-    if (outcome == OUTCOME_SUCCESS && ids.count == 0)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s contains no object: the request is not answered",
-                               invocation->arguments[2]);
-    if (outcome == OUTCOME_SUCCESS && ids.left_out > 0)
-        command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",
-                     PUBLISH_IDS_MAX);
-    if (outcome == OUTCOME_SUCCESS)
-        outcome = tell(invocation, command_has(invocation, "partly") ? INQUIRY_PARTLY_ANSWERED : INQUIRY_ANSWERED, &ids);
-    buf_free(&ids.packed);
+    struct request_answer_made made = {0};
+    enum outcome outcome = text_option(invocation, "reason", INQUIRY_WORD_BYTES_MAX, &made.words);
+    if (outcome == OUTCOME_SUCCESS) outcome = request_answer_make(invocation, &made);
+    const struct ask_request_tell ask = {.id = bytes_of_text(invocation->arguments[1]),
+                                         .state = command_has(invocation, "partly") ? INQUIRY_PARTLY_ANSWERED : INQUIRY_ANSWERED,
+                                         .reason = made.words,
+                                         .objects = {made.ids.count, bytes_of_buf(&made.ids.packed)}};
+    if (outcome == OUTCOME_SUCCESS) outcome = client_print(invocation, QUESTION_OF(REQUEST, ask_request_tell, &ask), NULL);
+    buf_free(&made.ids.packed);
     return outcome;
 }
 
-static enum outcome take_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_IN_WORK, NULL); }
-static enum outcome cancel_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_CANCEL_SENT, NULL); }
+static enum outcome take_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_IN_WORK); }
+static enum outcome cancel_run(const struct invocation *invocation) { return tell(invocation, INQUIRY_CANCEL_SENT); }
 
 /* --- the command --- */
 
 static const struct command_verb verbs[] = {
     {"send", "", send_run},       {"list", "", list_run},       {"show", "ID", show_run},
-    {"take", "ID", take_run},     {"extend", "ID", extend_run}, {"answer", "ID FILE", answer_run},
+    {"take", "ID", take_run},     {"extend", "ID", extend_run}, {"answer", "ID [FILE]", answer_run},
     {"refuse", "ID", refuse_run}, {"cancel", "ID", cancel_run}, {0}};
 
 static const struct command_option options[] = {
@@ -233,7 +194,11 @@ static const struct command_option options[] = {
     {"deadline", "TIME", "send: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now; by default the urgency sets it"},
     {"urgency", "URGENCY", "send: normal (7 days), urgent (3 days) or immediate (8 hours)"},
     {"about", "OBJECT-ID|VALUE", "send: the subject of the request"},
-    {"text", "TEXT", "send: the text of the question"},
+    {"text", "TEXT", "send: the text of the question; answer: an answer in words"},
+    {"none", NULL, "answer: this agency has no record of the subject"},
+    {"record", "RECORD[,RECORD...]", "answer: send these own records, by the ids that `show` lists"},
+    {"file", NULL, "answer: FILE is a letter, a photograph or similar, and is sent as it is"},
+    FILE_LINK_OPTIONS("answer: "),
     {"copy", "NAME[,NAME...]", "send: agencies that receive a copy to read, such as this agency's own contact point"},
     {"reason", "TEXT",
      "take, extend, answer, refuse, cancel: the reason, for the other side; list, show: the reason, for the ledger"},
@@ -250,11 +215,14 @@ static const struct command_option options[] = {
 const struct command cmd_request = {
     .name = "request",
     .synopsis = "send --to NAME --kind KIND [--deadline TIME] [--copy NAME] | list | show ID | take ID |\n"
-                "       extend ID --by SPAN --reason TEXT | answer ID FILE | refuse ID --reason TEXT | cancel ID",
+                "       extend ID --by SPAN --reason TEXT | answer ID [FILE] [--text TEXT] [--record RECORD] [--none] |\n"
+                "       refuse ID --reason TEXT | cancel ID",
     .summary = "ask another agency for information, and answer other agencies' requests",
     .details =
         "The time limit of an urgency (8 hours, 3 days, 7 days) starts when the request is received; a deadline given as a date\n"
-        "is fixed. `show` prints a request in full and notifies the requester that a person has seen it.\n"
+        "is fixed. `show` prints a request in full and notifies the requester that a person has seen it. It also\n"
+        "lists what this agency holds on the subject: own records, and stored objects that have the value.\n"
+        "An answer is words, \"no record\", own records, a file with objects, or any other file (--file).\n"
         "The objects of an answer are published to the requester, who sees them with the request. Requests past their deadline\n"
         "are shown as overdue, and answers after the deadline as late.\n"
         "States: draft (stored, not sent yet), sent, acknowledged, in-work, partly-answered, answered, refused, expired. A\n"

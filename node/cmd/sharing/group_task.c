@@ -45,38 +45,58 @@ static void object_write(struct buf *out, const struct task *task, uint64_t now_
     json_out_object_end(&json);
 }
 
-/* Chooses the TLP label of a group's task: --tlp if given; otherwise TLP:AMBER, or the strictest label that the group allows if
-   that is less strict. */
-static enum outcome label_find(const struct invocation *invocation, enum tlp *out) {
-    struct buf document = {0};
+/* Chooses the label and the marks of a group's task. Options come first. Otherwise the label is TLP:AMBER, or the strictest that
+   the group allows if that is less strict, and purpose and retention are those that the members' agreements demand. The marks point
+   into `terms`. */
+static enum outcome marks_find(const struct invocation *invocation, struct buf *terms, enum tlp *label, struct marks *marks) {
     enum tlp most;
-    *out = TLP_AMBER;
-    if (command_value(invocation, "tlp")) return dealing_label(invocation, "tlp", out);
-    enum outcome outcome = client_fetch(
-        invocation, QUESTION(GROUP, ask_named, bytes_of_text("show"), bytes_of_text(invocation->arguments[1])), &document);
-    if (outcome == OUTCOME_SUCCESS && tlp_parse(&most, document_string(bytes_of_buf(&document), "tlp_max")) && most < *out)
-        *out = most;
-    buf_free(&document);
-    return outcome;
+    *label = TLP_AMBER;
+    *marks = (struct marks){.legal_basis = dealing_value(invocation, "legal-basis"),
+                            .personal = command_has(invocation, "personal"),
+                            .police = command_has(invocation, "police-data")};
+    enum outcome outcome = dealing_label(invocation, "tlp", label);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "retain-until", true, &marks->retain_until_ms);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_fetch(invocation, QUESTION(GROUP, ask_named, bytes_of_text("terms"), asked_text(invocation->arguments[1])),
+                               terms);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const struct bytes document = bytes_of_buf(terms);
+    const struct bytes purpose =
+        command_has(invocation, "purpose") ? dealing_value(invocation, "purpose") : document_string(document, "purpose");
+    if (!command_has(invocation, "tlp") && tlp_parse(&most, document_string(document, "tlp_max")) && most < *label) *label = most;
+    if (marks->retain_until_ms == 0) marks->retain_until_ms = document_number(document, "retain_until_ms");
+    struct buf encoded = {0};
+    const bool good = (purpose.size == 0 || marks_names_add(&marks->purposes, purpose) == OK) &&
+                      (marks_empty(marks) || marks_write(&encoded, marks) == OK);
+    buf_free(&encoded);
+    return good ? OUTCOME_SUCCESS
+                : command_usage(invocation, "a task's --purpose and --legal-basis have at most %d bytes and no control characters",
+                                MARKS_NAME_BYTES_MAX);
 }
 
 static enum outcome publish(const struct invocation *invocation, struct task *task) {
-    struct buf object = {0}, to = {0};
+    struct buf object = {0}, to = {0}, terms = {0};
     struct audience_request request = {0};
+    struct marks marks;
     uint64_t now_ms = clock_wall_ms();
-    enum outcome outcome = label_find(invocation, &request.tlp);
+    enum outcome outcome = marks_find(invocation, &terms, &request.tlp, &marks);
     if (outcome == OUTCOME_SUCCESS)
         outcome = own_object_id(invocation, bytes_of_text(task->of ? task->of : task->text), now_ms, task->uuid);
-    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (outcome != OUTCOME_SUCCESS) {
+        buf_free(&terms);
+        return outcome;
+    }
     object_write(&object, task, now_ms);
     buf_put_format(&to, "group:%s", invocation->arguments[1]);
     buf_put_u8(&to, 0);
     request.to = (const char *)to.data;
-    outcome = to.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
-                        : own_object_publish(invocation, (struct publish_task){.request = &request, .path = "the task"}, &object,
-                                             "Task " TASK_TYPE, task->uuid);
+    outcome = to.failed
+                  ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
+                  : own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the task"},
+                                       &object, "Task " TASK_TYPE, task->uuid);
     buf_free(&object);
     buf_free(&to);
+    buf_free(&terms);
     return outcome;
 }
 

@@ -1,7 +1,9 @@
 /* Erases all data held about a value. This node's own objects are recalled. Objects in the outbox and objects of other nodes are
    removed here, with the payloads that could restore them. The details of ledger rows that contain the value are removed, and so is
    the value in the status documents of posts. A ledger row records the erasure, without the value. */
+#include "node/engine/cases/case_subject.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/formats/stix/file_object.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"
@@ -43,6 +45,9 @@ struct erasing {
     struct buf sisters;                     /* items published by other nodes of this agency: orders.h */
     struct buf lost;                        /* items published by lost nodes: lost_recall.h */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
+    uint64_t records;                       /* own records */
+    struct buf parts;                       /* ids of the parts of the files among the objects */
+    uint32_t part_count;
     enum err err;
 };
 
@@ -89,6 +94,7 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
     const uint64_t before_ms = erasing->asked.before_ms;
     if (before_ms > 0 && ledger_written_ms(erasing->engine, head->node_id, head->seq) > before_ms) return;
     ledger_id_add(&erasing->ids, item->id);
+    erasing->part_count += file_object_parts(&erasing->parts, item);
     if (memcmp(head->node_id, erasing->engine->node_id, NODE_ID_BYTES) != 0) {
         target_add(erasing, head, cursor);
         if (lost_recall_of(erasing->engine, head->node_id))
@@ -113,7 +119,7 @@ static void named_find(struct erasing *erasing) {
         struct page_head head;
         struct bytes encoded;
         uint64_t cursor = pack_read_uint(&cursors);
-        bool held = store_item(erasing->engine->store, cursor, &head, &item, &encoded) == OK;
+        bool held = !(cursor & CASE_CURSOR) && store_item(erasing->engine->store, cursor, &head, &item, &encoded) == OK;
         if (held && ledger_words(&item, &words).size > 0) item_add(erasing, &head, cursor, &item);
     }
     buf_free(&words);
@@ -132,6 +138,14 @@ static void held_find(struct erasing *erasing, struct observable asked) {
         if (statement_is(item.type) || !ledger_asked_tells(&item, asked)) continue;
         item_add(erasing, &head, cursors[i], &item);
     }
+}
+
+/* The content of an erased photograph is in other objects. */
+static void parts_find(struct erasing *erasing) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&erasing->parts));
+    erasing->err = buf_result(&erasing->parts);
+    for (uint32_t i = 0; i < erasing->part_count && erasing->err == OK; i++)
+        held_find(erasing, (struct observable){.value = pack_read_str(&ids)});
 }
 
 /* --- items of other nodes --- */
@@ -169,6 +183,15 @@ static void statuses_erase(struct erasing *erasing) {
     buf_free(&values);
 }
 
+/* --- own records --- */
+
+/* They leave the table in memory at once, so their batch is committed whatever follows. */
+static void records_erase(struct erasing *erasing) {
+    struct store_batch *batch = store_batch_new(erasing->engine->store);
+    erasing->err = batch ? case_subject_erase(erasing->engine, batch, &erasing->asked, &erasing->records) : ERR_MEMORY;
+    if (batch) store_commit(erasing->engine->store, batch, 0);
+}
+
 /* --- the ledger row --- */
 
 static void record(struct erasing *erasing) {
@@ -183,12 +206,13 @@ static void record(struct erasing *erasing) {
         buf_put_raw(&commitments, asked, sizeof asked);
     }
     for (uint32_t i = 0; i < numbers.count; i++) store_batch_disclosure_unsalt(erasing->batch, pack_read_uint(&rows));
-    pack_write_map(&details, 10);
+    pack_write_map(&details, 10 + (erasing->records > 0));
     document_put_bins(&details, "asked", bytes_of_buf(&commitments), sizeof asked);
     ledger_by_put(&details, &client->principal);
     document_keys(&details, KEY("others", erasing->others), KEY("own", erasing->own), KEY("pid", client->pid),
-                  KEY("reason", erasing->asked.reason), KEY("rows", numbers), KEY("statuses", erasing->statuses),
-                  KEY("uid", client->uid), KEY("waited", erasing->waited));
+                  KEY("reason", erasing->asked.reason), KEY_IF(erasing->records > 0, KEY("records", erasing->records)),
+                  KEY("rows", numbers), KEY("statuses", erasing->statuses), KEY("uid", client->uid),
+                  KEY("waited", erasing->waited));
     if (details.failed || commitments.failed) erasing->err = ERR_MEMORY;
     store_batch_disclosure(erasing->batch, DISCLOSURE_ERASE, engine_wall_ms(erasing->engine), salt, bytes_of_buf(&details));
     buf_free(&details), buf_free(&commitments);
@@ -208,7 +232,8 @@ static enum err refuse(struct erasing *erasing) {
 
 static enum err answer(struct erasing *erasing) {
     struct client *client = erasing->client;
-    const struct told_erased told = {erasing->others, erasing->asked.rows.count, erasing->waited, erasing->statuses};
+    const struct told_erased told = {erasing->others, erasing->asked.rows.count, erasing->waited, erasing->statuses,
+                                     erasing->records};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_erased_schema(), &told);
     /* If own objects are recalled, the reply continues once their RECALL entries are stored; see recall_ask.c. */
     recall_task_of(client)->cause = RECALL_BY_ERASURE;
@@ -242,11 +267,13 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
                                                                                               : ERR_FORMAT;
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
+    if (erasing.err == OK) parts_find(&erasing);
     if (erasing.err == OK) others_erase(&erasing);
     if (erasing.err == OK)
         erasing.err =
             outbox_erase(engine, erasing.batch, erasing.candidates, erasing.candidate_count, &erasing.ids, &erasing.waited);
     if (erasing.err == OK) statuses_erase(&erasing);
+    if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
         lost_recall_make(engine, &erasing.lost, RECALL_BY_ERASURE, erasing.asked.reason, secrecy_unknown());
@@ -258,6 +285,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     free(erasing.targets);
+    buf_free(&erasing.parts);
     buf_free(&erasing.ids), buf_free(&erasing.noted), buf_free(&erasing.sisters), buf_free(&erasing.lost);
     buf_free(&erasure_asked_of(client)->request);
     return err;

@@ -83,7 +83,7 @@ static void recalls_overdue(struct engine *engine, const struct matter_visitor *
     if (count == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "recalls");
     matter_cause(&matter, "%llu recalled blocks are not erased by all readers after a day", (unsigned long long)count);
-    matter_command(&matter, "comity recall status OBJECT-ID");
+    matter_command(&matter, "comity recall status");
     tell(visitor, &matter);
 }
 
@@ -167,7 +167,7 @@ static void history(const struct engine *engine, const struct matter_visitor *vi
                  "objects from before %s are not at this node: it was added later. Node %.8s of this agency has them, and so has a "
                  "node restored from its backup",
                  moment, hex);
-    matter_command(&matter, "comity restore");
+    matter_command(&matter, "comity restore BACKUP --dir NEW");
     tell(visitor, &matter);
 }
 

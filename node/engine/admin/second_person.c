@@ -25,8 +25,8 @@ SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UI
    agreement counts as signing it. */
 static const struct {
     const char *word, *request;
-} ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},         {"close", "group close"}, {"erase", "erase"},
-            {"erase", "nodes erase"},      {"erase", "erase for another node"}};
+} ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},          {"close", "group close"}, {"erase", "erase"},
+            {"erase", "nodes erase"},      {"erase", "erase for another node"}, {"erase", "case erase"}};
 
 /* The policy's setting `two_persons` lists the acts, such as "erase", that need a second person's approval. Returns those of them
    that this request concerns, separated by commas; empty: the request need not wait for approval. */

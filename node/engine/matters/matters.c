@@ -103,6 +103,7 @@ bool matter_common(char out[static MATTER_ID_BYTES], const struct matter *matter
     case MATTER_AGREEMENT:
     case MATTER_ALERT:
     case MATTER_REQUEST:
+    case MATTER_CORRECTION:
     case MATTER_PERMISSION: break;
     default: return false;
     }

@@ -91,6 +91,11 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
     return all;
 }
 
+uint64_t say_queued(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct say_queue *queue = queue_find(says_of(engine), node_id);
+    return queue ? queue->next - queue->first : 0;
+}
+
 /* --- sending --- */
 
 /* Empties the queue of statements that were to go to one node directly over the link: publishes them in this node's log instead or,

@@ -64,6 +64,9 @@ MODULE_LATE_STATE(says);
 bool say_keep(struct engine *engine, struct store_batch *batch, const struct statement *statement, struct bytes record,
               enum err *err);
 
+/* The number of messages that wait for this node. */
+uint64_t say_queued(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+
 enum err say_load(struct engine *engine) MUST_USE;
 void say_free(struct engine *engine);
 void say_work(struct engine *engine);

@@ -78,15 +78,16 @@ enum err statement_item(struct engine *engine, struct buf *out, const struct sta
 
 /* The head of a record. It is followed by the statement's cause, and then its item. */
 struct statement_record {
-    /* Version 1 stores no cause. Version 2 stores a cause without legal bases and cases. */
-    enum { CAUSE_UNTOLD = 1, GROUNDS_UNTOLD = 2, ALL_TOLD = 3 } version;
+    /* Version 1 stores no cause. Version 2 stores a cause without legal bases and cases. Version 4 is like 3, for a statement
+       that must not enter the log. */
+    enum { CAUSE_UNTOLD = 1, GROUNDS_UNTOLD = 2, ALL_TOLD = 3, ONLY_LINK = 4 } version;
     enum tlp tlp;
     enum carriage carriage;
     uint8_t needs; /* strength; earlier releases wrote 0 */
     uint64_t created_ms;
     struct bytes readers; /* agency ids */
 };
-LAYOUT_OF(statement_record, statement_record, U8(version, CAUSE_UNTOLD, ALL_TOLD), U8(tlp),
+LAYOUT_OF(statement_record, statement_record, U8(version, CAUSE_UNTOLD, ONLY_LINK), U8(tlp),
           U8(carriage, CARRIAGE_RELAY, CARRIAGE_DIRECT), U8(needs, 0, STRENGTH_ALL), U64(created_ms),
           IDS16(readers, AGENCY_ID_BYTES));
 
@@ -101,7 +102,8 @@ static uint8_t strength_needed(const struct engine *engine, const struct stateme
 static void record_write(struct engine *engine, struct buf *out, const struct statement *statement) {
     const struct bytes readers = bytes_of(statement->agencies, statement->agency_count * AGENCY_ID_BYTES);
     const struct statement_record record = {
-        ALL_TOLD, statement->tlp, statement->carriage, strength_needed(engine, statement), engine_wall_ms(engine), readers};
+        statement->only_link ? ONLY_LINK : ALL_TOLD, statement->tlp,         statement->carriage,
+        strength_needed(engine, statement),          engine_wall_ms(engine), readers};
     schema_write(out, statement_record_schema(), &record);
     ledger_basis_write(out, statement->cause);
     if (statement_item(engine, out, statement) != OK) out->failed = true;
@@ -117,6 +119,7 @@ static bool sound(const struct statement *statement) {
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) {
     struct statements *waiting = statements_of(engine);
     char name[40];
+    if (record.size > 0 && record.data[0] == ONLY_LINK) return OK;
     if (waiting->next - waiting->first >= STATEMENT_WAITING_MAX || waiting->bytes >= STATEMENT_BYTES_MAX) return ERR_FULL;
     record_name(name, waiting->next++);
     store_batch_meta(batch, name, record);
@@ -143,7 +146,7 @@ enum err statement_publish(struct engine *engine, struct store_batch *batch, con
     if (err == OK) err = buf_result(&value);
     if (err == OK && !batch && !(batch = own = store_batch_new(engine->store))) err = ERR_MEMORY;
     if (err == OK && (!statement->over_link || !say_keep(engine, batch, statement, bytes_of_buf(&value), &err)))
-        err = statement_again_publish(engine, batch, bytes_of_buf(&value));
+        err = statement->only_link ? ERR_VERSION : statement_again_publish(engine, batch, bytes_of_buf(&value));
     if (own && err == OK)
         store_commit(engine->store, own, 0);
     else if (own)
@@ -195,6 +198,10 @@ static bool record_read(struct record *out, struct bytes bytes) {
 bool statement_record_item(struct engine *engine, struct bytes bytes, struct bytes *item, unsigned *needs) {
     struct record record;
     if (!record_read(&record, bytes) || record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) return false;
+    struct item decoded;
+    if (record.head.version == ONLY_LINK && item_decode(&decoded, record.item) == OK && decoded.valid_until_ms != 0 &&
+        decoded.valid_until_ms < engine_wall_ms(engine))
+        return false;
     *item = record.item;
     *needs = record.head.needs;
     return true;

@@ -46,6 +46,7 @@ struct statement {
     /* send the message directly over links (say.h) instead of through the log, if the recipients support that; for messages that
        would reveal who received what */
     bool over_link;
+    bool only_link;         /* with over_link: a message that cannot go over the link is dropped, and so is one that has expired */
     const uint8_t *node_id; /* if over_link is set, the only recipient node; null: all nodes of the recipients */
     /* the kinds of keys, such as ML-KEM or pre-shared, that must protect the message (gossip/records/strength.h); the message stays
        queued until those keys are available */

@@ -30,12 +30,17 @@ static YAML_TABLE(exit_table, policy_exit_limits, "setting of an exit", NULL,
                       LABEL("label_max", label_max),
                       OWN("pap_max", pap_max, .read = pap_read, .write = pap_write),
                       FLAG("world", world, "no", "yes"),
+                      FLAG("own_records", own_records, "no", "yes"),
                   });
 
 /* Reads the limits of one output channel: "open", "closed", or a map of settings. */
 static bool exit_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     struct policy_exit_limits *limits = member;
-    if (node->kind != YAML_VALUE) return yaml_table_read(tree, node, exit_table(), limits);
+    if (node->kind != YAML_VALUE) {
+        const bool read = yaml_table_read(tree, node, exit_table(), limits);
+        limits->own_records_said = read && yaml_tree_find(node, "own_records");
+        return read;
+    }
     limits->closed = strcmp(node->text, "closed") == 0;
     return limits->closed || strcmp(node->text, "open") == 0 ||
            yaml_tree_refuse(tree, node, "write \"open\" or \"closed\", or a section of open, label_max, pap_max and world");
@@ -49,6 +54,11 @@ static void exit_write(struct json_out *json, const void *member, bool yaml) {
 
 static bool exits_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     const struct policy_settings *settings = record;
+    for (enum policy_exit exit = POLICY_PUBLISH; exit < POLICY_EXIT_END; exit++)
+        if (settings->exits[exit].own_records && exit != POLICY_CONSOLE && exit != POLICY_HOOK)
+            return yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, policy_exit_name(exit)), "own_records"),
+                                    "only the exits console and hook can be opened for own records; the command line always has "
+                                    "them, and `comity case export` writes them to a file");
     return settings->exits[POLICY_BLOCKING].pap_max <= PAP_GREEN ||
            yaml_tree_refuse(tree, yaml_tree_find(yaml_tree_find(map, "export-blocking"), "pap_max"),
                             "PAP:AMBER or PAP:RED data is never exported to blocking rules; write PAP:GREEN or PAP:CLEAR");

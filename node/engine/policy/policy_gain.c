@@ -82,6 +82,7 @@ static void exit_back(struct policy_exit_limits *now, const struct policy_exit_l
                       const struct policy_exit_limits *after) {
     BACK(requirement, closed);
     BACK(requirement, world);
+    BACK(permission, own_records);
     BACK(label_limit, label_max);
     BACK(pap_limit, pap_max);
 }

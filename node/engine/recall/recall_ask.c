@@ -320,15 +320,28 @@ static bool recalled_visit(void *context, const char *key, struct bytes value) {
 /* Adds a row for a node of this agency that has not yet recalled its copies of the object. */
 static void node_put(void *context, const uint8_t *node_id) { row_put(context, 0, node_id, &(struct receipt){0}, true, false); }
 
+#define UNFINISHED_ROWS_MAX 1000
+
+/* Adds the rows of the oldest recalled blocks that some reader has not erased. */
+static void unfinished_put(struct status *status) {
+    const struct recalls *recalls = recalls_of(status->engine);
+    for (size_t i = 0; i < recalls->due_count && status->row_count < UNFINISHED_ROWS_MAX; i++) {
+        if (recalls->due[i].waiting == 0) continue;
+        if (status->since_ms == 0) status->since_ms = recalls->due[i].noted_ms;
+        block_put(status, recalls->due[i].block);
+    }
+}
+
 enum err recall_status_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes id = ((const struct ask_name *)frame->record)->name;
     struct status status = {.engine = engine};
     struct buf body = {0};
     char prefix[64];
     snprintf(prefix, sizeof prefix, META_RECALLED "%016llx/", (unsigned long long)store_id_mark(engine->store, id));
-    enum err err = store_meta_each(engine->store, prefix, recalled_visit, &status);
+    if (id.size == 0) unfinished_put(&status);
+    enum err err = id.size > 0 ? store_meta_each(engine->store, prefix, recalled_visit, &status) : OK;
     bool ordered = err == OK && orders_missing(engine, id, node_put, &status);
-    if (err == OK && status.blocks == 0 && !ordered) {
+    if (err == OK && id.size > 0 && status.blocks == 0 && !ordered) {
         err = server_refuse(client, ERR_NOT_FOUND, "%s",
                             stixid_type(id).size > 0
                                 ? "no recall of this object by this node is known"

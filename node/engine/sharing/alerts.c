@@ -155,11 +155,26 @@ static bool task_for_us(const struct engine *engine, const struct item *item) {
     return jsonpick_has(item->text, "for_id", own_id) || jsonpick_exists(item->text, "action_at");
 }
 
+/* This agency reported a task as done, so the task is no open matter any more. */
+static void task_done(struct engine *engine, struct store_batch *batch, const struct item *report) {
+    struct records *records = noted_alert_rows_of(engine);
+    struct alert_noted noted;
+    struct object_view view;
+    uint8_t room[128];
+    const struct bytes id = jsonpick_string(report->text, "task", room, sizeof room);
+    for (size_t i = records->count; id.size > 0 && i-- > 0;)
+        if (alert_noted_read(&noted, records_at(records, i)) && object_view_at(engine, &view, noted.cursor) == OK &&
+            bytes_equal(view.item.id, id))
+            records_drop(records, batch, i);
+}
+
 void alert_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *page = object->head;
     const struct item *item = object->item;
     const bool alert = bytes_equal_text(item->type, ALERT_TYPE);
-    if ((!alert && !task_for_us(engine, item)) || memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
+    const bool own = memcmp(page->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    if (own && bytes_equal_text(item->type, TASK_TYPE)) task_done(engine, batch, item);
+    if (own || (!alert && !task_for_us(engine, item))) return;
     const struct alert_noted noted = {object->cursor, urgent(item->text)};
     const struct records_cause cause = {page->agency_id, may_go, NULL};
     exchange_kept(engine, page->agency_id,

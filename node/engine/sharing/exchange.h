@@ -54,6 +54,10 @@ void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_
    given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names
+   them: MARKS_H1 and MARKS_H2. Reads pages. */
+unsigned permission_codes_needed(struct engine *engine, struct bytes object_id);
+const char *permission_codes_text(unsigned codes); /* of these two: "H1,H2", or "" */
 
 /* reshare.c: handles a statement that passes on another agency's object. */
 statement_handler reshare_take;

@@ -1,6 +1,8 @@
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
+#include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/recall_secrecy.h"
@@ -9,21 +11,45 @@
 
 /* --- permissions --- */
 
+/* True if other requests about the object wait too, which a grant that names only the object would also answer. */
+static bool others_wait(const struct engine *engine, const struct permission_row *row) {
+    struct permission_row other;
+    size_t count = 0;
+    for (size_t i = 0; (i = topic_next(engine, &topic_permissions, i, NULL, 0, &other)) != SIZE_MAX && count < 2; i++)
+        count +=
+            other.head.of_us && other.head.state == PERMISSION_ASKED && bytes_equal(other.permit.object_id, row->permit.object_id);
+    return count > 1;
+}
+
+/* Writes the command that grants this request and no other, with the handling codes without which it would permit nothing. */
+static void grant_command(const struct engine *engine, struct matter *matter, const struct permission_row *row, unsigned codes) {
+    const struct bytes id = row->permit.object_id;
+    char hex[2][2 * AGENCY_ID_BYTES + 1];
+    const char *asker = reply_agency(engine, row->head.other, hex[0]), *reader = reply_agency(engine, row->permit.reader, hex[1]);
+    struct buf command = {0};
+    buf_put_format(&command, "comity permission grant %.*s", (int)id.size, (const char *)id.data);
+    if (others_wait(engine, row)) buf_put_format(&command, " --for %s --to %s", asker, reader);
+    if (codes) buf_put_format(&command, " --codes %s", permission_codes_text(codes));
+    if (matter_word_good(id) && !command.failed && command.size < MATTER_COMMAND_BYTES)
+        matter_command(matter, "%.*s", (int)command.size, (const char *)command.data);
+    else
+        matter_command(matter, "comity permission list");
+    buf_free(&command);
+}
+
 static void permission_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                             const struct permission_row *row) {
     struct matter matter = {.source = recall_secrecy_of_id(engine, row->permit.object_id), .since_ms = row->head.at_ms};
+    const unsigned codes = permission_codes_needed(engine, row->permit.object_id);
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)number);
     const char *reader = engine_agency(engine, row->permit.reader) ? engine_agency_name(engine, row->permit.reader)
                                                                    : "an agency that is not pinned here";
-    matter_cause(&matter, "%s asks whether it may pass an object of this agency on to %s%s%.*s",
-                 engine_agency_name(engine, row->head.other), reader, row->permit.reason.size > 0 ? ": " : "",
-                 (int)row->permit.reason.size, row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "");
-    if (matter_word_good(row->permit.object_id) && row->permit.object_id.size < 100)
-        matter_command(&matter, "comity permission grant %.*s", (int)row->permit.object_id.size,
-                       (const char *)row->permit.object_id.data);
-    else
-        matter_command(&matter, "comity permission list");
+    matter_cause(&matter, "%s asks whether it may pass an object of this agency%s%s on to %s%s%.*s",
+                 engine_agency_name(engine, row->head.other), codes ? " with the handling code " : "", permission_codes_text(codes),
+                 reader, row->permit.reason.size > 0 ? ": " : "", (int)row->permit.reason.size,
+                 row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "");
+    grant_command(engine, &matter, row, codes);
     visitor->visit(visitor->context, &matter);
 }
 
@@ -49,7 +75,7 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
         matter.urgent = inquiry->urgency != INQUIRY_NORMAL;
         matter_cause(&matter, "%s asks for information (%s)%s%.*s", other, inquiry_kind_name(inquiry->kind),
                      about.size > 0 ? " about " : "", (int)about.size, about.size > 0 ? (const char *)about.data : "");
-        matter_command(&matter, "comity request answer %s FILE", id);
+        matter_command(&matter, "comity request answer %s FILE --tlp %s", id, tlp_name(inquiry_row_tlp(row)));
     } else {
         matter_cause(&matter, "%s has not %s this agency's request for information in time", other,
                      row->head.state > INQUIRY_SENT ? "answered" : "received");

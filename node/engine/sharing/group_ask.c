@@ -6,6 +6,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/agreements.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -266,4 +267,59 @@ enum err group_ask_show(struct engine *engine, struct client *client, const stru
     struct group_known *known;
     enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
     return err == OK ? document_send(engine, client, frame, known) : err;
+}
+
+/* --- the marks of a group's tasks --- */
+
+#define TERMS_MARGIN_MS 60000 /* the clocks of the command and of the node are read one after the other */
+
+struct terms {
+    struct bytes group_purpose;
+    struct bytes only; /* the one purpose that the clauses name */
+    bool named, several;
+    uint64_t retention_ms;
+    enum tlp label_max;
+};
+
+/* Is the agreement linked to the group, or has it another of the group's members or admins as a party? */
+static bool concerns(const struct engine *engine, const struct group_known *known, const struct agreement_known *agreement) {
+    bool found = memcmp(known->agreement_id, agreement->id, HASH_BYTES) == 0;
+    for (size_t i = 0; i < agreement->agreement.party_count && !found; i++) {
+        const uint8_t *party = agreement->agreement.parties[i];
+        if (memcmp(party, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        found = known->group ? group_place(known->group, party) == ROSTER_MEMBER : group_admin(known, party);
+    }
+    return found;
+}
+
+static void clause_take(struct terms *terms, const struct agreement_clause *clause) {
+    for (size_t i = 0; i < clause->purpose_count; i++) {
+        terms->named |= bytes_equal(clause->purposes[i], terms->group_purpose);
+        terms->several |= terms->only.size > 0 && !bytes_equal(terms->only, clause->purposes[i]);
+        terms->only = clause->purposes[i];
+    }
+    if (clause->retention_ms != 0 && (terms->retention_ms == 0 || clause->retention_ms < terms->retention_ms))
+        terms->retention_ms = clause->retention_ms;
+}
+
+enum err group_ask_terms(struct engine *engine, struct client *client, const struct frame *frame) {
+    const uint64_t now_ms = engine_wall_ms(engine);
+    struct group_known *known;
+    enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    if (err != OK) return err;
+    struct standing facts = known->membership.standing;
+    if (known->group) standing_of_roster(&facts, &known->group->roster, known->id, false);
+    struct terms terms = {.group_purpose = bytes_of_text(facts.purpose), .label_max = facts.ceiling ? facts.ceiling : TLP_RED};
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *one = agreements_of(engine)->list[i];
+        if (agreement_phase(&one->state, &one->agreement, now_ms) != AGREEMENT_IN_FORCE || !concerns(engine, known, one)) continue;
+        const int own = agreement_party(&one->agreement, engine->agency_id);
+        for (size_t k = 0; k < one->agreement.clause_count; k++)
+            if (one->agreement.clauses[k].from == AGREEMENT_ANY || one->agreement.clauses[k].from == own)
+                clause_take(&terms, &one->agreement.clauses[k]);
+    }
+    const struct bytes purpose = terms.named ? terms.group_purpose : terms.several ? bytes_of(NULL, 0) : terms.only;
+    const uint64_t until_ms = terms.retention_ms > TERMS_MARGIN_MS ? now_ms + terms.retention_ms - TERMS_MARGIN_MS : 0;
+    return reply(client, frame, KEY("purpose", purpose), KEY("retain_until_ms", until_ms),
+                 KEY("tlp_max", tlp_name(terms.label_max)));
 }

@@ -138,6 +138,8 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
         KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
         KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES),
         KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late), KEY("legal_basis", inquiry->legal_basis),
+        KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
+               KEY("no_record", (bool)true)),
         KEY("objects", row->objects), KEY("overdue", overdue), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
         KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
         KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
@@ -208,7 +210,8 @@ enum err inquiry_asker(struct engine *engine, struct client *client, const struc
     enum err err = asked_find(engine, client, ((const struct ask_numbered *)frame->record)->id, true, &at, &row);
     if (err != OK) return err;
     return reply(client, frame, KEY("asker", AGENCY(engine, row.head.other)), KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),
-                 KEY_HEX("marks", row.marks.data, row.marks.size), KEY("state", states[row.head.state].name));
+                 KEY_HEX("marks", row.marks.data, row.marks.size), KEY("state", states[row.head.state].name),
+                 KEY("tlp", tlp_name(inquiry_row_tlp(&row))));
 }
 
 enum err inquiry_tell(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -1,12 +1,14 @@
 #include "gossip/records/features.h"
 
 #include "node/control/requests_sharing.h"
+#include "node/engine/cases/case_show.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
+#include "node/formats/json/document.h"
 #include "node/formats/text/uuid.h"
 
 #include <stdio.h>
@@ -186,7 +188,14 @@ enum err inquiry_show(struct engine *engine, struct client *client, const struct
         if (topic_commit(engine, batch, err) != OK)
             engine_notice(engine, "the requester cannot be notified that its request was seen: %s", err_text(err));
     }
-    if (topic_at(engine, &topic_inquiries, at, &row)) topic_inquiries.put(engine, &document, &row);
+    if (!topic_at(engine, &topic_inquiries, at, &row)) return ERR_CORRUPT;
+    topic_inquiries.put(engine, &document, &row);
+    if (row.head.of_us && row.inquiry.about_text.size > 0) {
+        struct buf holdings = {0};
+        case_holdings_put(engine, client, &holdings, row.inquiry.about_text);
+        document.failed |= holdings.failed || document_merge(&document, bytes_of_buf(&holdings)) != OK;
+        buf_free(&holdings);
+    }
     return server_document(client, frame->tag, &document);
 }
 

@@ -26,6 +26,7 @@ struct asking {
     /* the agency to send to: the object's author when asking for a permission, or the agency that asked when answering */
     uint8_t other[AGENCY_ID_BYTES];
     struct store_batch *batch;
+    unsigned codes_lacking;    /* handling codes of the object that a grant does not lift */
     struct document_rows rows; /* the rows of the reply to the client's request about permissions */
 };
 
@@ -52,7 +53,10 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
    if that is null, the error's default text. */
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = topic_commit(asking->engine, asking->batch, err);
-    if (err == OK) reply(asking->client, asking->frame, KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
+    if (err == OK)
+        reply(asking->client, asking->frame,
+              KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+              KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
     buf_free(&asking->rows.values);
     if (err != OK && why) return server_refuse(asking->client, err, "%s", why);
     return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
@@ -160,6 +164,17 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
     return result;
 }
 
+unsigned permission_codes_needed(struct engine *engine, struct bytes object_id) {
+    struct object_view view;
+    struct marks marks;
+    if (object_view_newest(engine, &view, object_id, engine->agency_id) != OK) return 0;
+    return marks_decode(&marks, view.item.marks) == OK ? marks.handling & (MARKS_H1 | MARKS_H2) : 0;
+}
+
+const char *permission_codes_text(unsigned codes) {
+    return codes & MARKS_H1 ? (codes & MARKS_H2 ? "H1,H2" : "H1") : codes & MARKS_H2 ? "H2" : "";
+}
+
 enum err permission_grant(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_permission *ask = frame->record;
     struct permit grant = {.object_id = ask->object, .until_ms = ask->until_ms, .codes = ask->codes};
@@ -168,6 +183,7 @@ enum err permission_grant(struct engine *engine, struct client *client, const st
     if (err == OK) err = grantee_find(&asking, PERMISSION_ASKED);
     if (err != OK) return err;
     if (asking.reader_count == 0) err = ERR_NOT_FOUND;
+    asking.codes_lacking = permission_codes_needed(engine, ask->object) & ~(unsigned)ask->codes;
     memcpy(grant.grantee, asking.other, AGENCY_ID_BYTES);
     for (size_t i = 0; i < asking.reader_count && err == OK; i++) {
         enum tlp tlp;

@@ -5,6 +5,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/reshare.h"
@@ -128,23 +129,29 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
     }
 }
 
-/* Adds to the recall task the item in which this node passed an object on. The index lists that item under the id of the object
-   inside it. */
-static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
-    struct item item;
+/* Finds the item in which this node passed an object on. The index lists that item under the id of the object inside it.
+   ERR_NOT_FOUND: it is gone, or another node of this agency sent it. */
+static enum err carrier_find(struct engine *engine, const struct share_row *row, uint64_t *cursor, struct page_head *head,
+                             struct item *item) {
     uint64_t *cursors;
     size_t count;
     enum err err = store_find_id_all(engine->store, row->object_id, &cursors, &count);
-    for (size_t i = 0; err == OK && i < count; i++) {
-        struct page_head head;
+    *cursor = 0;
+    for (size_t i = 0; err == OK && i < count && *cursor == 0; i++) {
         struct bytes encoded;
-        if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, row->share_id)) continue;
-        if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0) continue;
-        err = recall_task_add(engine, task, cursors[i]);
-        break;
+        if (store_item(engine->store, cursors[i], head, item, &encoded) != OK || !bytes_equal(item->id, row->share_id)) continue;
+        if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) *cursor = cursors[i];
     }
     free(cursors);
-    return err;
+    return err == OK && *cursor == 0 ? ERR_NOT_FOUND : err;
+}
+
+static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
+    struct page_head head;
+    struct item item;
+    uint64_t cursor;
+    enum err err = carrier_find(engine, row, &cursor, &head, &item);
+    return err == OK ? recall_task_add(engine, task, cursor) : err;
 }
 
 /* Deletes this node's records of the shares (objects that it passed on) that it has now recalled. */
@@ -194,6 +201,67 @@ void reshare_pump(struct engine *engine) {
     if (!recall_task_done(engine, task)) return;
     recall_task_free(task);
     tombstone_forget(engine);
+}
+
+/* --- later versions --- */
+
+bool reshare_any(struct engine *engine, struct bytes id) {
+    struct records *records = share_rows_of(engine);
+    struct share_row row;
+    if (records->count == 0 || versions_none(engine, id)) return false;
+    const uint64_t mark = store_id_mark(engine->store, id);
+    for (size_t i = 0; i < records->count; i++) {
+        if (records->rows[i].mark == 0 && share_row_read(&row, records_at(records, i)))
+            records->rows[i].mark = store_id_mark(engine->store, row.object_id);
+        if (records->rows[i].mark == mark) return true;
+    }
+    return false;
+}
+
+/* If the row at `index` is about a version of the object from before `modified_ms` that this node passed on, gets the row and the
+   nodes that received it. */
+static bool row_outdated(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, uint64_t modified_ms,
+                         struct share_row *row, struct buf *nodes) {
+    struct share_facts facts;
+    struct page_head head;
+    struct item item, original;
+    uint64_t cursor;
+    if (!share_row_read(row, records_at(share_rows_of(engine), index)) || row->gone || !bytes_equal(row->object_id, id))
+        return false;
+    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0 || carrier_find(engine, row, &cursor, &head, &item) != OK) return false;
+    buf_clear(nodes);
+    return share_read(&facts, &original, item.text) == OK && original.modified_ms < modified_ms &&
+           recall_block_readers(engine, head.seq, nodes) == OK;
+}
+
+void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
+                      struct buf *readers) {
+    struct share_row row;
+    struct buf nodes = {0};
+    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
+        if (!row_outdated(engine, i, author, id, modified_ms, &row, &nodes)) continue;
+        for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
+            const struct agency *agency = gossip_agency(engine->gossip, k);
+            if (exchange_is_reader(agency, bytes_of_buf(&nodes)) && memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&
+                !exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])readers->data, readers->size / AGENCY_ID_BYTES, agency->id))
+                buf_put_raw(readers, agency->id, AGENCY_ID_BYTES);
+        }
+    }
+    buf_free(&nodes);
+}
+
+void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
+                       struct bytes id, uint64_t modified_ms, const uint8_t reader[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, reader);
+    struct share_row row;
+    struct buf nodes = {0};
+    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
+        if (!row_outdated(engine, i, author, id, modified_ms, &row, &nodes)) continue;
+        if (agency && !exchange_is_reader(agency, bytes_of_buf(&nodes))) continue;
+        row.gone = exchanges_of(engine)->withdrawing = true;
+        exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));
+    }
+    buf_free(&nodes);
 }
 
 /* --- sending --- */
@@ -296,8 +364,23 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
        author's object may have the same id. */
     const bool permitted = permission_facts(engine, &permission, 1, facts->leaf, author, reader) > 0;
     if (err == OK && !sharing_allowed(sharing, engine, reader, permitted ? &permission : NULL)) err = ERR_DENIED;
-    if (err == OK) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);
+    if (err == OK && batch) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);
     buf_free(&proof);
+    return err;
+}
+
+enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
+                    const uint8_t reader[static AGENCY_ID_BYTES]) {
+    struct sharing sharing = {0};
+    struct proof_facts facts;
+    uint32_t index;
+    if (agreements_of(engine)->awaited || lifetime_over_here(engine, &view->head, &view->item, engine_wall_ms(engine)))
+        return ERR_DENIED;
+    enum err err = sharing_begin(&sharing, view);
+    sharing.policy.author_removed = groups_shut_out(engine, sharing.marks.group, view->author, view->head.arrived_ms);
+    if (err == OK && reshare_object_proof(engine, view, &sharing.proof, &facts, &index) != OK) err = ERR_CORRUPT;
+    if (err == OK) err = share_one(&sharing, engine, batch, &facts, index, reader);
+    sharing_free(&sharing);
     return err;
 }
 

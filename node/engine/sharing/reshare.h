@@ -30,4 +30,17 @@ bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) MUST_USE;
 
+/* Passes an object on to one reader, with the checks of `comity share`. With a null batch, only tells whether it could. ERR_EXISTS:
+   the reader has this version. ERR_NOT_FOUND, ERR_EXPIRED: the author's permission is missing. ERR_DENIED: the policy refuses. */
+enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
+                    const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* May this agency have passed on an object with this id? Reads no page. */
+bool reshare_any(struct engine *engine, struct bytes id);
+/* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms`, each once. */
+void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
+                      struct buf *readers);
+/* Recalls those versions from one of these agencies. */
+void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
+                       struct bytes id, uint64_t modified_ms, const uint8_t reader[static AGENCY_ID_BYTES]);
+
 #endif

@@ -121,7 +121,8 @@ static bool has_new_settings(struct bytes file) {
     static struct policy_settings settings; /* static because it is large; only one thread runs this */
     char message[POLICY_FILE_ERROR_MAX];
     if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return false;
-    const bool found = sealing_policy_is_new(&settings);
+    bool found = sealing_policy_is_new(&settings);
+    for (size_t exit = 0; exit < POLICY_EXIT_END; exit++) found |= settings.exits[exit].own_records_said;
     policy_file_free(&settings);
     return found;
 }

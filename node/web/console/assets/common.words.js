@@ -50,6 +50,8 @@ words({
   "matter.signature": ["signature", "Unterschrift"],
   "matter.agreement": ["agreement", "Vereinbarung"],
   "matter.held": ["held back", "zurückgehalten"],
+  "matter.case": ["meets a case", "betrifft einen Fall"],
+  "matter.correction": ["correction", "Berichtigung"],
   "matter.seen": ["seen here", "hier gesehen"],
   "matter.delivery": ["delivery", "Zustellung"],
   "matter.problem": ["problem", "Problem"],

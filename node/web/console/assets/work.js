@@ -5,7 +5,8 @@ import { distance, el, empty, foreign, section, table, tlp, when } from "./show.
 import { matter } from "./today.js";
 import { t } from "./words.js";
 
-const kinds = [["request", "permission", "alert", "seen"], ["signature", "agreement", "held"], null]; // null: all others
+// null: all others
+const kinds = [["request", "permission", "alert", "seen", "case", "correction"], ["signature", "agreement", "held"], null];
 
 // A matter, with the command that settles it: the console itself changes nothing.
 const item = (each) => {

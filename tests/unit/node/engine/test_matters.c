@@ -304,11 +304,10 @@ static void exchange(void **state) {
     request_add(inquiries, false, INQUIRY_SENT, INQUIRY_NORMAL, now_ms + HOUR_MS);
     request_add(inquiries, false, INQUIRY_SENT, INQUIRY_NORMAL, now_ms - HOUR_MS);
     request_add(inquiries, true, INQUIRY_SENT, INQUIRY_NORMAL, now_ms - 31 * DAY_MS);
-    assert_string_equal(listed(),
-                        "!request-3: comity request answer ab000000000000000000000000000000 FILE, request-5: comity request "
-                        "show ab000000000000000000000000000000, "
-                        "request-1: comity request answer ab000000000000000000000000000000 FILE, permission-3: comity "
-                        "permission grant indicator--3, permission-4: comity permission list, ");
+    assert_string_equal(listed(), "!request-3: comity request answer ab000000000000000000000000000000 FILE --tlp TLP:AMBER, "
+                                  "request-5: comity request show ab000000000000000000000000000000, "
+                                  "request-1: comity request answer ab000000000000000000000000000000 FILE --tlp TLP:AMBER, "
+                                  "permission-3: comity permission grant indicator--3, permission-4: comity permission list, ");
     records_free(permissions);
     records_free(inquiries);
     gossip_close(gossip);

@@ -54,7 +54,8 @@ static int teardown(void **state) {
 /* --- who may ask what --- */
 
 /* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
-#define FOR_READERS  ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,"
+#define FOR_READERS                                                                                                                \
+    ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"
 #define FOR_ANALYSTS "look readers,why,peers,links,work,"
 #define FOR_OFFICERS "ledger newest,"
 

@@ -1,0 +1,284 @@
+#include "node/cmd/cases/case_add.h"
+
+#include "node/base/clock.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/publish/input_format.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/own_object.h"
+#include "node/cmd/publish/source.h"
+#include "node/cmd/publish/table_options.h"
+#include "node/control/requests_cases.h"
+#include "node/formats/json/document.h"
+#include "node/formats/stix/comparison_keys.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#define BATCH_BYTES (128 * 1024)
+#define LISTED_MAX  20 /* refusals that are printed */
+
+struct adding {
+    const struct invocation *invocation;
+    struct client client;
+    struct intake_options options;
+    struct column_choices columns;
+    struct marks marks;
+    const char *path;
+    struct buf batch, item;
+    uint32_t batch_count;
+    uint64_t added, known, refused;
+    enum outcome outcome; /* of a failure that was reported already */
+};
+
+/* --- sending --- */
+
+static enum err batch_send(struct adding *adding) {
+    const struct ask_case_add ask = {bytes_of_text(adding->invocation->arguments[1]),
+                                     {adding->batch_count, bytes_of_buf(&adding->batch)}};
+    uint64_t counts[2] = {0};
+    if (adding->outcome == OUTCOME_SUCCESS && adding->batch_count > 0)
+        adding->outcome = client_counts(&adding->client, QUESTION_OF(CASE, ask_case_add, &ask), NULL, NULL, counts, 2);
+    adding->added += counts[0];
+    adding->known += counts[1];
+    adding->batch_count = 0;
+    buf_clear(&adding->batch);
+    return adding->outcome == OUTCOME_SUCCESS ? OK : ERR_CLOSED;
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct adding *adding = context;
+    if (adding->refused++ >= LISTED_MAX) return;
+    command_fail(adding->invocation, OUTCOME_REFUSED, "refused: line %" PRIu64 " of %s%s%s: %s", place->line, adding->path,
+                 id ? ", " : "", id ? id : "", reason);
+}
+
+static void on_note(void *context, const struct intake_place *place, const char *text) {
+    command_fail(((struct adding *)context)->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place->line, text);
+}
+
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)place;
+    command_fail(((struct adding *)context)->invocation, OUTCOME_SUCCESS, "note: %" PRIu64 " left out: %s", count, reason);
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct adding *adding = context;
+    buf_clear(&adding->item);
+    enum err err = item_encode(&adding->item, item);
+    if (err != OK) {
+        on_refuse(adding, place, NULL, err_text(err));
+        return OK;
+    }
+    if (adding->batch.size + adding->item.size > BATCH_BYTES) err = batch_send(adding);
+    pack_write_bin(&adding->batch, bytes_of_buf(&adding->item));
+    adding->batch_count++;
+    return err == OK ? buf_result(&adding->batch) : err;
+}
+
+/* Reads the open file, or (fd -1) the data. */
+static enum outcome input_add(struct adding *adding, int fd, struct bytes data) {
+    uint8_t chunk[64 * 1024];
+    struct source source;
+    ssize_t got = 0;
+    enum err err = source_open(&source, fd, data, adding->invocation->dir);
+    if (err != OK) return command_fail(adding->invocation, command_outcome(err), "%s: %s", adding->path, source.reason);
+    struct intake *intake = intake_new(&adding->options);
+    if (!intake) err = ERR_MEMORY;
+    while (err == OK && (got = source_read(&source, chunk, sizeof chunk)) > 0)
+        err = intake_feed(intake, bytes_of(chunk, (size_t)got));
+    if (got < 0)
+        adding->outcome = command_fail(adding->invocation, OUTCOME_INTERNAL, "reading %s: %s", adding->path, strerror(errno));
+    if (err == OK && got == 0) err = intake_finish(intake);
+    intake_free(intake);
+    source_close(&source);
+    if (err == ERR_MEMORY) return command_fail(adding->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    if (batch_send(adding) != OK) return adding->outcome;
+    return err == OK && adding->refused == 0 ? OUTCOME_SUCCESS : OUTCOME_REFUSED;
+}
+
+/* --- objects that the options describe --- */
+
+struct typed {
+    struct particular particular; /* its views are no longer valid */
+    struct buf text, name;
+    const char *keyless; /* why it cannot meet a partner's object; null: it can */
+};
+
+static void key_pass(void *context, const struct comparison_key *key) {
+    (void)context;
+    (void)key;
+}
+
+static void particular_keep(void *context, const struct particular *particular) {
+    struct typed *typed = context;
+    typed->particular = *particular;
+    typed->keyless = comparison_keys(particular, key_pass, NULL);
+    particular_text(&typed->text, particular);
+    if (particular->kind == PARTICULAR_PERSON) buf_put(&typed->name, particular->name);
+}
+
+/* The id depends on the value alone, so that adding it again changes nothing. */
+static enum outcome object_begin(struct adding *adding, struct json_out *json, const char *type, struct bytes words) {
+    char uuid[UUID_CHARS + 1];
+    enum outcome outcome = own_object_id(adding->invocation, words, 0, uuid);
+    if (outcome == OUTCOME_SUCCESS) own_object_begin(json, type, uuid, adding->options.now_ms);
+    return outcome;
+}
+
+/* A person becomes an identity, and so does whoever owns a telephone, an account, a vehicle or a document. */
+static enum outcome identity_write(struct adding *adding, struct buf *out, const struct typed *typed) {
+    static const char *const properties[IDENTIFIER_KIND_COUNT] = {[IDENTIFIER_PHONE] = "contact_information",
+                                                                  [IDENTIFIER_IBAN] = "x_iban",
+                                                                  [IDENTIFIER_WALLET] = "x_wallet",
+                                                                  [IDENTIFIER_PLATE] = "x_plate",
+                                                                  [IDENTIFIER_VIN] = "x_vin",
+                                                                  [IDENTIFIER_DOCUMENT] = "x_passport_number"};
+    const struct particular *particular = &typed->particular;
+    const bool person = particular->kind == PARTICULAR_PERSON;
+    const unsigned born = person ? particular->born : 0;
+    struct json_out json = json_out_of(out);
+    char date[16];
+    enum outcome outcome = object_begin(adding, &json, "identity", bytes_of_buf(&typed->text));
+    json_out_keys(&json, KEY("identity_class", person ? "individual" : "unknown"),
+                  KEY("name", bytes_of_buf(person ? &typed->name : &typed->text)));
+    snprintf(date, sizeof date, born % 10000 ? "%04u-%02u-%02u" : "%04u", born / 10000, born / 100 % 100, born % 100);
+    if (born) own_object_text(&json, "x_date_of_birth", date);
+    if (!person) own_object_text(&json, properties[particular->identifier.kind], particular->identifier.value);
+    own_object_text(&json, "description", command_value(adding->invocation, "text"));
+    json_out_object_end(&json);
+    return outcome;
+}
+
+static enum outcome value_add(struct adding *adding, const char *value) {
+    struct typed typed = {0};
+    struct buf object = {0};
+    const bool personal = adding->marks.personal;
+    const char *why = particulars_of_text(bytes_of_text(value), particular_keep, &typed);
+    enum outcome outcome = why ? command_usage(adding->invocation, "--value %s: %s", value, why) : OUTCOME_SUCCESS;
+    const bool plain = typed.particular.kind == PARTICULAR_OBSERVABLE;
+    adding->path = "--value";
+    adding->options.format = plain ? INTAKE_LIST : INTAKE_STIX;
+    adding->marks.personal |= !plain;
+    adding->options.marks = marks_empty(&adding->marks) ? NULL : &adding->marks;
+    if (outcome == OUTCOME_SUCCESS && !plain) outcome = identity_write(adding, &object, &typed);
+    if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, -1, plain ? bytes_of_text(value) : bytes_of_buf(&object));
+    if (outcome == OUTCOME_SUCCESS && typed.keyless)
+        command_fail(adding->invocation, outcome, "note: %s is kept, but no partner's object can meet it: %s", value,
+                     typed.keyless);
+    adding->marks.personal = personal;
+    buf_free(&typed.text);
+    buf_free(&typed.name);
+    buf_free(&object);
+    return outcome;
+}
+
+/* A note in words. It may say that a stored or held object, such as a photograph, concerns a person. */
+static enum outcome note_add(struct adding *adding) {
+    const struct invocation *invocation = adding->invocation;
+    const char *text = command_value(invocation, "text"), *about = command_value(invocation, "about");
+    const char *linked = command_value(invocation, "linked-to");
+    struct buf words = {0}, object = {0};
+    struct json_out json = json_out_of(&object);
+    buf_put_format(&words, "%s%s%s%s%s%s", text ? text : "", text && (about || linked) ? "; " : "", linked ? linked : "",
+                   linked && about ? " " : "", about ? "concerns " : "", about ? about : "");
+    enum outcome outcome = file_parts_links_check(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = object_begin(adding, &json, OWN_NOTE_TYPE, bytes_of_buf(&words));
+    json_out_keys(&json, KEY("description", bytes_of_buf(&words)));
+    own_object_text(&json, "object_ref", linked);
+    json_out_object_end(&json);
+    adding->path = "the note";
+    adding->options.format = INTAKE_STIX;
+    if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, -1, bytes_of_buf(&object));
+    buf_free(&words);
+    buf_free(&object);
+    return outcome;
+}
+
+static enum outcome file_add(struct adding *adding, const char *path) {
+    struct buf bundle = {0};
+    int fd = -1;
+    adding->path = strcmp(path, "-") == 0 ? "standard input" : path;
+    enum outcome outcome = file_parts_option(adding->invocation, path, &bundle);
+    if (bundle.size > 0) adding->options.format = INTAKE_STIX;
+    if (outcome == OUTCOME_SUCCESS && bundle.size == 0) outcome = setup_input(adding->invocation, path, &fd);
+    if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, fd, bytes_of_buf(&bundle));
+    if (fd > STDIN_FILENO) close(fd);
+    buf_free(&bundle);
+    return outcome;
+}
+
+/* --- the command --- */
+
+/* A record has at least the label of its case, which the node tells after any addition, even an empty one. */
+static enum outcome label_find(struct adding *adding) {
+    const struct ask_case_add ask = {.name = asked_text(adding->invocation->arguments[1])};
+    uint64_t counts[3] = {0};
+    enum outcome outcome = client_counts(&adding->client, QUESTION_OF(CASE, ask_case_add, &ask), NULL, NULL, counts, 3);
+    if (counts[2] > adding->options.tlp && counts[2] <= TLP_RED) adding->options.tlp = (enum tlp)counts[2];
+    return outcome;
+}
+
+static enum outcome options_read(struct adding *adding) {
+    const struct invocation *invocation = adding->invocation;
+    const bool file = invocation->argument_count > 2, values = command_has(invocation, "value");
+    const bool links = command_has(invocation, "about") || command_has(invocation, "linked-to");
+    struct card_file own = {0};
+    if (file ? values || command_has(invocation, "text") : values ? links : !links && !command_has(invocation, "text"))
+        return command_usage(invocation, "add one of these: a FILE, --value VALUE, or a note with --text TEXT");
+    if (!file && command_has(invocation, "file")) return command_usage(invocation, "--file needs the FILE as an argument");
+    if (command_has(invocation, "case"))
+        return command_usage(invocation, "--case is not needed: a record belongs to the case NAME");
+    if (!pack_utf8_valid(dealing_value(invocation, "text"))) return command_usage(invocation, "--text is not UTF-8");
+    adding->options = (struct intake_options){.now_ms = clock_wall_ms(),
+                                              .columns = &adding->columns,
+                                              .context = adding,
+                                              .accept = on_accept,
+                                              .refuse = on_refuse,
+                                              .note = on_note,
+                                              .leave_out = on_leave_out};
+    enum outcome outcome = marking_options(invocation, &adding->marks);
+    adding->marks.personal |= command_has(invocation, "about");
+    if (!marks_empty(&adding->marks)) adding->options.marks = &adding->marks;
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &adding->options.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &adding->columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &adding->options.format);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) memcpy(adding->options.agency_id, own.card.agency.id, sizeof adding->options.agency_id);
+    card_file_free(&own);
+    return outcome;
+}
+
+static enum err result_words(struct buf *out, struct bytes document) {
+    buf_put_format(out, "%" PRIu64 " added, %" PRIu64 " known, %" PRIu64 " refused; own records go to no partner\n",
+                   document_number(document, "added"), document_number(document, "known"), document_number(document, "refused"));
+    return buf_result(out);
+}
+
+enum outcome case_add(const struct invocation *invocation) {
+    struct adding adding = {.invocation = invocation, .client.link.channel.fd = -1};
+    struct buf document = {0};
+    enum outcome outcome = options_read(&adding);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&adding.client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = label_find(&adding);
+    if (outcome == OUTCOME_SUCCESS && invocation->argument_count > 2)
+        outcome = file_add(&adding, invocation->arguments[2]);
+    else if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "value"))
+        outcome = note_add(&adding);
+    const char *value;
+    for (size_t i = 0; outcome == OUTCOME_SUCCESS && (value = command_value_at(invocation, "value", i)); i++)
+        outcome = value_add(&adding, value);
+    if (outcome == OUTCOME_SUCCESS && adding.added + adding.known == 0)
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s has nothing to add", adding.path);
+    document_map(&document, KEY("added", adding.added), KEY("known", adding.known), KEY("refused", adding.refused));
+    if (adding.added + adding.known + adding.refused > 0)
+        (void)client_document_print(invocation, bytes_of_buf(&document), result_words);
+    client_close(&adding.client);
+    buf_free(&document);
+    buf_free(&adding.batch);
+    buf_free(&adding.item);
+    return outcome;
+}

@@ -1,0 +1,165 @@
+/* comity case: cases, and the records that the agency keeps under them for itself alone. */
+#include "node/cmd/cases/case_add.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/cli/own_records.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/private_file.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/table_options.h"
+
+#include <inttypes.h>
+
+static struct bytes name_of(const struct invocation *invocation) { return asked_text(invocation->arguments[1]); }
+
+/* --- changes --- */
+
+static enum outcome open_run(const struct invocation *invocation) {
+    struct ask_case_open ask = {.name = name_of(invocation),
+                                .text = dealing_value(invocation, "text"),
+                                .purpose = dealing_value(invocation, "purpose"),
+                                .legal_basis = dealing_value(invocation, "legal-basis")};
+    static const char *const taken[] = {"tlp", "text", "purpose", "legal-basis", "retain-until"};
+    for (size_t i = 0; i < invocation->given_count; i++) {
+        const char *option = invocation->command->options[invocation->given[i].option].name;
+        bool known = false;
+        for (size_t k = 0; k < sizeof taken / sizeof *taken; k++) known |= strcmp(option, taken[k]) == 0;
+        if (!known) return command_usage(invocation, "--%s describes records: give it to `comity case add`", option);
+        if (!pack_utf8_valid(bytes_of_text(invocation->given[i].value)))
+            return command_usage(invocation, "--%s is not UTF-8", option);
+    }
+    if (ask.purpose.size > 0 && memchr(ask.purpose.data, ',', ask.purpose.size))
+        return command_usage(invocation, "a case has one purpose");
+    enum outcome outcome = dealing_label(invocation, "tlp", &ask.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "retain-until", true, &ask.retain_until_ms);
+    return outcome == OUTCOME_SUCCESS ? client_print(invocation, QUESTION_OF(CASE, ask_case_open, &ask), NULL) : outcome;
+}
+
+static enum outcome close_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(CASE, ask_named, asked_text("close"), name_of(invocation)), NULL);
+}
+
+static enum outcome erase_run(const struct invocation *invocation) {
+    const struct bytes reason = asked_text(command_value(invocation, "reason"));
+    if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the ledger records it");
+    return client_print(invocation, QUESTION(CASE, ask_noted, asked_text("erase"), name_of(invocation), reason), NULL);
+}
+
+static enum outcome remove_run(const struct invocation *invocation) {
+    const struct ask_noted ask = {asked_text("remove"), name_of(invocation), asked_text(invocation->arguments[2])};
+    return client_print(invocation, QUESTION_OF(CASE, ask_noted, &ask), NULL);
+}
+
+/* --- reading --- */
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "cases", "case: name, state, label: tlp, records, kept until (UTC): retain_until_ms 10", NULL,
+                      "There are no cases: `comity case open NAME` opens one.\n");
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(CASE, ask_verb, asked_text("list")), list_words);
+}
+
+static enum err show_words(struct buf *out, struct bytes document) {
+    const uint64_t records = document_number(document, "record_count"), meetings = document_number(document, "meeting_count");
+    print_facts(out, document,
+                "case: name, state, label: tlp, text, purpose, legal basis: legal_basis, kept until (UTC): retain_until_ms, opened "
+                "(UTC): opened_ms, opened by: by");
+    buf_put_format(out, "\nOwn records: %" PRIu64 "\n", records);
+    if (print_table(out, document, "records", "record: id, label: tlp, about: summary", NULL) < records)
+        buf_put_text(out, "and more: `comity case export` writes all\n");
+    buf_put_format(out, "\nPartners' objects with the same value or person: %" PRIu64 "\n", meetings);
+    if (print_table(out, document, "meetings", "new, agency, object, about: object_summary, match, our record: record_summary",
+                    NULL) < meetings)
+        buf_put_text(out, "and more: the next `comity case show` lists those that nobody has seen\n");
+    if (document_flag(document, "comparing")) buf_put_text(out, "The node is still comparing: ask again shortly.\n");
+    return buf_result(out);
+}
+
+static enum outcome show_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(CASE, ask_named, asked_text("show"), name_of(invocation)), show_words);
+}
+
+static enum err found_words(struct buf *out, struct bytes document) {
+    return print_list(out, document, "records", "case, record: id, label: tlp, match, about: summary", NULL,
+                      "No own record mentions it.\n");
+}
+
+static enum outcome find_run(const struct invocation *invocation) {
+    struct client client = {.link.channel.fd = -1};
+    struct document_rows rows = {0};
+    const struct bytes value = asked_text(invocation->arguments[1]);
+    if (value.size == 0) return command_usage(invocation, "the value is empty, or not UTF-8");
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_rows(&client, bytes_of(NULL, 0), value, &rows);
+    client_close(&client);
+    const bool found = rows.count > 0;
+    outcome = client_rows_print(invocation, outcome, "records", &rows, found_words);
+    return outcome == OUTCOME_SUCCESS && !found ? OUTCOME_NOT_FOUND : outcome;
+}
+
+static enum outcome export_run(const struct invocation *invocation) {
+    struct client client = {.link.channel.fd = -1};
+    struct private_file file = {0};
+    struct buf bundle = {0};
+    if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), (struct schema_list){0}, &bundle);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = private_file_open(&file, invocation, invocation->argument_count > 2 ? invocation->arguments[2] : "-");
+    if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &bundle);
+    client_close(&client);
+    buf_free(&bundle);
+    return private_file_finish(&file, outcome);
+}
+
+/* --- the command --- */
+
+static const struct command_verb verbs[] = {{"open", "NAME", open_run},
+                                            {"add", "NAME [FILE]", case_add},
+                                            {"list", "", list_run},
+                                            {"show", "NAME", show_run},
+                                            {"find", "VALUE", find_run},
+                                            {"export", "NAME [FILE]", export_run},
+                                            {"remove", "NAME RECORD", remove_run},
+                                            {"close", "NAME", close_run},
+                                            {"erase", "NAME", erase_run},
+                                            {0}};
+
+static const struct command_option options[] = {
+    {"tlp", "LABEL", "open: the case's label, TLP:AMBER by default; add: a stricter label for these records"},
+    {"text", "TEXT", "open: what the case is about; add: a note, or with --value a description"},
+    {"value", "VALUE",
+     "add: 'Anna Example 1980-03-04', '+43 660 555 0123', an IBAN, 'plate:W 12345 X', a domain ...; may be repeated"},
+    {"file", NULL, "add: FILE is a photograph, a warrant or similar; `comity get ID --out FILE` retrieves it"},
+    FILE_LINK_OPTIONS("add: "),
+    {"format", "FORMAT", "add: the file's format, as for publish"},
+    TABLE_OPTIONS,
+    MARKING_OPTIONS,
+    {"reason", "TEXT", "erase, list, show, find, export: the reason, which the ledger records"},
+    {0},
+};
+
+const struct command cmd_case = {
+    .name = "case",
+    .synopsis =
+        "open NAME [--purpose NAME] [--legal-basis TEXT] [--retain-until TIME] | add NAME [FILE] [--value VALUE] |\n"
+        "       list | show NAME | find VALUE | export NAME [FILE] | remove NAME RECORD | close NAME | erase NAME --reason TEXT",
+    .summary = "keep records for this agency alone, and learn when a partner's object meets one",
+    .details =
+        "Own records are copied to this agency's other nodes, and to nobody else. They enter no feed, list, score or sighting.\n"
+        "`add` reads the same files as `comity publish`; a table of persons needs --personal. Personal data need a purpose, a\n"
+        "legal basis and an end of retention: records inherit those of their case, which is erased when its retention ends.\n"
+        "A partner's object that has the same value as a record, or the same person with a date of birth, is an open matter\n"
+        "until somebody runs `show`. The partner learns nothing. `comity request show` lists the records on a request's subject,\n"
+        "and `comity request answer ID --record RECORD` sends one.\n"
+        "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
+        "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.",
+    .prints_json = true,
+    .looks = "list show find export",
+    .options = options,
+    .verbs = verbs,
+    .options_of_verbs = true,
+};

@@ -1,0 +1,82 @@
+/* comity correct: corrects a published object wherever it went, and shows a partner's correction. */
+#include "node/base/dir.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/cli/setup.h"
+#include "node/control/requests_sharing.h"
+
+static enum err made_words(struct buf *out, struct bytes document) {
+    print_facts(out, document, "corrected: object");
+    if (print_table(out, document, "recipients", "recipient: agency, gets, note", NULL) == 0)
+        buf_put_text(out, "No partner has the object.\n");
+    if (print_table(out, document, "onward", "may have got it: agency, through", NULL) > 0)
+        buf_put_text(out, "Whoever passed it on does the same with the correction, or recalls the wrong version.\n");
+    if (document_flag(document, "recalled"))
+        buf_put_text(out, "The wrong version is recalled as well: `comity recall status` shows who has removed it.\n");
+    return buf_result(out);
+}
+
+static enum outcome make_run(const struct invocation *invocation) {
+    const char *path = invocation->argument_count > 1 ? invocation->arguments[1] : NULL, *change;
+    struct ask_correct ask = {.id = asked_text(invocation->arguments[0]),
+                              .reason = asked_text(command_value(invocation, "reason"))};
+    struct buf text = {0}, changes = {0};
+    if (!path && !command_has(invocation, "set"))
+        return command_usage(invocation, "say what is right: --set PROPERTY=VALUE, or a FILE with the whole object");
+    if (ask.reason.size == 0) return command_usage(invocation, "say what was wrong: --reason TEXT; the recipients read it");
+    if (command_has(invocation, "from")) return command_usage(invocation, "--from belongs to `show`: only the author corrects");
+    for (; (change = command_value_at(invocation, "set", ask.changes.count)); ask.changes.count++)
+        pack_write_str(&changes, asked_text(change));
+    enum err err = path ? dir_read_given(&text, path, ITEM_TEXT_BYTES_MAX) : OK;
+    ask.own_source = asked_text(command_value(invocation, "own-source"));
+    ask.text = bytes_of_buf(&text);
+    ask.changes.values = bytes_of_buf(&changes);
+    enum outcome outcome = err == OK ? client_print(invocation, QUESTION_OF(CORRECT, ask_correct, &ask), made_words)
+                                     : setup_unreadable(invocation, path, err);
+    buf_free(&text);
+    buf_free(&changes);
+    return outcome;
+}
+
+static enum err shown_words(struct buf *out, struct bytes document) {
+    print_facts(out, document, "object, corrected by: author, arrived (UTC): arrived_ms, reason");
+    (void)print_table(out, document, "changes", "property, was: before, is: after", NULL);
+    if (!document_flag(document, "compared"))
+        buf_put_text(out, "The wrong version is no longer stored here: `comity get` prints the right one.\n");
+    return buf_result(out);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    if (strcmp(invocation->arguments[0], "show") != 0) return make_run(invocation);
+    if (invocation->argument_count != 2 || command_has(invocation, "set"))
+        return command_usage(invocation, "which correction? comity correct show OBJECT-ID");
+    const struct ask_noted ask = {asked_text("show"), asked_text(invocation->arguments[1]), dealing_value(invocation, "from")};
+    return client_print(invocation, QUESTION_OF(CORRECT, ask_noted, &ask), shown_words);
+}
+
+static const struct command_option options[] = {
+    {"set", "PROPERTY=VALUE", "the right value, such as x_date_of_birth=1980-03-04; an empty value removes it; may be repeated"},
+    {"reason", "TEXT", "what was wrong, for the recipients; with show, the reason for looking, for the ledger"},
+    {"own-source", "TEXT", "your own source for values that this node stores under a stricter label"},
+    {"from", "NAME", "show: the object's author, if several agencies have an object with that id"},
+    {0},
+};
+
+const struct command cmd_correct = {
+    .name = "correct",
+    .synopsis = "OBJECT-ID [FILE] [--set PROPERTY=VALUE] --reason TEXT | show OBJECT-ID",
+    .summary = "correct a published object at everybody who has it; read a partner's correction",
+    .details =
+        "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"
+        "pass the correction on too. Whoever may not or cannot get it loses the wrong version by a recall. FILE holds the whole\n"
+        "corrected object in JSON. Run the command at the node that published the object.\n"
+        "A correction of personal or police data is an open matter at each recipient, until somebody there runs `show`, which\n"
+        "prints the reason and what changed. Own records are corrected by `comity case add`.",
+    .arguments_min = 1,
+    .arguments_max = 2,
+    .prints_json = true,
+    .looks = "show",
+    .options = options,
+    .run = run,
+};

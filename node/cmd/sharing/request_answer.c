@@ -1,0 +1,150 @@
+#include "node/cmd/sharing/request_answer.h"
+
+#include "node/base/clock.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/cli/own_records.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/own_object.h"
+#include "node/control/requests_sharing.h"
+#include "node/formats/json/document.h"
+
+#include <stdio.h>
+
+/* The request that is answered: who asked (it must be pinned here still, or nothing can be sealed to it), and under which marks. */
+struct answered {
+    char asker[256];
+    enum tlp tlp;
+    struct marks marks;
+    uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
+};
+
+static enum outcome answered_find(const struct invocation *invocation, struct answered *out) {
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(
+        invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
+    if (outcome == OUTCOME_SUCCESS) {
+        struct bytes name = document_string(bytes_of_buf(&document), "asker");
+        struct bytes digits = document_string(bytes_of_buf(&document), "marks");
+        size_t size = digits.size / 2;
+        bool good = name.size > 0 && name.size < sizeof out->asker && size <= sizeof out->encoded;
+        if (!tlp_parse(&out->tlp, document_string(bytes_of_buf(&document), "tlp"))) out->tlp = TLP_AMBER;
+        if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
+        if (!good || !hex_decode(out->encoded, size, digits) || marks_decode(&out->marks, bytes_of(out->encoded, size)) != OK)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
+    }
+    buf_free(&document);
+    return outcome;
+}
+
+/* An answer is for the purpose of its request, under the same legal basis, and as protected; options say otherwise. */
+static void marks_inherit(struct marks *marks, const struct marks *request) {
+    if (marks->purposes.count == 0) marks->purposes = request->purposes;
+    if (marks->legal_basis.size == 0) marks->legal_basis = request->legal_basis;
+    if (marks->case_ref.size == 0) marks->case_ref = request->case_ref;
+    if (marks->retain_until_ms == 0) marks->retain_until_ms = request->retain_until_ms;
+    marks->personal = marks->personal || request->personal;
+    marks->police = marks->police || request->police;
+}
+
+/* --- the parts of an answer --- */
+
+static enum outcome objects_publish(const struct invocation *invocation, const struct publish_task *task) {
+    const uint64_t before = task->ids->count + task->ids->left_out;
+    enum outcome outcome = publish_run(invocation, task);
+    if (outcome == OUTCOME_REFUSED)
+        return command_fail(invocation, outcome, "the request stays open: part of its answer was refused");
+    if (outcome != OUTCOME_SUCCESS || task->ids->count + task->ids->left_out > before) return outcome;
+    return command_fail(invocation, OUTCOME_REFUSED, "%s contains no object: the request is not answered", task->path);
+}
+
+static enum outcome records_collect(const struct invocation *invocation, struct buf *bundle) {
+    struct client client = {.link.channel.fd = -1};
+    struct buf ids = {0};
+    uint32_t count = 0;
+    const char *list;
+    for (size_t i = 0; (list = command_value_at(invocation, "record", i)); i++)
+        for (const char *at = list, *end; at; at = *end ? end + 1 : NULL, count++) {
+            end = at + strcspn(at, ",");
+            pack_write_str(&ids, bytes_of(at, (size_t)(end - at)));
+        }
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = own_records_bundle(&client, bytes_of(NULL, 0), (struct schema_list){count, bytes_of_buf(&ids)}, bundle);
+    client_close(&client);
+    buf_free(&ids);
+    return outcome;
+}
+
+static enum outcome note_write(const struct invocation *invocation, struct buf *out, struct bytes words) {
+    struct json_out json = json_out_of(out);
+    char uuid[UUID_CHARS + 1];
+    const uint64_t now_ms = clock_wall_ms();
+    enum outcome outcome = own_object_id(invocation, words, now_ms, uuid);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    own_object_begin(&json, OWN_NOTE_TYPE, uuid, now_ms);
+    json_out_keys(&json, KEY("description", words));
+    json_out_object_end(&json);
+    return out->failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
+}
+
+/* --- the whole answer --- */
+
+static enum outcome words_read(const struct invocation *invocation, struct bytes *words) {
+    const bool objects = invocation->argument_count > 2 || command_has(invocation, "record");
+    const bool none = command_has(invocation, "none"), text = command_has(invocation, "text");
+    if (none && (objects || text || words->size > 0))
+        return command_usage(invocation, "--none says \"%s\" and nothing else; to say more, use --text", INQUIRY_NO_RECORD);
+    if (text && words->size > 0) return command_usage(invocation, "give the answer's words with --text, without --reason");
+    if (none) *words = bytes_of_text(INQUIRY_NO_RECORD);
+    if (text) *words = dealing_value(invocation, "text");
+    if (words->size > INQUIRY_TEXT_BYTES_MAX || !pack_utf8_valid(*words))
+        return command_usage(invocation, "--text has at most %d bytes of UTF-8; send a longer answer as FILE --file",
+                             INQUIRY_TEXT_BYTES_MAX);
+    if (invocation->argument_count == 2 && command_has(invocation, "file"))
+        return command_usage(invocation, "--file needs the FILE as an argument");
+    if (objects || words->size > 0) return OUTCOME_SUCCESS;
+    return command_usage(invocation, "give the answer: --text TEXT, --none, --record RECORD, or a FILE");
+}
+
+enum outcome request_answer_make(const struct invocation *invocation, struct request_answer_made *out) {
+    struct answered answered = {0};
+    struct marks marks;
+    struct buf file = {0}, records = {0}, note = {0};
+    struct audience_request request = {.to = answered.asker};
+    const char *path = invocation->argument_count > 2 ? invocation->arguments[2] : NULL;
+    enum outcome outcome = words_read(invocation, &out->words);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, path ? path : "", &file);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "record")) outcome = records_collect(invocation, &records);
+    /* Words travel under the request's label and marks. Long ones, and those that the options protect further, become an object. */
+    const bool protected = outcome == OUTCOME_SUCCESS && (request.tlp > answered.tlp || !marks_empty(&marks));
+    const bool worded = command_has(invocation, "text") || command_has(invocation, "none") || (!path && records.size == 0);
+    if (outcome == OUTCOME_SUCCESS && worded && (protected || out->words.size > INQUIRY_WORD_BYTES_MAX)) {
+        outcome = note_write(invocation, &note, out->words);
+        out->words = bytes_of(NULL, 0);
+    }
+    if (outcome == OUTCOME_SUCCESS) {
+        marks_inherit(&marks, &answered.marks);
+        marks.personal |= command_has(invocation, "about");
+    }
+    struct publish_task task = {.request = &request, .marks = &marks, .path = path, .data = bytes_of_buf(&file), .ids = &out->ids};
+    if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
+    if (outcome == OUTCOME_SUCCESS && path) outcome = objects_publish(invocation, &task);
+    task.path = "the own records";
+    task.data = bytes_of_buf(&records);
+    if (outcome == OUTCOME_SUCCESS && records.size > 0) outcome = objects_publish(invocation, &task);
+    task.path = "the answer";
+    task.data = bytes_of_buf(&note);
+    if (request.tlp == TLP_NONE) request.tlp = answered.tlp;
+    if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = objects_publish(invocation, &task);
+    if (outcome == OUTCOME_SUCCESS && out->ids.left_out > 0)
+        command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",
+                     PUBLISH_IDS_MAX);
+    buf_free(&file);
+    buf_free(&records);
+    buf_free(&note);
+    return outcome;
+}

@@ -1,0 +1,64 @@
+/* requests_cases: cases and their own records (node/engine/cases/cases.h).
+   node/control/requests.h explains the notation. */
+#ifdef REQUEST
+
+VERBS(161, ASK_CASE)
+/* Opens a case, or changes it and opens it again. Reply, as to "close" and "erase": a document {name, state}. */
+VERB(ASK_CASE, "open", "case open", TABLE(ask_case_open), BY_LOGIN, CHANGES | NAME, case_ask_open)
+VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, case_ask_close)
+/* The note is the reason. */
+VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, case_ask_erase)
+/* Adds all of the records or none. Reply, once they are on disk: [added, known, the case's label]. */
+VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME, case_ask_add)
+/* The note is a record's id. Reply: a document {name, removed}. */
+VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, case_ask_remove)
+/* Reply: a document {cases: [...]}. */
+VERB(ASK_CASE, "list", "case list", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_list)
+/* Reply: a document with the case, its first records, and the partners' objects that meet them, which then count as seen. */
+VERB(ASK_CASE, "show", "case show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_show)
+/* One step of a walk over own records. Reply: a document for each record or, with `encoded`, an ANSWER_HELD (told_own_record); then
+   [records, `after` for the next step or 0 at the end]. */
+VERB(ASK_CASE, "records", "case records", TABLE(ask_case_records), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS),
+     case_ask_records)
+
+#elif !defined NODE_REQUESTS_CASES_H
+#define NODE_REQUESTS_CASES_H
+
+#include "node/control/bodies.h"
+
+#define CASE_NAME_BYTES_MAX 64
+#define CASE_TEXT_BYTES_MAX 1024
+/* In the cursors of an erasure (struct ask_erase), this bit marks the number of an own record. */
+#define CASE_CURSOR         (1ull << 62)
+
+/* Fields that are empty or 0 leave an existing case as it is. */
+struct ask_case_open {
+    struct bytes name;
+    enum tlp tlp;
+    struct bytes text, purpose, legal_basis;
+    uint64_t retain_until_ms;
+};
+SCHEMA_FOR(ask_case_open);
+
+struct ask_case_add {
+    struct bytes name;
+    struct schema_list items; /* encoded */
+};
+SCHEMA_FOR(ask_case_add);
+
+/* Selects the records of one case (empty: of all) that mention a value, a person or an object id (empty: all). */
+struct ask_case_records {
+    struct bytes name, value;
+    uint64_t after;
+    bool encoded;
+};
+SCHEMA_FOR(ask_case_records);
+
+struct told_own_record {
+    uint64_t number, changed_ms;
+    bool exact;           /* it has the value itself, not just a similar name */
+    struct bytes encoded; /* an item, whose marks name the case */
+};
+SCHEMA_FOR(told_own_record);
+
+#endif

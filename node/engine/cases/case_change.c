@@ -1,0 +1,184 @@
+/* Requests that change cases and their records. Each is answered once the change is on disk. */
+#include "node/engine/cases/cases.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/stix/restated.h"
+
+/* The table in memory already has the rows of the batch, so the batch is committed after an error too. */
+static enum err commit(struct engine *engine, struct client *client, struct store_batch *batch, enum err err) {
+    store_commit(engine->store, batch, 0);
+    engine_settle(engine);
+    if (err == OK && engine->stopping) err = ERR_IO;
+    if (err != ERR_FULL) return err;
+    return server_refuse(client, err, "the cases are full (%u entries or %u MiB in all): erase one that is no longer needed",
+                         CASE_ROWS_MAX, CASE_ROWS_BYTES_MAX >> 20);
+}
+
+static enum err state_answer(struct client *client, const struct frame *frame, struct bytes name, const char *state) {
+    struct buf document = {0};
+    document_map(&document, KEY("name", name), KEY("state", state));
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- cases --- */
+
+static bool name_good(struct bytes name) {
+    if (name.size == 0 || name.size > CASE_NAME_BYTES_MAX || memchr(name.data, '\'', name.size)) return false;
+    for (size_t i = 0; i < name.size; i++)
+        if (name.data[i] < ' ' || name.data[i] == 0x7f) return false;
+    return name.data[0] != '-' && name.data[0] != ' ' && name.data[name.size - 1] != ' ';
+}
+
+static size_t cases_count(const struct engine *engine) {
+    struct case_row row;
+    size_t count = 0;
+    for (uint32_t at = 0; case_row_of_cases(engine, &at, &row);) count++;
+    return count;
+}
+
+static enum err file_store(struct engine *engine, struct client *client, const struct case_file *file) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = batch ? commit(engine, client, batch, case_put(engine, batch, file)) : ERR_MEMORY;
+    if (err != ERR_RANGE) return err;
+    return server_refuse(
+        client, ERR_FORMAT,
+        "a case's purpose and legal basis have at most %d bytes and no control characters, and its text at most %d",
+        MARKS_NAME_BYTES_MAX, CASE_TEXT_BYTES_MAX);
+}
+
+enum err case_ask_open(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_case_open *ask = frame->record;
+    const struct policy_settings *policy = &engine->policy;
+    const uint64_t now_ms = engine_wall_ms(engine);
+    char by[PRINCIPAL_TEXT_BYTES];
+    struct case_file file;
+    if (!name_good(ask->name))
+        return server_refuse(client, ERR_FORMAT,
+                             "a case's name has 1 to %d bytes, no apostrophe and no control character, and begins with neither a "
+                             "dash nor a blank",
+                             CASE_NAME_BYTES_MAX);
+    if (ask->retain_until_ms != 0 && ask->retain_until_ms <= now_ms)
+        return server_refuse(client, ERR_DENIED, "the end of the retention has passed already: `comity case erase` erases a case");
+    if (ask->purpose.size > 0 && policy->purposes.count > 0 && !policy_names_has(&policy->purposes, ask->purpose))
+        return server_refuse(client, ERR_DENIED, "the policy file does not know that purpose: see `comity policy show`");
+    if (ask->legal_basis.size > 0 && policy->legal_bases.count > 0 && !policy_names_has(&policy->legal_bases, ask->legal_basis))
+        return server_refuse(client, ERR_DENIED, "the policy file does not know that legal basis: see `comity policy show`");
+    if (!case_named(engine, ask->name, &file)) {
+        if (cases_count(engine) >= CASES_MAX)
+            return server_refuse(client, ERR_FULL, "there are %d cases already: erase one that is no longer needed", CASES_MAX);
+        principal_text(by, &client->principal);
+        file = (struct case_file){.tlp = TLP_AMBER, .name = ask->name, .by = bytes_of_text(by), .opened_ms = now_ms};
+    }
+    file.state = CASE_OPEN;
+    if (ask->tlp != TLP_NONE) file.tlp = ask->tlp;
+    if (ask->text.size > 0) file.text = ask->text;
+    if (ask->purpose.size > 0) file.purpose = ask->purpose;
+    if (ask->legal_basis.size > 0) file.legal_basis = ask->legal_basis;
+    if (ask->retain_until_ms != 0) file.retain_until_ms = ask->retain_until_ms;
+    enum err err = file_store(engine, client, &file);
+    return err == OK ? state_answer(client, frame, ask->name, "open") : err;
+}
+
+enum err case_ask_close(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct case_file file;
+    enum err err = case_asked(engine, client, ask->name, &file);
+    file.state = CASE_CLOSED;
+    if (err == OK) err = file_store(engine, client, &file);
+    return err == OK ? state_answer(client, frame, ask->name, "closed") : err;
+}
+
+enum err case_ask_erase(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    struct case_file file;
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    err = batch ? commit(engine, client, batch, case_rows_erase(engine, batch, file.id)) : ERR_MEMORY;
+    return err == OK ? state_answer(client, frame, ask->name, "erased") : err;
+}
+
+/* --- records --- */
+
+static enum err record_check(struct engine *engine, struct client *client, const struct case_row *row) {
+    struct own_record record;
+    char name[CASE_NAME_BYTES_MAX + 3];
+    const struct marks *marks = &record.marks;
+    if (row->body.size > CASE_BODY_BYTES_MAX || !own_record_of(engine, row, &record) || statement_is(record.item.type))
+        return server_refuse(client, ERR_FORMAT, "a record is not well formed");
+    const int size = (int)record.item.id.size;
+    const char *id = (const char *)record.item.id.data;
+    if (marks->retain_until_ms != 0 && marks->retain_until_ms <= engine_wall_ms(engine))
+        return server_refuse(client, ERR_DENIED, "the retention of %.*s has ended already", size, id);
+    if (!marks->personal && !marks->police) return OK;
+    if (marks->purposes.count > 0 && marks->legal_basis.size > 0 && marks->retain_until_ms != 0) return OK;
+    case_name_quoted(name, record.file.name);
+    return server_refuse(client, ERR_DENIED,
+                         "%.*s has personal or police data, which need a purpose, a legal basis and an end of retention: `comity "
+                         "case open %s --purpose NAME --legal-basis TEXT --retain-until DATE` sets them for the whole case",
+                         size, id, name);
+}
+
+/* True if the case has this record already, or a later version of it. */
+static bool is_known(const struct engine *engine, const struct case_row *row, const struct item *item) {
+    struct case_row held;
+    struct item before;
+    if (!case_row_find(engine, row->case_id, CASE_ROW_RECORD, row->key, &held) || item_decode(&before, held.body) != OK)
+        return false;
+    if (before.modified_ms > item->modified_ms) return true;
+    return before.tlp == item->tlp && bytes_equal(before.marks, item->marks) && restated_same(before.text, item->text, true);
+}
+
+enum err case_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_case_add *ask = frame->record;
+    struct case_row row = {.kind = CASE_ROW_RECORD};
+    struct case_file file;
+    struct item item;
+    uint64_t counts[3] = {0};
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    if (file.state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: `comity case open` opens it again");
+    counts[2] = file.tlp;
+    room_look(engine);
+    if (room_barred(engine)) return server_refuse(client, ERR_FULL, "%s", room_barred(engine));
+    memcpy(row.case_id, file.id, CASE_ID_BYTES);
+    struct pack_reader items = pack_reader_of(ask->items.values);
+    for (uint32_t i = 0; i < ask->items.count && err == OK; i++) {
+        row.body = pack_read_bin(&items);
+        err = record_check(engine, client, &row);
+    }
+    if (err != OK) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    items = pack_reader_of(ask->items.values);
+    for (uint32_t i = 0; i < ask->items.count && err == OK; i++) {
+        row.body = pack_read_bin(&items);
+        if ((err = item_decode(&item, row.body)) != OK) break;
+        own_record_key(row.key, item.id);
+        const bool known = is_known(engine, &row, &item);
+        if (!known) err = case_row_put(engine, batch, &row);
+        counts[known]++;
+    }
+    err = commit(engine, client, batch, err);
+    return err == OK ? server_counts(client, frame->tag, counts, 3) : err;
+}
+
+enum err case_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    struct buf document = {0};
+    struct case_file file;
+    struct case_row row;
+    uint8_t key[CASE_KEY_BYTES];
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    own_record_key(key, ask->note);
+    if (!case_row_find(engine, file.id, CASE_ROW_RECORD, key, &row))
+        return server_refuse(client, ERR_NOT_FOUND, "the case has no record with that id: `comity case show` lists the whole ids");
+    struct store_batch *batch = store_batch_new(engine->store);
+    err = batch ? commit(engine, client, batch, own_record_remove(engine, batch, &row)) : ERR_MEMORY;
+    if (err != OK) return err;
+    document_map(&document, KEY("name", ask->name), KEY("removed", ask->note));
+    return server_document(client, frame->tag, &document);
+}

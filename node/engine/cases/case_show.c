@@ -1,0 +1,264 @@
+/* Requests that show cases, own records, and the partners' objects that meet them. */
+#include "node/engine/cases/case_show.h"
+
+#include "node/engine/blocking/egress.h"
+#include "node/engine/cases/case_subject.h"
+#include "node/engine/cases/meetings.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/markings/conditions.h"
+
+#include <stdlib.h>
+
+#define SHOWN_MAX      200 /* records, and meetings, in one document */
+#define TURN_RECORDS   4096
+#define TURN_BYTES     (2u << 20)
+#define TEXT_BYTES_MAX (64 * 1024) /* a longer object's text is left out of its document */
+#define HITS_MAX       1024
+
+static bool sees(const struct engine *engine, const struct client *client, struct secrecy secrecy) {
+    return secrecy_shown(engine, &client->principal, &secrecy);
+}
+
+static bool record_seen_by(struct engine *engine, const struct client *client, const struct case_row *row, struct own_record *out) {
+    if (!own_record_of(engine, row, out)) return false;
+    return client->principal.role == BY_LOGIN || sees(engine, client, own_record_secrecy(engine, out));
+}
+
+/* The parts of a file stand for nothing by themselves. */
+static bool is_listed(const struct item *item) { return !bytes_equal_text(item->type, "artifact") || item->observable_count > 0; }
+
+static const char *match_name(enum subject_match match) { return match == SUBJECT_EXACT ? "exact" : "similar-name"; }
+
+/* `match`: SUBJECT_ABSENT if nothing was looked for. */
+static void record_put(struct buf *out, const struct case_row *row, const struct own_record *record, enum subject_match match,
+                       bool whole) {
+    struct buf summary = {0}, conditions = {0};
+    const struct item *item = &record->item;
+    item_summary(&summary, item);
+    conditions_line(&conditions, &record->marks);
+    document_map(out, KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
+                 KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
+                 KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))), KEY("summary", bytes_of_buf(&summary)),
+                 KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
+                 KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type));
+    out->failed |= summary.failed || conditions.failed;
+    buf_free(&summary);
+    buf_free(&conditions);
+}
+
+/* --- the list of cases --- */
+
+struct listed {
+    struct case_file file;
+    uint64_t records;
+};
+
+static int listed_compare(const void *a, const void *b) { return memcmp(a, b, CASE_ID_BYTES); }
+
+static int listed_by_name(const void *a, const void *b) {
+    return bytes_compare(((const struct listed *)a)->file.name, ((const struct listed *)b)->file.name);
+}
+
+static const char *state_name(const struct case_file *file) { return file->state == CASE_OPEN ? "open" : "closed"; }
+
+enum err case_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct listed *list = NULL, one = {0};
+    struct document_rows rows = {0};
+    struct buf document = {0};
+    struct own_record record;
+    struct case_row row;
+    size_t count = 0, capacity = 0;
+    for (size_t at = 0; !document.failed && case_next(engine, &at, &one.file);) {
+        if (!sees(engine, client, case_secrecy(&one.file))) continue;
+        struct listed *grown = array_room(list, count, &capacity, sizeof *grown);
+        document.failed = !grown;
+        if (grown) (list = grown)[count++] = one;
+    }
+    if (count > 1) qsort(list, count, sizeof *list, listed_compare);
+    for (uint64_t after = 0; count > 0 && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
+        struct listed *listed = bsearch(row.case_id, list, count, sizeof *list, listed_compare);
+        if (listed) listed->records += record_seen_by(engine, client, &row, &record) && is_listed(&record.item);
+    }
+    if (count > 1) qsort(list, count, sizeof *list, listed_by_name);
+    for (size_t i = 0; i < count; i++)
+        document_row(&rows, KEY("name", list[i].file.name), KEY("records", list[i].records),
+                     KEY("retain_until_ms", list[i].file.retain_until_ms), KEY("state", state_name(&list[i].file)),
+                     KEY("tlp", tlp_name(list[i].file.tlp)));
+    document_map(&document, KEY("cases", &rows));
+    free(list);
+    buf_free(&rows.values);
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- one case --- */
+
+static void meeting_put(struct engine *engine, struct document_rows *rows, const struct meeting *meeting,
+                        const struct case_row *row, bool seen) {
+    struct buf theirs = {0}, ours = {0};
+    struct object_view view;
+    struct item item;
+    if (item_decode(&item, row->body) != OK || object_view_at(engine, &view, meeting->cursor) != OK) return;
+    item_summary(&theirs, &view.item);
+    item_summary(&ours, &item);
+    document_row(rows, KEY("agency", engine_agency_name(engine, meeting->author)), KEY("arrived_ms", meeting->arrived_ms),
+                 KEY("match", comparison_grade_name(meeting->grade)), KEY("new", (bool)!seen), KEY("object", view.item.id),
+                 KEY("object_summary", bytes_of_buf(&theirs)), KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)));
+    buf_free(&theirs);
+    buf_free(&ours);
+}
+
+/* Lists the case's meetings, the unseen ones first, and notes those as seen. Sets *count to the number of all. */
+static enum err meetings_put(struct engine *engine, struct client *client, const uint8_t *case_id, struct document_rows *rows,
+                             uint64_t *count) {
+    const struct meetings *meetings = meetings_of(engine);
+    size_t fresh[SHOWN_MAX], fresh_count = 0;
+    struct case_row row;
+    for (int seen = 0; seen <= 1; seen++)
+        for (size_t i = meetings->count; i-- > 0;) {
+            const struct meeting *meeting = &meetings->list[i];
+            if (!meeting_record(engine, meeting, &row) || memcmp(row.case_id, case_id, CASE_ID_BYTES) != 0) continue;
+            if (meeting_seen(engine, meeting, &row) != seen || !sees(engine, client, meeting->secrecy)) continue;
+            if ((*count)++ >= SHOWN_MAX) continue;
+            meeting_put(engine, rows, meeting, &row, seen);
+            if (!seen) fresh[fresh_count++] = i;
+        }
+    if (fresh_count == 0) return OK;
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = batch ? OK : ERR_MEMORY;
+    for (size_t i = 0; i < fresh_count && err == OK; i++) err = meeting_see(engine, batch, &meetings->list[fresh[i]]);
+    if (batch) store_commit(engine->store, batch, 0);
+    return err == ERR_FULL ? OK : err;
+}
+
+enum err case_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct document_rows records = {0}, meetings = {0};
+    struct buf document = {0};
+    struct own_record record;
+    struct case_file file;
+    struct case_row row;
+    uint64_t record_count = 0, meeting_count = 0;
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    for (uint64_t after = 0; case_row_next(engine, file.id, CASE_ROW_RECORD, &after, &row);) {
+        if (!record_seen_by(engine, client, &row, &record) || !is_listed(&record.item) || record_count++ >= SHOWN_MAX) continue;
+        record_put(&records.values, &row, &record, SUBJECT_ABSENT, false);
+        records.count++;
+    }
+    err = meetings_put(engine, client, file.id, &meetings, &meeting_count);
+    ledger_access(engine, client, "case show");
+    ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->name);
+    ledger_client_of(client)->look.shown += records.count + meetings.count;
+    document_map(&document, KEY("by", file.by), KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_busy(engine))),
+                 KEY("legal_basis", file.legal_basis), KEY("meeting_count", meeting_count), KEY("meetings", &meetings),
+                 KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("purpose", file.purpose),
+                 KEY("record_count", record_count), KEY("records", &records), KEY("retain_until_ms", file.retain_until_ms),
+                 KEY("state", state_name(&file)), KEY("text", file.text), KEY("tlp", tlp_name(file.tlp)));
+    buf_free(&records.values);
+    buf_free(&meetings.values);
+    if (err == OK) return server_document(client, frame->tag, &document);
+    buf_free(&document);
+    return err;
+}
+
+/* --- walking over records --- */
+
+static enum err record_send(struct client *client, const struct frame *frame, uint64_t number, const struct case_row *row,
+                            const struct own_record *record, enum subject_match match) {
+    const bool encoded = ((const struct ask_case_records *)frame->record)->encoded;
+    struct buf body = {0};
+    enum err err = encoded ? own_record_encode(&body, record) : OK;
+    if (!encoded) record_put(&body, row, record, match, true);
+    if (err == OK) err = buf_result(&body);
+    const struct told_own_record told = {number, row->changed_ms, match != SUBJECT_SIMILAR_NAME, bytes_of_buf(&body)};
+    if (err == OK && encoded) server_record(client, FRAME_ANSWER_HELD, frame->tag, told_own_record_schema(), &told);
+    if (err == OK && !encoded) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&body));
+    buf_free(&body);
+    return err;
+}
+
+static void look_note(struct engine *engine, struct client *client, const struct case_sought *sought, uint64_t shown) {
+    ledger_access(engine, client, "case records");
+    for (size_t i = 0; i < sought->meanings.count; i++)
+        ledger_access_asked(engine, client, (uint8_t)sought->meanings.list[i].kind, sought->meanings.list[i].value);
+    ledger_client_of(client)->look.shown += shown;
+}
+
+enum err case_ask_records(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_case_records *ask = frame->record;
+    struct case_sought sought = {0};
+    struct own_record record;
+    struct case_file file;
+    struct case_row row;
+    uint64_t after = ask->after, shown = 0, bytes = 0;
+    bool more = true;
+    enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
+    if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
+        err = server_refuse(client, ERR_FORMAT, "the value is blank, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
+    /* Only the records that the client may see count towards the end of a step, which would otherwise tell of the others. */
+    for (size_t looked = 0; err == OK && looked < TURN_RECORDS && bytes < TURN_BYTES;) {
+        if (!(more = case_row_next(engine, ask->name.size > 0 ? file.id : NULL, CASE_ROW_RECORD, &after, &row))) break;
+        if (!record_seen_by(engine, client, &row, &record)) continue;
+        const enum subject_match match = ask->value.size > 0 ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
+        looked++;
+        bytes += row.body.size;
+        if (ask->value.size > 0 && match == SUBJECT_ABSENT) continue;
+        err = record_send(client, frame, after, &row, &record, match);
+        shown++;
+    }
+    if (shown > 0) look_note(engine, client, &sought, shown);
+    case_sought_free(&sought);
+    return err == OK ? server_counts(client, frame->tag, (uint64_t[]){shown, more ? after : 0}, 2) : err;
+}
+
+/* --- what the agency holds on the subject of a request --- */
+
+static void stored_put(struct engine *engine, struct client *client, struct document_rows *rows, struct observable value,
+                       struct buf *listed) {
+    static uint64_t cursors[HITS_MAX];
+    struct policy_facts facts;
+    struct object_view view;
+    policy_context_fill(&facts, engine, client->principal.role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE, NULL);
+    for (size_t i = ledger_asked_find(engine->store, value, cursors, HITS_MAX); i-- > 0 && rows->count < SHOWN_MAX;) {
+        struct buf summary = {0};
+        bool again = false;
+        for (size_t at = 0; at < listed->size; at += 8) again |= get_be64(listed->data + at) == cursors[i];
+        if (again || object_view_at(engine, &view, cursors[i]) != OK || !ledger_asked_tells(&view.item, value)) continue;
+        const struct egress leaving = egress_of(&view, NULL);
+        if (!egress_policy(engine, &facts, &leaving, NULL) || !sees(engine, client, object_secrecy(engine, &view))) continue;
+        if (versions_superseded(engine, &view) || object_view_at(engine, &view, cursors[i]) != OK) continue;
+        item_summary(&summary, &view.item);
+        document_row(rows, KEY("author", engine_agency_name(engine, view.author)), KEY("id", view.item.id),
+                     KEY("summary", bytes_of_buf(&summary)), KEY("tlp", tlp_name(view.item.tlp)), KEY("type", view.item.type));
+        buf_put_u64(listed, cursors[i]);
+        buf_free(&summary);
+    }
+}
+
+void case_holdings_put(struct engine *engine, struct client *client, struct buf *out, struct bytes subject) {
+    struct document_rows records = {0}, stored = {0};
+    struct buf listed = {0};
+    struct case_sought sought;
+    struct own_record record;
+    struct case_row row;
+    const bool good = case_sought_of(&sought, subject);
+    for (uint64_t after = 0; good && records.count < SHOWN_MAX && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
+        const enum subject_match match =
+            record_seen_by(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
+        if (match == SUBJECT_ABSENT) continue;
+        record_put(&records.values, &row, &record, match, false);
+        records.count++;
+    }
+    for (size_t i = 0; i < sought.meanings.count; i++) stored_put(engine, client, &stored, sought.meanings.list[i], &listed);
+    if (records.count + stored.count > 0) look_note(engine, client, &sought, records.count + stored.count);
+    document_map(out, KEY("own_records", &records), KEY("stored", &stored));
+    case_sought_free(&sought);
+    buf_free(&records.values);
+    buf_free(&stored.values);
+    buf_free(&listed);
+}

@@ -1,0 +1,113 @@
+#include "node/engine/cases/case_subject.h"
+
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/comparison_keys.h"
+
+#define SUMMARY_BYTES 160
+
+/* --- finding --- */
+
+static void key_keep(void *context, const struct comparison_key *key) {
+    buf_put_u16(context, (uint16_t)key->key.size);
+    buf_put(context, key->key);
+}
+
+static void person_keep(void *context, const struct particular *particular) {
+    if (particular->kind == PARTICULAR_PERSON) (void)comparison_keys(particular, key_keep, context);
+}
+
+bool case_sought_of(struct case_sought *out, struct bytes value) {
+    *out = (struct case_sought){.value = value};
+    if (!subject_meanings_guess(&out->meanings, value)) return false;
+    (void)!particulars_of_text(value, person_keep, &out->keys);
+    return true;
+}
+
+void case_sought_free(struct case_sought *sought) {
+    arena_free(&sought->meanings.arena);
+    buf_free(&sought->keys);
+}
+
+struct comparing {
+    struct bytes keys;
+    bool met;
+};
+
+static void key_compare(void *context, const struct comparison_key *key) {
+    struct comparing *comparing = context;
+    for (struct cursor keys = cursor_of(comparing->keys); keys.left > 0 && !keys.failed;)
+        comparing->met |= bytes_equal(cursor_take(&keys, cursor_u16(&keys)), key->key);
+}
+
+static void person_compare(void *context, const struct particular *particular) {
+    if (particular->kind == PARTICULAR_PERSON) (void)comparison_keys(particular, key_compare, context);
+}
+
+enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item) {
+    struct comparing comparing = {bytes_of_buf(&sought->keys), false};
+    for (size_t i = 0; i < sought->meanings.count; i++)
+        if (ledger_asked_tells(item, sought->meanings.list[i])) return SUBJECT_EXACT;
+    const enum subject_match match = subject_in_kept(item, sought->value);
+    if (match != SUBJECT_ABSENT || comparing.keys.size == 0) return match;
+    return particulars_of_item(item, person_compare, &comparing) && comparing.met ? SUBJECT_SIMILAR_NAME : SUBJECT_ABSENT;
+}
+
+void item_summary(struct buf *out, const struct item *item) {
+    static const char *const members[] = {"name", "value", "pattern", "abstract", "description", "content", "relationship_type"};
+    uint8_t room[2 * ITEM_VALUE_BYTES_MAX];
+    struct bytes text = {0};
+    for (size_t i = 0; text.size == 0 && i < sizeof members / sizeof *members; i++)
+        text = jsonpick_string(item->text, members[i], room, sizeof room);
+    const bool cut = text.size > SUMMARY_BYTES;
+    if (cut) text.size = SUMMARY_BYTES;
+    while (text.size > 0 && !pack_utf8_valid(text)) text.size--;
+    buf_put(out, text);
+    if (cut) buf_put_text(out, "...");
+}
+
+/* --- erasing --- */
+
+static bool row_mentions(const struct case_row *row, const struct schema_list *values) {
+    struct pack_reader reader = pack_reader_of(values->values);
+    struct observable value;
+    struct item item;
+    if (row->kind != CASE_ROW_RECORD)
+        item = (struct item){.text = row->body};
+    else if (item_decode(&item, row->body) != OK)
+        return false;
+    for (uint32_t i = 0; i < values->count && ledger_asked_read(&value, &reader); i++) {
+        if (ledger_asked_tells(&item, value)) return true;
+        const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(&item, value.value) : SUBJECT_ABSENT;
+        /* A person can read a record with a similar name, and decide. Nobody reads notes. */
+        if (match == SUBJECT_EXACT || (match != SUBJECT_ABSENT && row->kind != CASE_ROW_RECORD)) return true;
+    }
+    return false;
+}
+
+static enum err row_erase(struct engine *engine, struct store_batch *batch, struct case_row row, uint64_t *count) {
+    if (row.kind != CASE_ROW_RECORD) return case_row_remove(engine, batch, row.case_id, row.kind, row.key);
+    ++*count;
+    return own_record_remove(engine, batch, &row);
+}
+
+enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked, uint64_t *count) {
+    struct pack_reader cursors = pack_reader_of(asked->cursors.values);
+    const struct case_entry *entry;
+    struct case_row row;
+    enum err err = OK;
+    for (uint32_t i = 0; i < asked->cursors.count && err == OK; i++) {
+        const uint64_t cursor = pack_read_uint(&cursors);
+        if ((cursor & CASE_CURSOR) && case_row_at(engine, cursor & ~CASE_CURSOR, &row) && row.kind == CASE_ROW_RECORD)
+            err = row_erase(engine, batch, row, count);
+    }
+    for (uint64_t after = 0; err == OK && (entry = case_entry_after(engine, after));) {
+        row = entry->row;
+        after = entry->number;
+        if (row.body.size == 0 || (row.kind != CASE_ROW_RECORD && row.kind < CASE_ROW_NOTE)) continue;
+        if (asked->before_ms != 0 && row.changed_ms > asked->before_ms) continue;
+        if (row_mentions(&row, &asked->values)) err = row_erase(engine, batch, row, count);
+    }
+    return err;
+}

@@ -1,0 +1,30 @@
+/* case_subject: finds and erases the own records about a value or a person. */
+#ifndef NODE_CASE_SUBJECT_H
+#define NODE_CASE_SUBJECT_H
+
+#include "node/engine/cases/cases.h"
+#include "node/engine/ledger/subject_rules.h"
+
+struct ask_erase;
+
+/* A typed value, name or object id, prepared for comparing with many items. */
+struct case_sought {
+    struct bytes value;
+    struct subject_meanings meanings;
+    struct buf keys; /* its comparison keys if it is a name with a date of birth, each after its size (2 bytes) */
+};
+
+/* False: the value is empty or too long. Call case_sought_free in any case. */
+bool case_sought_of(struct case_sought *out, struct bytes value) MUST_USE;
+void case_sought_free(struct case_sought *sought);
+enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item);
+
+/* Removes the own records that contain one of the erasure's values or that it names by number, and the notes that contain such a
+   value. Adds the number of records to *count. */
+enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked,
+                            uint64_t *count) MUST_USE;
+
+/* Appends what an object is called: its name, value or pattern, shortened. */
+void item_summary(struct buf *out, const struct item *item);
+
+#endif

@@ -1,0 +1,183 @@
+#include "node/engine/cases/cases.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/file_object.h"
+
+#include <stdio.h>
+#include <sys/param.h>
+
+SCHEMA(case_file, IS(1), UINT(state, CASE_OPEN, CASE_CLOSED), UINT(tlp, TLP_CLEAR, TLP_RED), LINE(name, 1, CASE_NAME_BYTES_MAX),
+       STR(text, 0, CASE_TEXT_BYTES_MAX), LINE(purpose, 0, MARKS_NAME_BYTES_MAX), LINE(legal_basis, 0, MARKS_NAME_BYTES_MAX),
+       STR(by, 0, PRINCIPAL_TEXT_BYTES), UINT(opened_ms), UINT(retain_until_ms));
+
+/* --- cases --- */
+
+void case_id_of(uint8_t out[static CASE_ID_BYTES], const struct engine *engine, struct bytes name) {
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity-case", bytes_of(engine->agency_id, AGENCY_ID_BYTES), name);
+    memcpy(out, hash, CASE_ID_BYTES);
+}
+
+static bool file_of(const struct case_row *row, struct case_file *out) {
+    if (!case_file_read(out, row->body)) return false;
+    memcpy(out->id, row->case_id, CASE_ID_BYTES);
+    return true;
+}
+
+bool case_of_id(const struct engine *engine, const uint8_t id[static CASE_ID_BYTES], struct case_file *out) {
+    struct case_row row;
+    return case_row_find(engine, id, CASE_ROW_CASE, NULL, &row) && file_of(&row, out);
+}
+
+bool case_named(const struct engine *engine, struct bytes name, struct case_file *out) {
+    uint8_t id[CASE_ID_BYTES];
+    case_id_of(id, engine, name);
+    return case_of_id(engine, id, out);
+}
+
+bool case_next(const struct engine *engine, size_t *at, struct case_file *out) {
+    struct case_row row;
+    uint32_t place = (uint32_t)*at;
+    bool found = false;
+    while (!found && case_row_of_cases(engine, &place, &row)) found = file_of(&row, out);
+    *at = place;
+    return found;
+}
+
+struct secrecy case_secrecy(const struct case_file *file) {
+    return (struct secrecy){.tlp = file->tlp, .closed = SECRECY_OWN_RECORD};
+}
+
+enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) {
+    if (case_named(engine, name, out)) {
+        const struct secrecy secrecy = case_secrecy(out);
+        if (secrecy_shown(engine, &client->principal, &secrecy)) return OK;
+    }
+    return server_refuse(
+        client, ERR_NOT_FOUND,
+        "there is no case of that name: `comity case list` shows the cases, and `comity case open NAME` opens one");
+}
+
+enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) {
+    struct case_row row = {.kind = CASE_ROW_CASE};
+    struct buf body = {0};
+    case_id_of(row.case_id, engine, file->name);
+    enum err err = case_file_write(&body, file);
+    row.body = bytes_of_buf(&body);
+    if (err == OK) err = case_row_put(engine, batch, &row);
+    buf_free(&body);
+    return err;
+}
+
+void case_name_quoted(char out[static CASE_NAME_BYTES_MAX + 3], struct bytes name) {
+    const char *quote = matter_word_good(name) ? "" : "'";
+    if (memchr(name.data, '\'', name.size)) name = bytes_of_text("NAME");
+    snprintf(out, CASE_NAME_BYTES_MAX + 3, "%s%.*s%s", quote, (int)name.size, (const char *)name.data, quote);
+}
+
+/* --- own records --- */
+
+void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id) {
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity-own-record", id, bytes_of(NULL, 0));
+    memcpy(out, hash, CASE_KEY_BYTES);
+}
+
+static uint64_t earlier(uint64_t one_ms, uint64_t other_ms) {
+    return one_ms == 0 || (other_ms != 0 && other_ms < one_ms) ? other_ms : one_ms;
+}
+
+bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out) {
+    const struct case_file *file = &out->file;
+    struct marks *marks = &out->marks;
+    if (!case_of_id(engine, row->case_id, &out->file) || item_decode(&out->item, row->body) != OK) return false;
+    if (marks_decode(marks, out->item.marks) != OK) return false;
+    out->item.tlp = MAX(out->item.tlp, file->tlp);
+    if (marks->purposes.count == 0 && file->purpose.size > 0) marks->purposes = (struct marks_names){{file->purpose}, 1};
+    if (marks->legal_basis.size == 0) marks->legal_basis = file->legal_basis;
+    marks->case_ref = file->name;
+    marks->retain_until_ms = earlier(marks->retain_until_ms, file->retain_until_ms);
+    return true;
+}
+
+enum err own_record_encode(struct buf *out, const struct own_record *record) {
+    struct item item = record->item;
+    struct buf marks = {0};
+    enum err err = marks_write(&marks, &record->marks);
+    item.marks = bytes_of_buf(&marks);
+    if (err == OK) err = item_encode(out, &item);
+    buf_free(&marks);
+    return err;
+}
+
+enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) {
+    struct buf parts = {0};
+    struct item item;
+    uint8_t key[CASE_KEY_BYTES];
+    const uint32_t count = item_decode(&item, row->body) == OK ? file_object_parts(&parts, &item) : 0;
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
+    enum err err = buf_result(&parts);
+    for (uint32_t i = 0; i < count && (err == OK || err == ERR_NOT_FOUND); i++) {
+        own_record_key(key, pack_read_str(&ids));
+        err = case_row_remove(engine, batch, row->case_id, CASE_ROW_RECORD, key);
+    }
+    buf_free(&parts);
+    return err == OK || err == ERR_NOT_FOUND ? case_row_remove(engine, batch, row->case_id, CASE_ROW_RECORD, row->key) : err;
+}
+
+struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record) {
+    struct item item = {.type = record->item.type, .id = record->item.id, .tlp = record->item.tlp};
+    struct buf marks = {0};
+    struct secrecy secrecy = case_secrecy(&record->file);
+    const bool written = marks_write(&marks, &record->marks) == OK;
+    item.marks = bytes_of_buf(&marks);
+    secrecy_join(&secrecy, written ? secrecy_of_item(engine, &item, engine->agency_id, NULL) : secrecy_unknown());
+    buf_free(&marks);
+    return secrecy;
+}
+
+/* --- retention --- */
+
+static uint64_t end_ms_of(const struct case_row *row) {
+    struct case_file file;
+    struct item item;
+    struct marks marks;
+    if (row->kind == CASE_ROW_CASE) return case_file_read(&file, row->body) ? file.retain_until_ms : 0;
+    if (row->kind != CASE_ROW_RECORD || item_decode(&item, row->body) != OK) return 0;
+    return marks_decode(&marks, item.marks) == OK ? marks.retain_until_ms : 0;
+}
+
+static void expired_erase(struct engine *engine, uint64_t erase_ms) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    uint64_t count = 0;
+    char about[64];
+    if (!batch) return;
+    const struct case_entry *entry;
+    for (uint64_t after = 0; (entry = case_entry_after(engine, after));) {
+        const struct case_row row = entry->row;
+        const uint64_t end_ms = end_ms_of(&row);
+        after = entry->number;
+        if (end_ms == 0 || end_ms > erase_ms) continue;
+        enum err err = row.kind == CASE_ROW_CASE ? case_rows_erase(engine, batch, row.case_id)
+                                                 : case_row_remove(engine, batch, row.case_id, row.kind, row.key);
+        if (err != OK) engine_fail(engine, "own records cannot be erased at the end of their retention: %s", err_text(err));
+        count++;
+    }
+    snprintf(about, sizeof about, "%llu cases or own records", (unsigned long long)count);
+    if (count > 0) ledger_act(engine, batch, NULL, "case expire", about);
+    store_commit(engine->store, batch, 0);
+    *case_expiry_of(engine) = (struct case_expiry){0};
+}
+
+void cases_expire(struct engine *engine) {
+    struct case_expiry *expiry = case_expiry_of(engine);
+    for (const struct case_entry *entry; (entry = case_entry_after(engine, expiry->after)); expiry->after = entry->number)
+        expiry->due_ms = earlier(expiry->due_ms, end_ms_of(&entry->row));
+    /* The expiry of stored objects wakes the loop regularly. */
+    if (expiry->due_ms == 0 || expiry->due_ms > engine_wall_ms(engine)) return;
+    const uint64_t erase_ms = clock_erase_ms(engine);
+    if (erase_ms >= expiry->due_ms) expired_erase(engine, erase_ms);
+}

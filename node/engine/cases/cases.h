@@ -1,0 +1,63 @@
+/* cases: an agency's cases and their own records: objects that it keeps for itself alone. case_rows.h stores them, case_sync.h
+   copies them to the agency's other nodes, and meetings.h finds the partners' objects that concern them. deploy/manual/POLICE.md */
+#ifndef NODE_CASES_H
+#define NODE_CASES_H
+
+#include "gossip/records/item.h"
+#include "gossip/records/marks.h"
+#include "node/control/requests_cases.h"
+#include "node/control/secrecy.h"
+#include "node/engine/cases/case_rows.h"
+
+#define CASES_MAX 10000
+
+enum case_state { CASE_OPEN = 1, CASE_CLOSED = 2 };
+
+/* Views are valid until the next change of any row. */
+struct case_file {
+    uint8_t id[CASE_ID_BYTES]; /* a hash of the agency's id and the name; not part of the encoding */
+    enum case_state state;
+    enum tlp tlp; /* of the case, and the least that its records have */
+    struct bytes name, text, purpose, legal_basis;
+    struct bytes by; /* who opened it */
+    uint64_t opened_ms;
+    uint64_t retain_until_ms; /* the case is erased at this time; 0: never */
+};
+SCHEMA_FOR(case_file);
+
+/* When cases and records are next due for erasure. */
+struct case_expiry {
+    uint64_t after;  /* the rows up to this number are counted in `due_ms` */
+    uint64_t due_ms; /* by the wall clock; 0: never */
+};
+MODULE_STATE(case_expiry);
+void cases_expire(struct engine *engine);
+
+void case_id_of(uint8_t out[static CASE_ID_BYTES], const struct engine *engine, struct bytes name);
+bool case_of_id(const struct engine *engine, const uint8_t id[static CASE_ID_BYTES], struct case_file *out);
+bool case_named(const struct engine *engine, struct bytes name, struct case_file *out);
+/* Gets the next case, the one changed last first. *at is 0 at the start; a change ends the walk. */
+bool case_next(const struct engine *engine, size_t *at, struct case_file *out);
+/* Like case_named, for a client: a case that it may not see is not found. Sets the client's error message. */
+enum err case_asked(struct engine *engine, struct client *client, struct bytes name, struct case_file *out) MUST_USE;
+enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) MUST_USE;
+/* The secrecy of whatever is derived from the case. */
+struct secrecy case_secrecy(const struct case_file *file);
+/* Writes the name as one word of a shell command. */
+void case_name_quoted(char out[static CASE_NAME_BYTES_MAX + 3], struct bytes name);
+
+/* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. */
+struct own_record {
+    struct case_file file;
+    struct item item;
+    struct marks marks; /* the whole marks; item.marks has only the record's own */
+};
+bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out);
+void own_record_key(uint8_t out[static CASE_KEY_BYTES], struct bytes id);
+/* Appends the record as an item with its whole marks. */
+enum err own_record_encode(struct buf *out, const struct own_record *record) MUST_USE;
+/* Removes a record; a file goes with its parts. */
+enum err own_record_remove(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
+struct secrecy own_record_secrecy(struct engine *engine, const struct own_record *record);
+
+#endif

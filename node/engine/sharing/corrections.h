@@ -1,0 +1,63 @@
+/* corrections: a correction (node/formats/stix/correction.h) reaches everybody whom a recall reaches.
+
+   The author (correct_ask.c) publishes it to the readers of the version that it corrects, and renews its permissions to pass the
+   object on. A node that has passed the object on (corrections.c) passes the correction on too. Where either is impossible, the
+   wrong version is recalled instead. A correction of personal data is an open matter at each recipient, and so is any newer version
+   of an object that the node has passed on. PROTOCOL.md 5.10 */
+#ifndef NODE_CORRECTIONS_H
+#define NODE_CORRECTIONS_H
+
+#include "node/control/secrecy.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/runtime/module.h"
+#include "node/engine/runtime/records.h"
+#include "node/formats/json/document_map.h"
+
+/* A node waits this long for the author's permission to pass a correction on, and then recalls what it passed on before. */
+#define CORRECTION_WAIT_MS 60000
+
+/* Something that a partner's new version leaves to be done here. */
+struct correction_row {
+    enum {
+        CORRECTION_ARRIVED = 1, /* the version has yet to be looked at */
+        CORRECTION_UNREAD = 2,  /* no person has read this correction of personal data */
+        CORRECTION_ONWARD = 3   /* `reader` got an earlier version from this node */
+    } kind;
+    uint64_t cursor, since_ms;
+    uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];
+    struct bytes id;
+    struct secrecy secrecy;
+    bool corrected;  /* the version is a correction, or follows one that the reader lacks */
+    bool permitted;  /* passing it on needs no further permission */
+    bool taken_back; /* the reader's earlier version was recalled */
+};
+SCHEMA_FOR(correction_row);
+
+struct corrections {
+    struct records rows;
+    uint64_t due_ms; /* monotonic time at which the rows are looked at again; UINT64_MAX: after the next event */
+    uint64_t facts;  /* the engine's facts_changes at the last look */
+};
+MODULE_STATE(corrections);
+
+/* A client's correction, until it is on disk. */
+struct correcting {
+    struct publication publication;
+    struct buf item;   /* the corrected object, encoded */
+    struct buf wrong;  /* cursors of this node's earlier versions, 8 bytes each */
+    struct buf others; /* earlier versions that the agency's other nodes published (orders.h) */
+    struct document_rows readers;
+    bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
+    bool accepted;
+};
+CLIENT_STATE(correcting);
+
+enum err corrections_load(struct engine *engine) MUST_USE;
+void corrections_free(struct engine *engine);
+void corrections_work(struct engine *engine);
+void corrections_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void corrections_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+void corrections_matters(struct engine *engine, const struct matter_visitor *visitor);
+void correcting_left(struct engine *engine, struct client *client);
+
+#endif

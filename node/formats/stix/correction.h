@@ -1,0 +1,31 @@
+/* correction: a version of a STIX object by which its author says that the earlier ones were wrong. It gives the reason in
+   `x_comity_correction`, and repeats its `modified` in `x_comity_corrected`, so that a later version which copies both is no
+   correction. Pure. */
+#ifndef NODE_CORRECTION_H
+#define NODE_CORRECTION_H
+
+#include "gossip/codec/schema.h"
+
+#define CORRECTION_REASON_BYTES_MAX 512
+
+struct correction {
+    struct bytes before;        /* the text of the version that is corrected */
+    struct bytes text;          /* the whole new text; empty: `before` with the changes */
+    struct schema_list changes; /* strings "PROPERTY=VALUE"; without a value, the property is removed */
+    struct bytes reason;
+    uint64_t modified_ms;
+};
+
+/* Appends the corrected object. Its type, id, creation and markings are those of the earlier version. Returns null, or why there is
+   no such correction; `out` may have failed in either case. */
+const char *correction_write(struct buf *out, const struct correction *correction) MUST_USE;
+
+/* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
+struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);
+
+/* Visits each property that differs between two versions, with its values as JSON; an absent one is empty. False: a text is not a
+   JSON object, or memory ran out. */
+typedef void correction_visit(void *context, struct bytes property, struct bytes before, struct bytes after);
+bool correction_changes(struct bytes before, struct bytes after, correction_visit *visit, void *context);
+
+#endif

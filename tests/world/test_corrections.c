@@ -1,0 +1,172 @@
+/* A correction reaches everybody whom a recall reaches: each gets it, or loses the wrong version. */
+#include "gossip/records/features.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/askers.h"
+#include "tests/world/parts.h"
+#include "tests/world/police.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define ANNA    PERSON_ID(1)
+#define CORRECT "correct " ANNA " --set 'description=New Street 9' --reason 'the wrong address'"
+
+static bool shows(struct world *world, size_t node, const char *text) { return police_says(world, node, "get " ANNA, text); }
+
+static void pass_on(struct world *world, size_t node, const char *to) {
+    world_must(world, node, "permission ask " ANNA " --to %s", to);
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "%s", police_offer(world, A, "permission"));
+    world_run(world, 5 * SECOND);
+    world_must(world, node, "share " ANNA " --to %s", to);
+    world_run(world, 5 * SECOND);
+}
+
+/* a sends a person's record to b, which passes it on to c with a's consent. */
+static struct world *story_begin(size_t agencies, uint64_t seed, const char *more) {
+    struct world *world = world_open(agencies, seed);
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS " %s",
+               police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"Old Street 7\""), more);
+    world_run(world, 5 * SECOND);
+    pass_on(world, B, "c");
+    assert_true(shows(world, C, "Old Street"));
+    return world;
+}
+
+/* It follows the object over two further agencies, one of which is down, and goes to nobody else. */
+static void test_follows_the_object(void **state) {
+    (void)state;
+    struct world *world = story_begin(5, 1, "--handling H2");
+    pass_on(world, C, "d");
+    world_refused(world, A, "nothing differs", "correct " ANNA " --set 'description=Old Street 7' --reason none");
+    world_refused(world, A, "neither id", "correct " ANNA " --set created=now --reason none");
+    assert_int_equal(world_ask(world, B, CORRECT), 1);
+    world_crash(world, C);
+    assert_true(police_says(world, A, CORRECT " --json", "{\"agency\":\"d\",\"through\":\"c\"}"));
+    world_run(world, 2 * MINUTE);
+    world_start(world, C);
+    world_run(world, 2 * MINUTE);
+    for (size_t node = B; node <= D; node++) {
+        assert_true(shows(world, node, "New Street") && !shows(world, node, "Old Street"));
+        assert_true(police_says(world, node, police_offer(world, node, "correction"), "\"Old Street 7\""));
+        assert_null(police_offer(world, node, "correction"));
+    }
+    assert_true(!shows(world, E, "Street") && !police_offer(world, A, "correction"));
+    world_must(world, A, "correct " ANNA " %s --reason 'the name too'",
+               police_person(world, ANNA, "Hanna Beispiel", "1980-03-04", ""));
+    world_run(world, 10 * SECOND);
+    assert_true(shows(world, D, "Hanna") && police_offer(world, D, "correction"));
+    world_must(world, A, "recall " ANNA " --reason 'the wrong person'");
+    world_run(world, 10 * SECOND);
+    assert_true(!shows(world, D, "Beispiel") && !police_offer(world, D, "correction"));
+    world_close(world);
+}
+
+/* Without the author's permission the wrong version is taken back, and the matters' commands bring the right one after all. */
+static void test_taken_back(void **state) {
+    (void)state;
+    struct world *world = story_begin(3, 2, "");
+    world_must(world, A, "permission withdraw " ANNA " --reason 'no longer needed'");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, CORRECT);
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "%s", police_offer(world, B, "correction"));
+    world_crash(world, B);
+    world_start(world, B);
+    world_run(world, 2 * MINUTE);
+    assert_true(!shows(world, C, "Street") && shows(world, B, "New Street"));
+    world_must(world, B, "%s", police_offer(world, B, "correction"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "%s", police_offer(world, A, "permission"));
+    world_run(world, 10 * SECOND);
+    assert_true(shows(world, C, "New Street") && !police_offer(world, B, "correction"));
+    world_close(world);
+}
+
+/* An ordinary new version is passed on by nobody, but the agency that passed the old one on is told. */
+static void test_new_version(void **state) {
+    (void)state;
+    struct world *world = story_begin(3, 3, "");
+    char text[1000];
+    snprintf(text, sizeof text, "%s",
+             police_read(police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"New Street 9\"")));
+    strstr(text, "\"modified\":\"2020")[15] = '1';
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, world_file(world, "later.json", text));
+    world_run(world, 2 * MINUTE);
+    assert_true(shows(world, C, "Old Street"));
+    world_must(world, B, "%s", police_offer(world, B, "correction"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "%s", police_offer(world, A, "permission"));
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "%s", police_offer(world, B, "correction"));
+    world_run(world, 5 * SECOND);
+    assert_true(shows(world, C, "New Street") && !police_offer(world, B, "correction"));
+    world_close(world);
+}
+
+/* A reader of an older release would not pass the correction on, and the policy may forbid another one to get it. */
+static void test_recalled_instead(void **state) {
+    (void)state;
+    struct world *world = story_begin(4, 4, "");
+    world_must(world, A, "publish %s --tlp amber --to b,d --personal " GROUNDS,
+               police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"Old Street 7\""));
+    world_run(world, MINUTE);
+    assert_true(shows(world, D, "Old Street"));
+    police_policy(world, A, "agencies:\n  d: {label_max: TLP:GREEN}\n");
+    assert_true(police_says(world, A, CORRECT " --json", "{\"agency\":\"d\",\"gets\":\"recall\""));
+    world_run(world, 2 * MINUTE);
+    assert_true(!shows(world, D, "Street") && shows(world, B, "New Street") && !shows(world, C, "Old Street"));
+
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", ""));
+    world_run(world, 5 * SECOND);
+    struct announced *announced = announced_of(world->nodes[A].engine);
+    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_CORRECTIONS;
+    assert_true(police_says(world, A, "correct " PERSON_ID(2) " --set name=Berta --reason name --json", "\"recalled\":true"));
+    world_run(world, MINUTE);
+    assert_true(world_holds(world, B, "Berta") && !world_holds(world, B, "Bert Beispiel"));
+    world_close(world);
+}
+
+/* What needs no permission is corrected all the same. So is an object of a hidden group, by a console user. */
+static void test_without_permissions(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 5);
+    struct asker user;
+    world_must(world, B, "group create nightfall --hidden");
+    world_must(world, B, "group add nightfall a d");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ""));
+    world_must(world, A, "publish %s --tlp amber --to group:nightfall",
+               police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", ""));
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "share " ANNA " --to c");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "user add officer --role officer --may share --max-label amber --groups nightfall");
+    asker_of_user(&user, world, A, "officer");
+    for (int i = 1; i <= 2; i++)
+        assert_int_equal(asker_do(&user, "correct", "{\"id\":\"%s\",\"reason\":\"the name\",\"changes\":[\"name=Right\"]}",
+                                  i == 1 ? ANNA : PERSON_ID(2)),
+                         OK);
+    asker_close(&user);
+    world_run(world, 2 * MINUTE);
+    assert_true(shows(world, C, "Right") && !shows(world, D, "Right") && police_says(world, D, "get " PERSON_ID(2), "Right"));
+    assert_true(!police_offer(world, B, "correction") && !police_offer(world, C, "correction"));
+    const size_t second = police_sibling(world, A);
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(3), "Carl Beispiel", "1960-01-02", ""));
+    world_run(world, 5 * SECOND);
+    world_refused(world, second, "correct it there", "correct " PERSON_ID(3) " --set name=Karl --reason name");
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(test_follows_the_object), world_test(test_taken_back),
+                                       world_test(test_new_version), world_test(test_recalled_instead),
+                                       world_test(test_without_permissions)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
