@@ -61,6 +61,13 @@ void matter_command(struct matter *matter, const char *format, ...) {
     va_end(arguments);
 }
 
+void matter_text(struct matter *matter, struct bytes text) {
+    size_t size = text.size < sizeof matter->text - 4 ? text.size : sizeof matter->text - 4;
+    while (size > 0 && size < text.size && (text.data[size] & 0xc0) == 0x80) size--;
+    snprintf(matter->text, sizeof matter->text, "%.*s%s", (int)size, size ? (const char *)text.data : "",
+             size < text.size ? "…" : "");
+}
+
 bool matter_word_good(struct bytes text) {
     static const char good[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._:-";
     for (size_t i = 0; i < text.size; i++)

@@ -10,6 +10,7 @@
 #define MATTER_ID_BYTES      48
 #define MATTER_CAUSE_BYTES   360
 #define MATTER_COMMAND_BYTES 200
+#define MATTER_TEXT_BYTES    800
 
 /* The kinds of open matters (things that need a person's attention), as X(NAME, "name"). The string appears in ids, JSON and
    metrics, and never changes. */
@@ -53,6 +54,9 @@ struct matter {
     uint64_t since_ms, deadline_ms;     /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
     char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
     char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type */
+    /* What a partner wrote: its beginning, or the cursor of the object whose description it is. Only the console shows it. */
+    char text[MATTER_TEXT_BYTES];
+    uint64_t text_cursor;
 };
 
 /* The callback that receives matters, and the current time. */
@@ -76,6 +80,7 @@ uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matte
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
 void matter_cause(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void matter_command(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void matter_text(struct matter *matter, struct bytes text); /* a text that does not fit ends with an ellipsis */
 /* Is this partner's text safe in a command that is copied into a shell? It may have letters, digits, . _ : and a non-leading -. */
 bool matter_word_good(struct bytes text);
 

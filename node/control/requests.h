@@ -23,6 +23,7 @@
    enum policy_exit n. */
 #include "node/control/requests_cases.h"
 #include "node/control/requests_console.h"
+#include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/requests_login.h"

@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "gossip/statements/share.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/stix/subject.h"
 #include "node/formats/values/search_key.h"
 #include "node/store/waltail.h"
 #include "node/store/keys.h"
@@ -345,7 +346,7 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     struct referring referring = {.store = store};
     if (!references_indexed(item, on_reference, &referring) || !particulars_add(&referring, item, cursor) ||
-        referring.hashes.failed ||
+        !subject_terms(item, cursor, on_term, &referring) || referring.hashes.failed ||
         !terms_reserve(terms, capacity, *count + 1 + 2 * item->observable_count + referring.hashes.size / 8)) {
         buf_free(&referring.hashes);
         return false;

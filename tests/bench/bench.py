@@ -2,10 +2,12 @@
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles publish latency bytes store search million export hooks recall
-                                           expiry taxii subscriptions busy match logs related names patterns observed sinks released; all without one
+                                           expiry taxii subscriptions busy match logs related names console patterns observed sinks
+                                           released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
+import json
 import os
 import shutil
 import statistics
@@ -382,6 +384,20 @@ def figure_names(bench):
     names.figure(bench, 10_000 if QUICK else 100_000)
 
 
+def figure_console(bench):
+    """The targets hold for BENCH_CONSOLE_OBJECTS=5000000."""
+    held = int(os.environ.get("BENCH_CONSOLE_OBJECTS", HELD_ITEMS))
+    script = os.path.join(os.path.dirname(os.path.abspath(__file__)), "dossiers.py")
+    done = subprocess.run([sys.executable, "-B", script, str(held)],
+                          env=dict(os.environ, COMITY_BUILD=bench.build), capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        raise RuntimeError(done.stderr[-400:])
+    got = json.loads(done.stdout)
+    for key, name, most in (("inbox", "inbox", 300), ("dossier", "5,000 parts", 500), ("look-up", "10,000 values", 2000)):
+        bench.table.add("console, %s, %d objects held" % (name, held), "ms", [1000 * each for each in got[key]["seconds"]],
+                        at_most=most)
+
+
 def figure_patterns(bench):
     """STIX patterns read, checked and made ready to be evaluated, with their regular expressions compiled."""
     rates = []
@@ -416,6 +432,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
+           "console": figure_console,
            "patterns": figure_patterns, "observed": figure_observed,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "released": figure_released}

@@ -23,12 +23,13 @@ PAGES = 200
 ROUNDS = 8          # with open pages, and as many without
 PUBLISHED = 200000  # in each
 # What an open page asks for, and how often (seconds): app.js and feed.js.
-KINDS = [("today", (("today", {"hours": 24}), ("matters", {})), 15), ("work", (("matters", {"limit": 500}), ("work", {})), 15),
+KINDS = [("inbox", (("today", {"hours": 24}), ("matters", {"limit": 200}), ("subjects", {"hours": 24, "limit": 20})), 15),
+         ("work", (("matters", {"limit": 500}), ("work", {})), 15),
          ("feed", (("newest", {"limit": 200}),), 5)]
 # Notes the moment at which the page first shows something of this kind.
 WATCH = """
 addEventListener("DOMContentLoaded", () => new MutationObserver((_, watcher) => {
-  if (!document.querySelector(".figures")) return;
+  if (!document.querySelector(".inbox")) return;
   watcher.disconnect();
   requestAnimationFrame(() => (window.shown = performance.now()));
 }).observe(document, { childList: true, subtree: true }));
@@ -50,7 +51,7 @@ return sum;
 SEARCH = """
 const [value, done] = arguments, begin = performance.now();
 new MutationObserver((_, watcher) => {
-  if (!document.querySelector("main h1.value")?.textContent.includes(value) || !document.querySelector(".summary")) return;
+  if (!document.querySelector("main h1 .value")?.textContent.includes(value) || !document.querySelector(".verdict")) return;
   watcher.disconnect();
   requestAnimationFrame(() => done(performance.now() - begin));
 }).observe(document, { childList: true, subtree: true });

@@ -171,6 +171,11 @@ class Browser:
         control = self.driver.execute_script("return arguments[0].control", self._find("label", label))
         if control.tag_name == "select":
             next(each for each in control.find_elements(By.TAG_NAME, "option") if each.text.startswith(text)).click()
+        elif text.count("\n") > 50:  # insertText types line by line, which takes minutes
+            self.driver.execute_script("""const [control, text] = arguments;
+                control.focus();
+                control.value = text;
+                control.dispatchEvent(new Event("input", { bubbles: true }))""", control, text)
         else:
             self.driver.execute_script("arguments[0].focus(); arguments[0].select()", control)
             self.driver.execute_cdp_cmd("Input.insertText", {"text": text})

@@ -25,7 +25,8 @@ def rights(node, green, amber):
     """Direct questions: each role sees its part, whatever the pages would ask."""
     stranger, reader = Asker(node), Asker(node).enter("rita", "reader", "--max-label", "TLP:GREEN")
     officer = Asker(node).enter("olaf", "officer")
-    for question in ("today", "matters", "search", "newest", "pasted", "readers", "why", "work", "mesh", "ledger", "logout"):
+    for question in ("today", "matters", "search", "newest", "pasted", "dossier", "subjects", "value", "values", "readers", "why",
+                     "work", "mesh", "ledger", "logout"):
         check_equal(stranger(question, value="x")[0], 401, "a stranger is told nothing by '%s'" % question)
     for question in ("readers", "why", "work", "mesh", "ledger"):
         check_equal(reader(question, id=green["id"], to="agency.b")[0], 403, "a reader may not ask '%s'" % question)
@@ -33,9 +34,9 @@ def rights(node, green, amber):
     check_equal(ids(reader("newest")), [green["id"]], "a reader's label is the limit of the newest objects")
     check_equal(ids(reader("search", value="amber.example")) + ids(reader("search", value=amber["id"]))
                 + ids(reader("newest", words="amber")), [], "of values, ids and words")
-    check_equal(reader("pasted", value="amber.example, green.example")[1]["values"][0]["found"], 0, "of pasted values")
-    check_equal(officer("pasted", value="amber.example, green.example")[1]["values"][0]["authors"], ["agency.b"],
-                "each of which is looked up")
+    found = lambda asker: [each["found"] for each in asker("values", values="amber.example\ngreen.example")[1]]  # noqa: E731
+    check_equal((found(reader), found(officer)), ([0, 1], [1, 1]), "of pasted values")
+    check_equal([len(each("dossier", id=amber["id"])[1]["heads"]) for each in (reader, officer)], [0, 1], "of dossiers")
     check_equal((ids(reader("newest", within="agency.a")), len(ids(officer("newest", within="agency.a")))), ([], 1),
                 "of what is below a domain")
     check_equal(reader("today")[1]["now"], 1, "and of the sums")
@@ -67,7 +68,7 @@ def keyboard(page, node, amber):
     page.sees("one missing", "withdrawn for the test", "agency.c", "not reached")
     page.type("/")
     page.type("amber.example", browser.Keys.ENTER)
-    page.sees("Reported by", "agency.b", "about amber.example")
+    page.sees("Sources", "agency.b", "about amber.example")
     page.picture("search")
     check(page.tab_to("Who may read this"), "the way to 'who may read it' is a few tabs long")
     page.type(browser.Keys.ENTER)
@@ -83,7 +84,7 @@ def keyboard(page, node, amber):
 
 def pages(page, node):
     page.open(node, "#today")
-    page.sees("received", "agency.b", "domain", "markup.agency.a", "agency.c: ")  # whose node stands still
+    page.sees("received", "agency.b", "Domain", "markup.agency.a", "agency.c is not linked")  # whose node stands still
     page.picture("today")
     page.open(node, "#feed")
     page.sees("5 rows", "TLP:AMBER")
@@ -104,19 +105,6 @@ def pages(page, node):
     check({"today", "matter", "search", "why", "work", "peers", "ledger"} <= asked,
           "the ledger names the user for every question of the pages", asked)
     page.picture("ledger")
-
-
-def several(page, node, partner):
-    """Pasted values get a row each, and a network shows what is inside it."""
-    partner.publish_good([indicator("inside", pattern="[ipv4-addr:value = '203.0.113.9']")], "TLP:GREEN", [node])
-    node.finds("203.0.113.9")
-    page.open(node, "#search?value=other.example+green[.]example+203.0.113.0/24")
-    page.sees("Known values: 2 of 3")
-    check_equal([row.text.split() for row in page.all("main tbody tr")],
-                [["green.example", "1", "agency.b"], ["203.0.113.0/24", "1", "agency.b"], ["other.example", "0"]],
-                "known ones first")
-    page.open(node, "#search?value=203.0.113.0/24")
-    page.sees("Inside this network", "203.0.113.9")
 
 
 def foreign(page, node):
@@ -203,7 +191,6 @@ def console(place):
         keyboard(page, node, amber)
         pages(page, node)
         foreign(page, node)
-        several(page, node, partner)
         narrow(page, node)
         accessible(page, node)
         far(page, node, partner)

@@ -33,6 +33,7 @@ defined=$(sed -n 's/^  "\([^"]*\)": .*/\1/p' ./*.words.js && sed -n 's/^  \([a-z
 verdict "every word that is used has a text" \
     "$(grep -ohE '\b(t|sentence)\("[^"]+"[,)]' ./*.js | cut -d '"' -f 2 | sort -u | grep -vxF "$defined")"
 verdict "no word has two texts" "$(echo "$defined" | sort | uniq -d)"
+verdict "every matter has a German sentence" "$(/usr/bin/python3 -B ../../../../tests/rules/causes.py 2>&1)"
 
 echo "1..$number"
 exit "$broken"

@@ -73,6 +73,18 @@ static void publish(struct world *world, size_t node, const char *id, const char
     text_publish(world, node, &text, how);
 }
 
+/* Publishes a report that lists the indicator which all may see, and has the words of its value in its name. */
+static void report_publish(struct world *world, size_t node, char digit, const char *name, const char *how) {
+    struct buf text = {0};
+    buf_put_format(
+        &text,
+        "{\"type\":\"report\",\"spec_version\":\"2.1\",\"id\":\"report--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b620%c\",\"created\":"
+        "\"2026-01-01T00:00:00Z\",\"modified\":\"2026-01-01T00:00:00Z\",\"published\":\"2026-01-01T00:00:00Z\","
+        "\"name\":\"%s common.example\",\"object_refs\":[\"" ID(1) "\"]}",
+        digit, name);
+    text_publish(world, node, &text, how);
+}
+
 /* c has published five objects a day so far, and now so many that they go into a's quarantine. */
 static void flood(struct world *world) {
     for (unsigned part = 0; part < 2; part++) {
@@ -110,6 +122,8 @@ static void open_before(const struct story *story) {
     world_run(world, 5 * SECOND);
     publish(world, B, ID(1), "common.example", 1, "--tlp green --to a");
     world_run(world, 5 * SECOND);
+    report_publish(world, B, '0', "Daybreak at", "--tlp green --to a");
+    world_run(world, 5 * SECOND);
     publish(world, A, ID(2), "ours.example", 1, "--tlp green --to b");
     publish(world, B, ID(0), "day.example", 1, "--tlp green --to group:daylight");
     world_run(world, 5 * SECOND); /* the order of arrival is the same in both worlds */
@@ -127,6 +141,7 @@ static void secret_objects(struct world *world, const char *label, const char *g
     snprintf(from_a, sizeof from_a, "--tlp %s --to %s", label, group ? group : "b,d");
     publish(world, B, ids[0], "covert.example", 1, to_a);
     publish(world, C, ids[1], "common.example", 1, to_a);
+    report_publish(world, B, group ? '1' : '2', "Raid on", to_a);
     publish(world, A, ids[2], "raid.example", 1, from_a);
     publish(world, A, ids[3], "kept.example", 1, from_a);
     world_must(world, B, "publish %s %s", list_of(world, group ? "wrong" : "false", 30), to_a);
@@ -427,8 +442,8 @@ static size_t differences(const char *one, const char *other) {
 }
 
 static void compare(const char *ceiling, const char *above) {
-    static const char *const shown[] = {"asked.example", "a typing error",   "id=permission-", "id=held-",      "id=seen-",
-                                        "day.example",   "released.example", "id=case-",       "it had no name"};
+    static const char *const shown[] = {"asked.example", "a typing error",   "id=permission-", "id=held-",       "id=seen-",
+                                        "day.example",   "released.example", "id=case-",       "it had no name", "Daybreak at"};
     struct buf plain = {0}, secret = {0};
     story_run((struct story){.ceiling = ceiling, .above = above}, &plain);
     story_run((struct story){.ceiling = ceiling, .above = above, .secrets = true}, &secret);

@@ -40,6 +40,7 @@ static const struct example examples[] = {
     {"See what a filter would recall", "recall --filter 'kind = domain' --reason 'the case is closed' --dry-run"},
     {"Look up a value", "search evil.example"},
     {"Look up many values", "search --stdin < values.txt"},
+    {"Read what all agencies say about an actor", "show Sandworm Team"},
     {"Print an object by the beginning of its id", "get indicator--3f1c9a52"},
     {"Print the object that has a value", "get evil.example"},
     {"Show the values that are linked to one", "related evil.example"},

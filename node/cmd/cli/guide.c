@@ -97,6 +97,7 @@ static const struct step {
      "comity correct OBJECT-ID --set x_date_of_birth=1980-03-04 --reason \"the digits were swapped\""},
     {"read a partner's correction", "police rectify changed", "comity correct show OBJECT-ID"},
     {"take the indicators out of a report, to review and publish them", "pdf text campaign extract", "comity extract report.pdf"},
+    {"read a report, or what is known about an actor", "dossier event campaign malware", "comity show NAME"},
     {"see the values that belong together, such as those of one campaign", "report actor malware pivot", "comity related VALUE"},
     {"tell an author that an indicator is a false positive", "report wrong benign harmless sighting",
      "comity sighting OBJECT-ID --false-positive"},

@@ -11,6 +11,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define SHOWN_MAX 20
 
@@ -108,4 +109,23 @@ void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, cons
     document_put_uint(out, "concerns_more", showing ? showing->count - at : 0);
     buf_free(&rows);
     free(showing);
+}
+
+static int mark_compare(const void *a, const void *b) { return memcmp(a, b, sizeof(uint64_t)); }
+
+void concerns_marks(struct engine *engine, struct buf *out, const struct principal *principal) {
+    struct showing *showing = tallies_begin(engine) ? calloc(1, sizeof *showing) : NULL;
+    if (!showing) return;
+    showing->engine = engine;
+    collect(showing, 0, principal);
+    for (const struct shown *row = showing->rows; row < showing->rows + showing->count; row++) {
+        if (row->concern && !row->seen && !newest(engine, row->concern)) continue;
+        buf_put_raw(out, row->concern ? &row->concern->mark : &retro_of(engine)->seen.rows[row->seen - 1].mark, sizeof(uint64_t));
+    }
+    if (out->size > 0) qsort(out->data, out->size / sizeof(uint64_t), sizeof(uint64_t), mark_compare);
+    free(showing);
+}
+
+bool concerns_marked(const struct buf *marks, uint64_t mark) {
+    return marks->size > 0 && bsearch(&mark, marks->data, marks->size / sizeof mark, sizeof mark, mark_compare);
 }

@@ -3,7 +3,10 @@
 #include "node/access/access_files.h"
 #include "node/control/requests_node.h"
 #include "node/engine/policy/accounts.h"
+#include "crypto/secret.h"
+#include "node/engine/query/people.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
@@ -18,15 +21,32 @@
 #define FORGET_MS       (30ull * 24 * 3600 * 1000)
 #define FORGET_EVERY_MS (6ull * 3600 * 1000)
 
-static void row_put(const struct engine *engine, struct buf *out, const struct matter_row *row) {
+/* Puts the description of the matter's object into its text, if the client may see that object. */
+static void text_read(struct engine *engine, const struct client *client, struct matter *matter) {
+    static uint8_t room[ITEM_TEXT_BYTES_MAX];
+    struct object_view view;
+    struct policy_facts facts;
+    if (matter->text_cursor == 0 || object_view_at(engine, &view, matter->text_cursor) != OK) return;
+    policy_context_fill(&facts, engine, people_exit(client), NULL);
+    if (!people_see(engine, client, &facts, &view)) return;
+    const struct bytes text = jsonpick_string(view.item.text, "description", room, sizeof room);
+    matter_text(matter, text);
+    secret_wipe(room, text.size);
+}
+
+static void row_put(struct engine *engine, const struct client *client, struct buf *out, const struct matter_row *row) {
     static const uint8_t none[AGENCY_ID_BYTES];
-    const struct matter *matter = &row->matter;
+    struct matter shown = row->matter;
+    const struct matter *matter = &shown;
+    const bool user = (client->principal.role & BY_USERS) != 0;
+    if (user) text_read(engine, client, &shown);
     bool about = memcmp(matter->agency_id, none, AGENCY_ID_BYTES) != 0;
     document_map(out, KEY("acknowledged_by", row->acknowledged.by), KEY("acknowledged_ms", row->acknowledged.at_ms),
                  KEY("agency", about ? engine_agency_name(engine, matter->agency_id) : ""), KEY("cause", matter->cause),
                  KEY("command", matter->command), KEY("deadline_ms", matter->deadline_ms), KEY("due", row->due),
                  KEY("id", matter->id), KEY("kind", matter_kind_name(matter->kind)), KEY("note", row->acknowledged.note),
-                 KEY("since_ms", matter->since_ms), KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent));
+                 KEY("since_ms", matter->since_ms), KEY_IF(user, KEY("text", matter->text)),
+                 KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent));
 }
 
 /* --- list --- */
@@ -45,12 +65,12 @@ static void counts_put(struct buf *out, const struct matters *matters) {
 
 /* Sends the client one page of the list of open matters, the numbers of open, urgent and due matters, and the position at which the
    next page begins. */
-static void list_send(const struct engine *engine, struct client *client, uint64_t tag, const struct matters *matters) {
+static void list_send(struct engine *engine, struct client *client, uint64_t tag, const struct matters *matters) {
     struct told_matters end = {.more = matters->more};
     struct buf body = {0};
     for (size_t i = 0; i < matters->count; i++) {
         buf_clear(&body);
-        row_put(engine, &body, &matters->rows[i]);
+        row_put(engine, client, &body, &matters->rows[i]);
         server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&body));
     }
     buf_clear(&body);
@@ -110,10 +130,9 @@ static enum err find(struct engine *engine, struct client *client, struct bytes 
     return err;
 }
 
-static enum err answer_row(const struct engine *engine, struct client *client, const struct frame *frame,
-                           const struct matter_row *row) {
+static enum err answer_row(struct engine *engine, struct client *client, const struct frame *frame, const struct matter_row *row) {
     struct buf document = {0};
-    row_put(engine, &document, row);
+    row_put(engine, client, &document, row);
     return server_document(client, frame->tag, &document);
 }
 

@@ -84,7 +84,9 @@ void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
 
-/* verdict_ask.c: ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
+/* verdict_ask.c: the verdict on a text that may be read as any of these values. */
+void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out);
+/* Ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
    the possible interpretations of the text that was searched for. */
 enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
                       const struct observable *values, size_t count) MUST_USE;

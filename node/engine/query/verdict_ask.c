@@ -66,12 +66,16 @@ static enum err told_send(struct engine *engine, struct client *client, uint64_t
     return OK;
 }
 
+void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out) {
+    for (size_t i = 0; i < count && store_find_result(reader->engine->store) == OK; i++)
+        if (values[i].kind != 0) verdict_of_value(reader, values[i], out);
+    for (size_t i = 0; i < count; i++) cleared_check(reader, values[i], out);
+}
+
 enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
                       const struct observable *values, size_t count) {
     struct told_verdict told = {.count = found};
-    for (size_t i = 0; i < count && found > 0 && store_find_result(reader->engine->store) == OK; i++)
-        if (values[i].kind != 0) verdict_of_value(reader, values[i], &told.verdict);
-    for (size_t i = 0; i < count; i++) cleared_check(reader, values[i], &told.verdict);
+    if (found > 0) verdict_of_readings(reader, values, count, &told.verdict);
     return told_send(reader->engine, client, tag, &told);
 }
 

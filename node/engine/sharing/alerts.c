@@ -184,12 +184,12 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
 
 /* --- alerts as open matters --- */
 
-/* Reports an open matter for an alert. The matter omits the alert's text, which the user reads with `comity get`, where the policy
-   is checked. */
+/* Reports an open matter for an alert. The alert's text is read only when the matter is shown, and the policy is checked then. */
 static void alert_tell(struct engine *engine, const struct matter_visitor *visitor, const struct object_view *view, bool presses) {
     struct matter matter = {
         .source = object_secrecy(engine, view), .urgent = presses, .once = true, .since_ms = view->head.arrived_ms};
     struct bytes id = view->item.id;
+    matter.text_cursor = view->cursor;
     memcpy(matter.agency_id, view->author, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_ALERT, "%llu", (unsigned long long)view->cursor);
     matter_cause(&matter, "%s sent an%s alert that nobody here has seen", engine_agency_name(engine, view->author),

@@ -73,6 +73,7 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
     matter_id(&matter, MATTER_REQUEST, "%llu", (unsigned long long)number);
     if (row->head.of_us) {
         matter.urgent = inquiry->urgency != INQUIRY_NORMAL;
+        matter_text(&matter, inquiry->text);
         matter_cause(&matter, "%s asks for information (%s)%s%.*s", other, inquiry_kind_name(inquiry->kind),
                      about.size > 0 ? " about " : "", (int)about.size, about.size > 0 ? (const char *)about.data : "");
         matter_command(&matter, "comity request answer %s FILE --tlp %s", id, tlp_name(inquiry_row_tlp(row)));

@@ -104,6 +104,13 @@ static bool concealed(const struct engine *engine, const struct object_view *vie
     return known && group_conceals(engine, known, agency_id);
 }
 
+void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context) {
+    struct sighting_told row;
+    for (size_t i = 0; row_next(engine, view, &i, &row); i++)
+        visit(context, concealed(engine, view, row.agency_id) ? GROUP_MEMBER_NAMELESS : AGENCY(engine, row.agency_id),
+              &row.sighting);
+}
+
 struct sighter {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct sighter_told told;

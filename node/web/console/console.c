@@ -4,6 +4,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/web/console/console_act.h"
+#include "node/web/console/console_dossiers.h"
 
 #include <stdlib.h>
 
@@ -98,6 +99,10 @@ static const struct {
     {"search", console_search, false},
     {"newest", console_newest, false},
     {"pasted", console_pasted, false},
+    {"dossier", console_dossier, false},
+    {"subjects", console_subjects, false},
+    {"value", console_value, false},
+    {"values", console_values, false},
 
     {"readers", console_readers, false},
     {"why", console_why, false},

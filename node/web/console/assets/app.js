@@ -2,7 +2,8 @@
 // to whoever opens it.
 import { ask, asker, events, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
-import { address, command, copier, el, empty, foreign, head, problem, put, tlp, when } from "./show.js";
+import { command, copier, el, empty, foreign, head, problem, put, tlp, when } from "./show.js";
+import { search_address } from "./terms.js";
 import { choose, language, languages, t, words } from "./words.js";
 
 /**
@@ -114,14 +115,14 @@ function frame() {
   const form = el("form", { class: "find", role: "search" }, find);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    if (find.value.trim()) location.hash = address("search", { value: find.value.trim() });
+    if (find.value.trim()) location.hash = search_address(find.value.trim());
   });
   // The field has one line, so a pasted column is looked up at once, with its lines.
   find.addEventListener("paste", (event) => {
     const value = event.clipboardData.getData("text").trim();
     if (!value.includes("\n")) return;
     event.preventDefault();
-    location.hash = address("search", { value });
+    location.hash = search_address(value);
   });
   const menu = el("button", { type: "button", class: "menu", "aria-expanded": "false", "aria-controls": "pages" }, t("menu"));
   menu.addEventListener("click", () => menu.setAttribute("aria-expanded", String(menu.getAttribute("aria-expanded") !== "true")));
@@ -224,7 +225,7 @@ async function show(in_place = false) {
   shown = new AbortController();
   const signal = shown.signal;
   for (const link of document.querySelectorAll("nav.pages a"))
-    if (link.getAttribute("data-page") === name) link.setAttribute("aria-current", "page");
+    if (link.getAttribute("data-page") === (pages[name]?.under ?? name)) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
   document.querySelector("button.menu").setAttribute("aria-expanded", "false");
   document.querySelector(".news")?.remove();

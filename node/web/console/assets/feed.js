@@ -2,10 +2,13 @@
 import "./feed.words.js";
 import { ask } from "./ask.js";
 import { object, title } from "./object.js";
-import { el, empty, line, problem, tlp, when } from "./show.js";
+import { el, empty, line, problem, style, tlp, when } from "./show.js";
+import { type_name } from "./terms.js";
 import { t } from "./words.js";
 
-const HIGH = 36; // of a row, as console.css has it
+await style("feed.css");
+
+const HIGH = 36; // of a row, as feed.css has it
 const HIGHEST = 30000000; // pixels of the list: browsers draw nothing beyond 33 millions
 const MANY = 50; // new ones that are told one by one
 
@@ -15,10 +18,17 @@ const slim = ({ cursor, author, tlp: label, arrived, object: said }) => ({
   author,
   label,
   arrived,
-  type: said.type,
+  type: String(said.type),
   id: said.id,
   title: String(title(said)).slice(0, 200),
 });
+
+const headings = () =>
+  el(
+    "p",
+    { class: "headings", "aria-hidden": "true" },
+    ["time", "feed.label", "name", "kind", "agency"].map((key) => el("span", {}, t(key))),
+  );
 
 // How deep in a list of any length somebody has scrolled, in pixels. A browser's scrollbar ends at HIGHEST: drawn far it leads to
 // its part of the list, and short ways are as long as they are.
@@ -49,7 +59,8 @@ function scroller(box, space) {
   };
 }
 
-export async function show({ main, fields, signal, tell, pill }) {
+export async function show(page) {
+  const { main, fields, signal, tell, pill } = page;
   const filter = fields.filter || "";
   // `rows` are those from number `base` on. Without a filter the list is about as long as the newest one's cursor says, so that the
   // scrollbar leads anywhere.
@@ -83,14 +94,14 @@ export async function show({ main, fields, signal, tell, pill }) {
   main.replaceChildren(
     el("div", { class: "head" }, el("h1", { tabindex: "-1" }, t("page.feed")), status),
     form,
-    el("div", { class: "split" }, box, detail),
+    el("div", { class: "split" }, el("div", {}, headings(), box), detail),
   );
   tell("feed", filter ? "--filter" : null, filter || null);
 
   const open = async (row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
     const answer = await ask("search", { value: row.id }, signal);
-    detail.replaceChildren(...answer.objects.map((each) => object(each)));
+    detail.replaceChildren(...answer.objects.map((each) => object(each, page)));
     if (matchMedia("(max-width: 900px)").matches) detail.scrollIntoView({ behavior: "smooth" });
   };
   const draw = () => {
@@ -110,7 +121,7 @@ export async function show({ main, fields, signal, tell, pill }) {
             el("span", { class: "time" }, when(row.arrived)),
             tlp(row.label),
             line(row.title),
-            el("span", { class: "quiet wide" }, line(row.type)),
+            el("span", { class: "quiet wide" }, line(type_name(row.type))),
             el("span", { class: "quiet" }, line(row.author)),
           ),
         );

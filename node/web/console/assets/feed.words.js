@@ -2,6 +2,7 @@
 import { words } from "./words.js";
 
 words({
+  "feed.label": ["Label", "Stufe"],
   "rows": [["One row so far", "{count} rows so far"], ["Bisher eine Zeile", "Bisher {count} Zeilen"]],
   "rows.about": ["About {count} rows", "Etwa {count} Zeilen"],
   "rows.all": [["One row", "{count} rows"], ["Eine Zeile", "{count} Zeilen"]],

@@ -1,144 +1,124 @@
-// object: one object as it stands in a list of results, with the way to "why may X read this".
-import { ask, asker } from "./ask.js";
-import { command, el, foreign, problem, tlp, when } from "./show.js";
-import { t } from "./words.js";
+// object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
+import { markdown } from "./markdown.js";
+import { address, badge, el, facts, foreign, tlp, when } from "./show.js";
+import { slots } from "./slots.js";
+import { conditions, cut, joined, title_of, type_name } from "./terms.js";
+import { number, t } from "./words.js";
 
-// What a pattern is about, where it has no name: the values in it.
+// A partner may put anything into any property.
+const string = (value) => (typeof value === "string" ? value : "");
+const list = (value) => (Array.isArray(value) ? value.filter(Boolean) : []);
+const strings = (...values) => [...new Set(values.flatMap(list).filter(string))];
+
+/** The values that a pattern compares with. @param {any} pattern */
 export const quoted = (pattern) =>
-  [...String(pattern || "").matchAll(/'((?:[^'\\]|\\.)*)'/g)].map((match) => match[1].replace(/\\(.)/g, "$1"));
-export const values = (pattern) => [...new Set(quoted(pattern))].join(", ");
+  [...string(pattern).matchAll(/(\.)?'((?:[^'\\]|\\.)*)'/g)]
+    .filter((match) => !match[1])
+    .map((match) => match[2].replace(/\\(.)/g, "$1"));
+
+const misp = (object) => Object.values(object.extensions || {}).find((each) => each?.event?.uuid);
+
+/** @param {any} object in STIX */
 export const title = (object) =>
-  object.name || object.value || values(object.pattern) || object.pattern || object.abstract || object.id;
-const address = (object) => "#search?value=" + encodeURIComponent(object.id);
+  title_of({
+    type: string(object.type),
+    title: [object.name, object.value, misp(object)?.attribute?.value, [...new Set(quoted(object.pattern))].join(", ")]
+      .concat(object.pattern, object.abstract, Object.values(object.hashes || {})[0])
+      .find(string),
+  });
 
-function why(id, agency) {
-  const place = el("div", { class: "why" }, t("wait"));
-  ask("why", { id, to: agency })
-    .then((told) =>
-      place.replaceChildren(
-        ...told.decisions.map((each) =>
-          el(
-            "div",
-            {},
-            el("p", {}, el("strong", {}, each.allow ? t("may") : t("may.not")), " – ", foreign(each.reason)),
-            el("p", { class: "quiet" }, t("rule"), " ", el("code", {}, each.rule)),
-            el(
-              "dl",
-              { class: "inputs" },
-              each.inputs.map((input) => el("div", {}, el("dt", {}, input.name), el("dd", {}, foreign(input.value)))),
-            ),
-          ),
-        ),
-        el("p", { class: "quiet" }, el("code", {}, command("why", id, agency))),
-      ),
-    )
-    .catch((error) => place.replaceChildren(problem(error)));
-  return place;
-}
-
-function readers(id) {
-  const place = el("div", { class: "readers" }, t("wait"));
-  const row = (each) => {
-    const detail = el(
-      "details",
-      { class: "reader" },
-      el(
-        "summary",
-        {},
-        el(
-          "span",
-          { class: each.allow ? "yes" : "no" },
-          each.rule === "author" ? t("its.author") : each.allow ? t("yes") : t("no"),
-        ),
-        foreign(each.agency, 80),
-        el("span", { class: "quiet" }, foreign(each.reason, 160)),
-      ),
-    );
-    detail.addEventListener("toggle", () => detail.open && detail.children.length === 1 && detail.append(why(id, each.agency)));
-    return detail;
-  };
-  ask("readers", { id })
-    .then((told) =>
-      place.replaceChildren(
-        ...told.decisions.map((each) =>
-          el(
-            "div",
-            {},
-            told.decisions.length > 1 ? el("p", {}, t("version.of"), " ", foreign(each.author, 80)) : null,
-            each.readers.length === 0
-              ? t("nobody.pinned")
-              : each.readers.sort((a, b) => a.allow - b.allow || a.agency.localeCompare(b.agency)).map(row),
-          ),
-        ),
-      ),
-    )
-    .catch((error) => place.replaceChildren(problem(error)));
-  return place;
-}
-
-const fact = (name, content) => (content ? el("div", {}, el("dt", {}, name), el("dd", {}, content)) : null);
+/** An answer of the node as the slots want it. @param {any} answer @param {any} user */
+export const shown = (answer, user) => ({
+  id: answer.object.id,
+  type: answer.object.type,
+  title: title(answer.object),
+  author: answer.author,
+  own: answer.author === user.agency,
+  tlp: answer.tlp,
+});
 
 function sightings(told) {
-  if (!told) return null;
-  const names = (told.by || told.agencies_named || []).map((each) => each.agency).filter(Boolean);
   const counts = ["seen", "false_positive", "expired"]
-    .filter((each) => told[each] > 0)
+    .filter((each) => told?.[each] > 0)
     .map((each) => t("sighting." + each, { count: told[each] }));
-  return counts.length > 0 ? [counts.join(", "), names.length > 0 ? [" (", foreign(names.join(", ")), ")"] : ""] : null;
+  const names = (told?.by || []).map((each) => each.agency);
+  return counts.length > 0 && [counts.join(", "), names.length > 0 && [" (", foreign(names.join(", ")), ")"]];
 }
 
-export function object(answer, open = false) {
-  const said = answer.object,
-    labels = [...(said.indicator_types || []), ...(said.malware_types || []), ...(said.labels || [])];
-  const body = el(
-    "div",
-    { class: "body" },
-    answer.problem ? el("p", { class: "problem" }, foreign(answer.problem)) : null,
-    said.description ? el("p", {}, foreign(said.description)) : null,
+const moment = (value) => string(value) && when(value);
+const words = (all, most = 160) => all.length > 0 && foreign(all.join(", "), most);
+
+function references(object) {
+  const all = list(object.external_references).filter((each) => string(each.url) || string(each.description));
+  const row = (each) =>
     el(
-      "dl",
+      "li",
       {},
-      fact(t("pattern"), said.pattern ? el("span", { class: "value" }, foreign(said.pattern)) : null),
-      fact(t("labels"), labels.length ? foreign(labels.join(", ")) : null),
-      fact(t("modified"), when(said.modified || said.created)),
-      fact(t("valid.until"), said.valid_until ? when(said.valid_until) : null),
-      fact(t("sightings"), sightings(answer.sightings)),
-      fact(
-        t("conditions"),
-        answer.conditions
-          ? foreign(
-              typeof answer.conditions === "string"
-                ? answer.conditions
-                : Object.entries(answer.conditions)
-                    .map(([key, value]) => key + ": " + (typeof value === "object" ? JSON.stringify(value) : value))
-                    .join(", "),
-            )
-          : null,
+      joined(
+        [each.source_name, each.description, each.url].filter(string).map((text) => foreign(text, 200)),
+        " · ",
       ),
-      fact(t("passed.on"), answer.via ? foreign(answer.via) : null),
-      fact(t("id"), el("a", { class: "value", href: address(said) }, foreign(said.id))),
-    ),
-  );
-  if (asker.role !== "reader") {
-    const who = el("details", { class: "who-reads" }, el("summary", {}, t("who.reads")));
-    who.addEventListener("toggle", () => who.open && who.children.length === 1 && who.append(readers(said.id)));
-    body.append(who);
-  }
+    );
+  if (all.length === 0) return null;
+  const summary = el("summary", {}, t("references", { count: all.length }));
+  return el("details", { class: "references" }, summary, el("ul", { class: "quiet" }, all.slice(0, 200).map(row)));
+}
+
+/** @param {any} answer of the node @param {boolean} of_event tell of the object's MISP event instead */
+export function stored_facts(answer, of_event = false) {
+  const said = answer.object,
+    event = misp(said)?.event,
+    labels = strings(said.report_types, said.threat_actor_types, said.indicator_types, said.malware_types, said.labels);
+  /** @type {any[][]} */
+  const rows = of_event
+    ? [
+        [t("creator"), string(event?.orgc) && foreign(event.orgc, 80)],
+        [t("event.date"), string(event?.date) && foreign(event.date, 20)],
+        [t("threat.level"), ["1", "2", "3"].includes(event?.threat_level_id) && t("threat." + event.threat_level_id)],
+        [t("labels"), words(labels.slice(0, Number(event?.tags) || 0).filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
+      ]
+    : [
+        [t("aliases"), words(strings(said.aliases, said.x_mitre_aliases).filter((each) => each !== said.name))],
+        [t("pattern"), string(said.pattern) && el("span", { class: "value" }, foreign(said.pattern, 200))],
+        [t("labels"), words(labels.filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
+        [t("published.on"), moment(said.published)],
+        [t("first.seen"), moment(said.first_seen || said.first_observed)],
+        [t("last.seen"), moment(said.last_seen || said.last_observed)],
+        [t("valid.until"), moment(said.valid_until)],
+        [t("confidence.name"), typeof said.confidence === "number" && number(said.confidence)],
+        [t("sightings"), sightings(answer.sightings)],
+      ];
+  rows.push([t("conditions"), answer.conditions && conditions(answer.conditions).length > 0 && conditions(answer.conditions)]);
+  rows.push([t("passed.on"), answer.via && foreign(answer.via)]);
+  return [
+    answer.problem && el("p", { class: "problem" }, foreign(answer.problem)),
+    rows.some((row) => row[1]) && facts(rows),
+    !of_event && references(said),
+  ];
+}
+
+/** @param {any} answer of the node @param {import("./app.js").Page} page */
+export function object(answer, page) {
+  const said = answer.object,
+    text = string(said.description);
   return el(
     "article",
-    { class: "object", "data-key": answer.cursor },
-    el("h3", {}, el("span", { class: said.name ? "" : "value" }, foreign(title(said), 240))),
+    { class: "card object", "data-key": answer.cursor },
     el(
-      "p",
-      { class: "meta" },
-      tlp(answer.tlp),
-      " ",
-      el("strong", {}, foreign(answer.author, 80)),
-      " · ",
-      foreign(said.type, 60),
-      " · ",
-      when(answer.arrived),
+      "div",
+      {},
+      el("h3", {}, el("a", { href: address("dossier", { id: said.id }) }, cut(title(said), 240))),
+      el(
+        "p",
+        { class: "byline" },
+        el("strong", {}, foreign(answer.author, 80)),
+        el("span", { class: "quiet" }, type_name(string(said.type)), " · ", when(string(said.modified) || answer.arrived)),
+        said.revoked === true && badge(t("revoked"), "warn"),
+        tlp(answer.tlp),
+      ),
     ),
-    body,
+    text && (text.length > 600 ? el("p", {}, foreign(text)) : markdown(text)),
+    stored_facts(answer),
+    el("div", { class: "buttons" }, slots.object?.(shown(answer, page.user), page)),
   );
 }

@@ -4,6 +4,7 @@
  * @typedef {object} Entry
  * @property {import("./words.js").Texts} title
  * @property {"read" | "share" | "agency"} [section] its place in the navigation; without one, only links lead to it
+ * @property {string} [under] the page that the navigation marks while this one is shown
  * @property {(user: any) => boolean} [may] who is offered the page; the engine decides what it answers
  */
 
@@ -12,8 +13,10 @@ const roles = ["reader", "analyst", "officer", "operator"];
 
 /** @type {Record<string, Entry>} */
 export const pages = {
-  today: { section: "read", title: ["Today", "Heute"] },
-  search: { section: "read", title: ["Search", "Suche"] },
+  inbox: { section: "read", title: ["Inbox", "Eingang"] },
+  search: { section: "read", title: ["Look up", "Nachschlagen"] },
+  dossiers: { section: "read", title: ["Dossiers", "Dossiers"] },
+  dossier: { title: ["Dossier", "Dossier"], under: "dossiers" },
   feed: { section: "read", title: ["Feed", "Feed"] },
 
   // Exchange with partners
@@ -25,6 +28,10 @@ export const pages = {
 };
 
 /** Addresses of earlier versions, and the pages that they lead to. @type {Record<string, string>} */
-export const moved = {};
+export const moved = {
+  today: "inbox",
+  value: "search",
+  lookup: "search",
+};
 
-export const home = "today";
+export const home = "inbox";

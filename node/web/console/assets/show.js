@@ -77,7 +77,11 @@ function pieces(text) {
 
 /** A stranger's text where only a string fits: in a picture, a title, an option. @param {any} text @param {number} most */
 export function plain(text, most = 400) {
-  const letters = Array.from(String(text ?? "").slice(0, 2 * most + 2).replace(hidden, "\ufffd"));
+  const letters = Array.from(
+    String(text ?? "")
+      .slice(0, 2 * most + 2)
+      .replace(hidden, "\ufffd"),
+  );
   return letters.length > most ? letters.slice(0, most - 1).join("") + "…" : letters.join("");
 }
 
@@ -104,8 +108,7 @@ export function foreign(text, most = 300) {
 }
 
 // One line of it, for tables: the end is cut by the page's width.
-export const line = (text) =>
-  el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
+export const line = (text) => el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
 
 // --- labels and times ---
 
@@ -149,8 +152,7 @@ export function distance(moment) {
     ["hour", 3600],
     ["minute", 60],
   ];
-  for (const [unit, size] of units)
-    if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
+  for (const [unit, size] of units) if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
   return relative.format(Math.round(seconds), "second");
 }
 

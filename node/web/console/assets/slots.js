@@ -1,4 +1,5 @@
 // slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
+import { who_reads } from "./readers.js";
 
 /** @typedef {import("./app.js").Page} Page */
 /** @typedef {import("./show.js").Content} Content */
@@ -14,4 +15,6 @@
  */
 
 /** @type {Slots} */
-export const slots = {};
+export const slots = {
+  reach: who_reads,
+};

@@ -2,28 +2,11 @@
 import "./work.words.js";
 import { ask, matters } from "./ask.js";
 import { distance, el, empty, foreign, section, table, tlp, when } from "./show.js";
-import { matter } from "./today.js";
+import { matter } from "./matter.js";
 import { t } from "./words.js";
 
 // null: all others
 const kinds = [["request", "permission", "alert", "seen", "case", "correction"], ["signature", "agreement", "held"], null];
-
-// A matter, with the command that settles it: the console itself changes nothing.
-const item = (each) => {
-  const node = matter(each);
-  if (each.command) node.append(el("p", {}, el("code", {}, foreign(each.command, 200))));
-  if (each.acknowledged_by)
-    node.append(
-      el(
-        "p",
-        { class: "quiet" },
-        t("acknowledged", { name: "" }),
-        foreign(each.acknowledged_by, 60),
-        each.note ? [": ", foreign(each.note, 200)] : "",
-      ),
-    );
-  return node;
-};
 
 // Blocks that were recalled together are one recall.
 function together(rows) {
@@ -108,7 +91,8 @@ const groups = (rows) =>
         rows,
       );
 
-function draw([waiting, work]) {
+function draw([waiting, work], page) {
+  const item = (each) => matter(each, page);
   const of = (names) => waiting.rows.filter((each) => (names ? names.includes(each.kind) : !kinds.flat().includes(each.kind)));
   return [
     el(
@@ -135,9 +119,10 @@ function draw([waiting, work]) {
   ];
 }
 
-export async function show({ main, signal, tell, fresh }) {
+export async function show(page) {
+  const { main, signal, tell, fresh } = page;
   const load = () => Promise.all([matters(signal, { limit: 500 }), ask("work", {}, signal)]);
-  main.replaceChildren(...draw(await load()));
+  main.replaceChildren(...draw(await load(), page));
   tell("matter");
-  fresh(load, draw);
+  fresh(load, (answers) => draw(answers, page));
 }

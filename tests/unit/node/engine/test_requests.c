@@ -55,7 +55,8 @@ static int teardown(void **state) {
 
 /* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
 #define FOR_READERS                                                                                                                \
-    ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"
+    ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"   \
+    "dossier gather,dossier list,dossier values,dossier value,"
 #define FOR_ANALYSTS "look readers,why,peers,links,work,"
 #define FOR_OFFICERS "ledger newest,"
 

@@ -1,0 +1,179 @@
+/* comity show: the dossier of a report, an event, an actor or another object, as the console has it. */
+#include "node/base/log.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/control/requests_dossiers.h"
+#include "node/dossier/dossier.h"
+#include "node/formats/json/document.h"
+#include "node/formats/stix/subject.h"
+
+#include <inttypes.h>
+
+#define LIST_REQUESTS_MAX 64
+
+struct showing {
+    struct client client;
+    enum outcome outcome;       /* of the last request */
+    struct buf document, value; /* the answers about the name, and about the value */
+};
+
+static bool engine_ask(void *context, const struct link_question *question) {
+    struct showing *showing = context;
+    showing->outcome = client_exchange(&showing->client, question, question->part, question->context, NULL);
+    return showing->outcome == OUTCOME_SUCCESS;
+}
+
+static enum outcome dossier_print(struct showing *showing, struct bytes id) {
+    const struct invocation *invocation = showing->client.invocation;
+    struct dossier dossier = {0};
+    struct buf out = {0};
+    enum err err = dossier_gather(&dossier, id, engine_ask, showing);
+    if (err == OK) (invocation->json ? dossier_json : dossier_text)(&out, &dossier);
+    if (err == OK && invocation->json) buf_put_u8(&out, '\n');
+    if (err == OK) err = buf_result(&out);
+    if (err == OK) command_print_buf(&out);
+    buf_free(&out);
+    dossier_free(&dossier);
+    if (err == ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here has this id");
+    return err == OK || err == ERR_CLOSED ? showing->outcome : command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+}
+
+/* --- lists --- */
+
+static void cell_put(struct buf *out, struct bytes row, const char *key, const char *end) {
+    char safe[1600];
+    log_escape(safe, sizeof safe, document_string(row, key));
+    buf_put_format(out, "%s%s", safe, end);
+}
+
+static void row_text(void *out, struct bytes row) {
+    buf_put_text(out, "  ");
+    cell_put(out, row, "title", "  (");
+    cell_put(out, row, "type", "): ");
+    cell_put(out, row, "id", "\n");
+}
+
+static void author_text(void *out, struct bytes row) {
+    buf_put_text(out, " ");
+    cell_put(out, row, "agency", "");
+}
+
+static enum err value_words(struct buf *out, struct bytes document) {
+    const struct bytes name = document_string(document, "verdict_reason");
+    enum verdict_reason reason = VERDICT_REASON_END - 1;
+    while (reason > VERDICT_UNREPORTED && !bytes_equal_text(name, verdict_reason_name(reason))) reason--;
+    cell_put(out, document, "value", ": ");
+    buf_put_format(out, "%s: %s\nScore %" PRIu64 "; sources:", verdict_word_text(verdict_word_of(reason)),
+                   verdict_reason_text(reason), document_number(document, "score"));
+    document_each(document, "authors", author_text, out);
+    buf_put_text(out, document_count(document, "dossiers") > 0 ? "\n\nDossiers\n" : "\n\nIt belongs to no dossier.\n");
+    document_each(document, "dossiers", row_text, out);
+    return OK;
+}
+
+static enum err subjects_words(struct buf *out, struct bytes document) {
+    buf_put_text(out, "Several dossiers have this name. Show one by its id:\n");
+    document_each(document, "subjects", row_text, out);
+    if (document_number(document, "cursor") != 0) buf_put_text(out, "There may be more: add a word.\n");
+    return OK;
+}
+
+/* The row that a name means. */
+struct choice {
+    struct bytes name, first;
+    enum { FIT_NONE, FIT_WORDS, FIT_ALIAS, FIT_NAME } fit;
+    bool several; /* another dossier fits as well */
+};
+
+static bool same_name(struct bytes one, struct bytes other) {
+    char rooms[2][SUBJECT_TERM_BYTES];
+    return bytes_equal(subject_name_term(rooms[0], one), subject_name_term(rooms[1], other));
+}
+
+static bool same_member(struct bytes row, struct bytes other, const char *key) {
+    return same_name(document_string(row, key), document_string(other, key));
+}
+
+static void choose(void *context, struct bytes row) {
+    struct choice *choice = context;
+    const struct bytes class = document_string(row, "class");
+    const bool merges = !bytes_equal_text(class, "report") && !document_flag(row, "revoked");
+    unsigned fit = document_flag(row, "exact") ? FIT_ALIAS : FIT_WORDS;
+    if (merges && same_name(document_string(row, "title"), choice->name)) fit = FIT_NAME;
+    if (fit > choice->fit) *choice = (struct choice){choice->name, row, fit, false};
+    if (fit < choice->fit || same_member(row, choice->first, "id")) return;
+    const bool coded = bytes_equal_text(class, "technique") || bytes_equal_text(class, "other");
+    choice->several |= !merges || !same_member(row, choice->first, "class") || (coded && document_string(row, "code").size == 0) ||
+                       !same_member(row, choice->first, coded ? "code" : "title");
+}
+
+/* `value`: the document to print if nothing has this name; may be empty. */
+static enum outcome named_print(struct showing *showing, struct bytes name, struct bytes value) {
+    const struct invocation *invocation = showing->client.invocation;
+    struct choice choice = {.name = name};
+    uint64_t before = 0;
+    for (int i = 0; i < LIST_REQUESTS_MAX && choice.first.size == 0 && (i == 0 || before != 0); i++) {
+        buf_clear(&showing->document);
+        const enum outcome outcome = client_document(
+            &showing->client, QUESTION(DOSSIER, ask_subjects, name, bytes_of_text(""), .before = before), &showing->document);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        before = document_number(bytes_of_buf(&showing->document), "cursor");
+        document_each(bytes_of_buf(&showing->document), "subjects", choose, &choice);
+    }
+    if (choice.first.size == 0 && value.size > 0) return client_document_print(invocation, value, value_words);
+    if (choice.first.size == 0)
+        return command_fail(invocation, OUTCOME_NOT_FOUND,
+                            "no dossier here has this name, and no object this value; `comity search` also looks into texts");
+    if (choice.several || (before != 0 && choice.fit == FIT_WORDS))
+        return client_document_print(invocation, bytes_of_buf(&showing->document), subjects_words);
+    return dossier_print(showing, document_string(choice.first, "id"));
+}
+
+static enum outcome show(struct showing *showing, struct bytes text) {
+    if (references_is_id(text)) return dossier_print(showing, text);
+    enum outcome outcome =
+        client_document(&showing->client, QUESTION(DOSSIER, ask_named, asked_text("value"), text), &showing->value);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const struct bytes value = bytes_of_buf(&showing->value);
+    if (document_number(value, "found") == 0) return named_print(showing, text, bytes_of(NULL, 0));
+    /* A word may be both a name and, say, the name of a file. */
+    if (bytes_equal_text(document_string(value, "kind"), "text")) return named_print(showing, text, value);
+    return client_document_print(showing->client.invocation, value, value_words);
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct showing showing = {0};
+    struct buf text = {0};
+    for (size_t i = 0; i < invocation->argument_count; i++)
+        buf_put_format(&text, "%s%s", i > 0 ? " " : "", invocation->arguments[i]);
+    enum outcome outcome = text.size > 0 && pack_utf8_valid(bytes_of_buf(&text))
+                               ? client_open(&showing.client, invocation)
+                               : command_usage(invocation, "give a name, a value or an id, in UTF-8");
+    if (outcome == OUTCOME_SUCCESS) {
+        outcome = show(&showing, bytes_of_buf(&text));
+        client_close(&showing.client);
+    }
+    buf_free(&showing.document);
+    buf_free(&showing.value);
+    buf_free(&text);
+    return outcome;
+}
+
+static const struct command_option options[] = {REASON_OPTION, {0}};
+
+const struct command cmd_show = {
+    .name = "show",
+    .synopsis = "NAME|VALUE|OBJECT-ID",
+    .summary = "print the dossier of a report, MISP event, actor, campaign or malware, or the dossiers of a value",
+    .details =
+        "A dossier has the texts, indicators with their verdicts, techniques and relationships of all agencies, each with its\n"
+        "source. A name may be an alias, a number in ATT&CK, or whole words of a title; case and punctuation do not count.\n"
+        "If several dossiers fit, they are listed with their ids. For a value, the command prints the verdict and the\n"
+        "dossiers that the value belongs to.",
+    .arguments_min = 1,
+    .arguments_max = 32,
+    .prints_json = true,
+    .looks = "*",
+    .options = options,
+    .run = run,
+};

@@ -1,0 +1,9 @@
+/* The field tables (schemas) of the bodies in requests_dossiers.h. */
+#include "node/control/requests_dossiers.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_gather, WORD("gather"), UINT(before), RECORDS(values, observable));
+SCHEMA(told_gathered, UINT(before), BOOL(cut));
+SCHEMA(ask_subjects, WORD("list"), STR(words), STR(class), UINT(hours), UINT(before), UINT(limit));
+SCHEMA(ask_texts, WORD("values"), STRS(texts));

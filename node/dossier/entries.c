@@ -1,0 +1,168 @@
+#include "node/dossier/entries.h"
+
+#include "node/formats/values/observable.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define TITLE_BYTES  400
+#define TEXT_BYTES   400
+#define REMARK_BYTES 8000
+#define TITLE_VALUES 4
+
+static const enum dossier_section sections[SUBJECT_CLASSES] = {
+    [SUBJECT_NONE] = DOSSIER_OTHER,        [SUBJECT_REPORT] = DOSSIER_REPORT,   [SUBJECT_ACTOR] = DOSSIER_ACTOR,
+    [SUBJECT_CAMPAIGN] = DOSSIER_CAMPAIGN, [SUBJECT_MALWARE] = DOSSIER_MALWARE, [SUBJECT_TECHNIQUE] = DOSSIER_TECHNIQUE,
+    [SUBJECT_OTHER] = DOSSIER_OTHER};
+
+enum dossier_section entries_section(const struct dossier_object *object) {
+    const struct item *item = &object->answer->item;
+    const struct bytes type = item->type;
+    if (object->subject->class != SUBJECT_NONE && !object->subject->event) return sections[object->subject->class];
+    if (bytes_equal_text(type, "relationship")) return DOSSIER_RELATIONSHIP;
+    if (bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion") || bytes_equal_text(type, "sighting"))
+        return DOSSIER_REMARK;
+    if (bytes_equal_text(type, "file") || bytes_equal_text(type, "artifact")) return DOSSIER_FILE;
+    if (item->observable_count > 0 || bytes_equal_text(type, "indicator")) return DOSSIER_VALUE;
+    const bool plumbing = bytes_equal_text(type, "marking-definition") || bytes_equal_text(type, "extension-definition");
+    return plumbing || (bytes_equal_text(type, "observed-data") && !object->subject->event) ? DOSSIER_UNSHOWN : DOSSIER_OTHER;
+}
+
+/* Copies at most `most` bytes, ending with a whole character and, if the text is longer, an ellipsis. */
+static struct bytes kept(struct dossier *dossier, struct bytes text, size_t most) {
+    if (text.size <= most) return arena_copy(&dossier->arena, text);
+    while (most > 0 && (text.data[most] & 0xc0) == 0x80) most--;
+    uint8_t *copy = arena_take(&dossier->arena, most + 3);
+    if (!copy) return bytes_of(NULL, 0);
+    memcpy(copy, text.data, most);
+    memcpy(copy + most, (const uint8_t[]){0xe2, 0x80, 0xa6}, 3);
+    return bytes_of(copy, most + 3);
+}
+
+/* The first of these members that the object has, as a string. `keys` ends with null. */
+static struct bytes string_of(const struct dossier_object *object, const char *const *keys) {
+    struct bytes text = {0};
+    for (; *keys && text.size == 0; keys++) text = jsontree_string(object->tree, object->subject->root, *keys);
+    return text;
+}
+#define STRING_OF(object, ...) string_of(object, (const char *const[]){__VA_ARGS__, NULL})
+
+static uint32_t first_of(const struct dossier_object *object, const char *key) {
+    const uint32_t list = jsontree_member(object->tree, object->subject->root, bytes_of_text(key));
+    return list ? jsontree_at(object->tree, list)->child : 0;
+}
+
+struct bytes entries_tactics(struct dossier *dossier, const struct dossier_object *object) {
+    struct buf text = {0};
+    for (uint32_t at = first_of(object, "kill_chain_phases"); at; at = jsontree_at(object->tree, at)->next) {
+        const struct bytes phase = jsontree_string(object->tree, at, "phase_name");
+        if (phase.size > 0 && text.size > 0) buf_put_u8(&text, ' ');
+        for (size_t i = 0; i < phase.size; i++) buf_put_u8(&text, phase.data[i] == ' ' ? '-' : phase.data[i]);
+    }
+    const struct bytes tactics = kept(dossier, bytes_of_buf(&text), TEXT_BYTES);
+    buf_free(&text);
+    return tactics;
+}
+
+static struct bytes values_text(struct dossier *dossier, const struct item *item) {
+    struct buf text = {0};
+    for (size_t i = 0; i < item->observable_count && i < TITLE_VALUES; i++) {
+        if (i > 0) buf_put_text(&text, ", ");
+        observable_text(&text, item->observables[i]);
+    }
+    if (item->observable_count > TITLE_VALUES) buf_put_text(&text, ", …");
+    const struct bytes values = arena_copy(&dossier->arena, bytes_of_buf(&text));
+    buf_free(&text);
+    return values;
+}
+
+static struct bytes name_key(struct dossier *dossier, const struct dossier_entry *entry) {
+    char room[SUBJECT_TERM_BYTES];
+    const struct bytes term = subject_name_term(room, entry->code.size > 0 ? entry->code : entry->title);
+    return term.size > 0 ? arena_copy(&dossier->arena, term) : entry->id;
+}
+
+static struct dossier_entry *entry_new(struct dossier *dossier, const struct answer *answer, enum dossier_section section) {
+    if (dossier->count == dossier->capacity) {
+        const size_t capacity = 2 * dossier->capacity + 64;
+        struct dossier_entry *grown = realloc(dossier->entries, capacity * sizeof *grown);
+        if (grown) dossier->entries = grown, dossier->capacity = capacity;
+    }
+    if (dossier->count == dossier->capacity || dossier->count == DOSSIER_ENTRIES_MAX) {
+        dossier->cut = true;
+        return NULL;
+    }
+    struct dossier_entry *entry = &dossier->entries[dossier->count++];
+    *entry = (struct dossier_entry){.section = section,
+                                    .author = arena_copy(&dossier->arena, answer->author),
+                                    .kind = "",
+                                    .tlp = answer->tlp,
+                                    .cursor = answer->cursor,
+                                    .modified_ms = answer->item.modified_ms ? answer->item.modified_ms : answer->arrived_ms,
+                                    .own = answer->evidence.own};
+    return entry;
+}
+
+static void head_fill(struct dossier *dossier, struct dossier_entry *entry, const struct dossier_object *object) {
+    struct buf json = {0};
+    answer_json(&json, object->answer);
+    entry->json = json.failed ? bytes_of(NULL, 0) : arena_copy(&dossier->arena, bytes_of(json.data, json.size - 1));
+    entry->key = bytes_of(NULL, 0);
+    buf_free(&json);
+}
+
+struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_object *object, enum dossier_section section) {
+    const struct item *item = &object->answer->item;
+    const enum dossier_section own = entries_section(object);
+    struct dossier_entry *entry = entry_new(dossier, object->answer, section);
+    if (!entry) return NULL;
+    const struct bytes name = STRING_OF(object, "name"), values = values_text(dossier, item);
+    struct bytes text = STRING_OF(object, "description", "content", "explanation");
+    entry->key = entry->id = arena_copy(&dossier->arena, item->id);
+    entry->type = arena_copy(&dossier->arena, item->type);
+    entry->title = own == DOSSIER_VALUE || name.size == 0 ? values : name;
+    if (entry->title.size == 0)
+        entry->title = STRING_OF(object, "name", "relationship_type", "abstract", "opinion", "value", "pattern");
+    entry->title = kept(dossier, entry->title, TITLE_BYTES);
+    if (text.size == 0 && own == DOSSIER_VALUE && values.size > 0) text = name;
+    if (text.size == 0 && own == DOSSIER_FILE && name.size > 0) text = values;
+    entry->text = kept(dossier, text, section == DOSSIER_HEAD ? SIZE_MAX : section == DOSSIER_REMARK ? REMARK_BYTES : TEXT_BYTES);
+    if (item->observable_count > 0) entry->kind = observable_kind_name(item->observables[0].kind);
+    if (item->observable_count == 1) entry->value = values;
+    if (entry->value.size > 0 && own == DOSSIER_VALUE) entry->key = values;
+    entry->code = kept(dossier, object->subject->code, 32);
+    if (own == DOSSIER_TECHNIQUE) entry->tactics = entries_tactics(dossier, object);
+    if (own >= DOSSIER_ACTOR && own <= DOSSIER_TECHNIQUE) entry->key = name_key(dossier, entry);
+    if (own == DOSSIER_RELATIONSHIP) entry->source = kept(dossier, STRING_OF(object, "source_ref"), ITEM_ID_BYTES_MAX);
+    if (own == DOSSIER_RELATIONSHIP) entry->target = kept(dossier, STRING_OF(object, "target_ref"), ITEM_ID_BYTES_MAX);
+    entry->verdict = object->answer->verdict.value;
+    entry->seen = object->answer->sightings.counts[SIGHTING_SEEN];
+    entry->false_positive = object->answer->sightings.counts[SIGHTING_FALSE_POSITIVE];
+    entry->revoked = item->revoked;
+    if (section == DOSSIER_HEAD) head_fill(dossier, entry, object);
+    return entry;
+}
+
+void entries_tags_add(struct dossier *dossier, struct dossier_tags *tags, const struct dossier_object *object) {
+    for (uint32_t at = first_of(object, "labels"); at; at = jsontree_at(object->tree, at)->next) {
+        struct bytes name, code;
+        const enum subject_class class = subject_of_tag(jsontree_at(object->tree, at)->text, &name, &code);
+        bool known = class == SUBJECT_NONE;
+        for (size_t i = 0; i < tags->count && !known; i++) {
+            const struct dossier_entry *tag = &dossier->entries[tags->places[i]];
+            known =
+                bytes_equal(tag->title, name) && bytes_equal(tag->code, code) && bytes_equal(tag->author, object->answer->author);
+        }
+        if (known) continue;
+        struct dossier_entry *entry = tags->count < DOSSIER_ASKED_MAX ? entry_new(dossier, object->answer, sections[class]) : NULL;
+        dossier->cut |= !entry;
+        if (!entry) return;
+        tags->places[tags->count++] = dossier->count - 1;
+        entry->type = bytes_of_text(class == SUBJECT_ACTOR     ? "threat-actor"
+                                    : class == SUBJECT_MALWARE ? "malware"
+                                                               : "attack-pattern");
+        entry->title = kept(dossier, name, TITLE_BYTES);
+        entry->code = kept(dossier, code, 32);
+        entry->key = name_key(dossier, entry);
+    }
+}

@@ -1,0 +1,142 @@
+/* "dossier values" and "dossier value": the verdict on a value, its score, who reports it, and the dossiers that it leads to. */
+#include "node/control/requests_dossiers.h"
+#include "node/engine/dossiers/leads.h"
+#include "node/engine/dossiers/timeline.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/query/query.h"
+#include "node/engine/query/value_score.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/within.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define HITS_MAX    1024
+#define AUTHORS_MAX 16
+#define LEADS_BRIEF 3  /* dossiers of each of many values */
+#define LED_BRIEF   16 /* objects of such a value whose dossiers are looked for */
+
+struct lookup {
+    struct reading *reading;
+    struct leads leads;
+    struct arena arena;
+    struct buf document, normal;
+    bool full; /* with all dossiers and the timeline */
+
+    /* of the value in hand */
+    struct timeline timeline;
+    struct document_rows authors, scores;
+    uint8_t author_ids[AUTHORS_MAX][AGENCY_ID_BYTES];
+    uint64_t cursors[HITS_MAX], found[HITS_MAX];
+    size_t found_count;
+};
+
+static void author_add(struct lookup *lookup) {
+    const uint8_t *author = lookup->reading->view.author;
+    for (size_t i = 0; i < lookup->authors.count; i++)
+        if (memcmp(lookup->author_ids[i], author, AGENCY_ID_BYTES) == 0) return;
+    if (lookup->authors.count == AUTHORS_MAX) return;
+    memcpy(lookup->author_ids[lookup->authors.count], author, AGENCY_ID_BYTES);
+    document_row(&lookup->authors, KEY("agency", reading_author(lookup->reading)));
+}
+
+/* Adds the objects that have this reading of the text, unless another reading has found them. */
+static void objects_add(struct lookup *lookup, struct observable value) {
+    struct reading *reading = lookup->reading;
+    const size_t earlier = lookup->found_count;
+    size_t count = reading_find(reading, value, lookup->cursors, HITS_MAX);
+    while (count-- > 0 && lookup->found_count < HITS_MAX) {
+        const uint64_t cursor = lookup->cursors[count];
+        bool met = false;
+        for (size_t i = 0; i < earlier; i++) met = met || lookup->found[i] == cursor;
+        if (met || !reading_at(reading, cursor) || !query_item_has(&reading->view.item, value)) continue;
+        lookup->found[lookup->found_count++] = cursor;
+        author_add(lookup);
+        if (lookup->full || lookup->found_count <= LED_BRIEF) leads_add(&lookup->leads, reading);
+        if (lookup->full && reading_at(reading, cursor)) timeline_add(&lookup->timeline, reading);
+    }
+}
+
+static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
+    struct reading *reading = lookup->reading;
+    struct engine *engine = reading->engine;
+    struct observable values[OBSERVABLE_CANDIDATES_MAX] = {{0}};
+    struct value_verdict verdict = {0};
+    struct verdict_reader *verdicts = &reading->verdicts;
+    size_t meant = 0; /* the first reading of the text that objects have */
+    arena_reset(&lookup->arena);
+    leads_begin(&lookup->leads, lookup->full ? LEADS_MAX : LEADS_BRIEF);
+    buf_clear(&lookup->authors.values);
+    lookup->found_count = lookup->authors.count = 0;
+    const size_t count = observable_guess(values, text, &lookup->arena);
+    ledger_access(engine, reading->client, "search");
+    for (size_t i = 0; i < count; i++) {
+        const bool none = lookup->found_count == 0;
+        ledger_access_asked(engine, reading->client, (uint8_t)values[i].kind, values[i].value);
+        objects_add(lookup, values[i]);
+        if (none && lookup->found_count > 0) meant = i;
+    }
+    ledger_client_of(reading->client)->look.shown += lookup->found_count;
+    const bool found = lookup->found_count > 0;
+    if (found) verdict_of_readings(verdicts, values, count, &verdict);
+    const struct value_reader scoring = {engine, &verdicts->seen, verdicts->scope, verdicts->labels};
+    if (found && lookup->full) timeline_scores(&lookup->timeline, reading, values[meant], &lookup->scores);
+    const struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
+    if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
+    buf_clear(&lookup->document);
+    document_map(&lookup->document, KEY("authors", &lookup->authors), KEY("dossiers", &lookup->leads.rows),
+                 KEY_IF(lookup->full, KEY("events", &lookup->timeline.events)), KEY("found", lookup->found_count),
+                 KEY("kind", count > 0 ? observable_kind_name(values[meant].kind) : ""),
+                 KEY("network", (bool)(count > 0 && within_network(values[0]))),
+                 KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),
+                 KEY_IF(lookup->normal.size > 0, KEY("normal", bytes_of_buf(&lookup->normal))),
+                 KEY("score", found ? value_score(&scoring, values[meant]) : 0),
+                 KEY_IF(lookup->full, KEY("scores", &lookup->scores)), KEY("value", text),
+                 KEY("verdict", verdict_word_name(verdict_word_of(verdict.reason))), KEY("verdict_detail", verdict.detail),
+                 KEY("verdict_reason", found ? verdict_reason_name(verdict.reason) : ""));
+    if (lookup->document.failed) reading->err = ERR_MEMORY;
+    if (reading->err == OK) server_answer(reading->client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&lookup->document));
+}
+
+static struct lookup *lookup_new(struct engine *engine, struct client *client, bool full) {
+    struct lookup *lookup = calloc(1, sizeof *lookup);
+    if (!lookup || !(lookup->reading = reading_new(engine, client))) {
+        free(lookup);
+        return NULL;
+    }
+    lookup->full = full;
+    return lookup;
+}
+
+static enum err lookup_end(struct lookup *lookup, uint64_t tag) {
+    struct client *client = lookup->reading->client;
+    const enum err err = reading_end(lookup->reading);
+    struct buf *const buffers[] = {&lookup->leads.rows.values,      &lookup->document,       &lookup->normal,
+                                   &lookup->timeline.events.values, &lookup->authors.values, &lookup->scores.values};
+    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    arena_free(&lookup->arena);
+    free(lookup);
+    return err == OK ? server_counts(client, tag, NULL, 0) : err;
+}
+
+enum err dossiers_ask_values(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_texts *ask = frame->record;
+    struct pack_reader texts = pack_reader_of(ask->texts.values);
+    if (ask->texts.count > DOSSIER_ASKED_MAX)
+        return server_refuse(client, ERR_RANGE, "look up at most %d values at a time", DOSSIER_ASKED_MAX);
+    struct lookup *lookup = lookup_new(engine, client, false);
+    if (!lookup) return ERR_MEMORY;
+    for (uint32_t i = 0; i < ask->texts.count && lookup->reading->err == OK; i++)
+        value_send(lookup, frame->tag, pack_read_str(&texts));
+    return lookup_end(lookup, frame->tag);
+}
+
+enum err dossiers_ask_value(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct lookup *lookup = lookup_new(engine, client, true);
+    if (!lookup) return ERR_MEMORY;
+    value_send(lookup, frame->tag, ask->name);
+    return lookup_end(lookup, frame->tag);
+}

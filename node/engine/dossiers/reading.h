@@ -1,0 +1,43 @@
+/* reading: reads objects for one request about dossiers, as far as its client may see them. */
+#ifndef NODE_DOSSIERS_READING_H
+#define NODE_DOSSIERS_READING_H
+
+#include "node/engine/blocking/verdicts.h"
+#include "node/engine/objects/newest.h"
+#include "node/formats/stix/subject.h"
+
+struct client;
+
+#define READING_TITLE_BYTES 240
+
+struct reading {
+    struct engine *engine;
+    struct client *client;
+    struct verdict_reader verdicts;
+    struct policy_facts facts;
+    struct query_newest newest;
+    struct object_view view; /* the object that was read last; it points into `copy`, so other pages may be read meanwhile */
+    struct buf copy;
+    struct subject subject; /* of the object that was parsed last; points into `tree` and `copy` */
+    struct jsontree tree;
+    enum err err; /* why the index may have missed something */
+};
+
+/* Null: out of memory. */
+struct reading *reading_new(struct engine *engine, struct client *client);
+/* Frees it. Returns OK, or refuses the request if the index could not be read: that must not look like "unknown". */
+enum err reading_end(struct reading *reading) MUST_USE;
+
+/* Cursors under a term of the index (kind 0: an id), oldest first. */
+size_t reading_find(struct reading *reading, struct observable term, uint64_t *cursors, size_t max);
+static inline struct observable reading_text(struct bytes text) { return (struct observable){OBSERVABLE_TEXT, text}; }
+
+/* Reads the object at this cursor into `view`. False: there is none, or the client may not see it. */
+bool reading_version_at(struct reading *reading, uint64_t cursor) MUST_USE;
+/* Likewise, but also false if its author has published a later version. */
+bool reading_at(struct reading *reading, uint64_t cursor) MUST_USE;
+/* Parses `view` into `subject` and `tree`. */
+bool reading_parse(struct reading *reading) MUST_USE;
+const char *reading_author(const struct reading *reading);
+
+#endif

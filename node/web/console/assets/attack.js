@@ -1,0 +1,59 @@
+// attack: the techniques of a dossier under their tactics, in the order of an attack.
+import "./dossier.words.js";
+import { el, foreign, picture, plain } from "./show.js";
+import { joined, link_to, long_table, sources } from "./terms.js";
+import { number, t, t_or } from "./words.js";
+
+// ATT&CK's tactics for enterprises, mobile devices and industrial systems, in one order.
+const order = `reconnaissance resource-development initial-access execution persistence privilege-escalation defense-evasion evasion
+  credential-access discovery lateral-movement collection command-and-control exfiltration inhibit-response-function
+  impair-process-control impact`.split(/\s+/);
+const COLUMN_MOST = 40; // techniques of one tactic in the picture; the table has all
+
+const tactics_of = (technique) => (technique.tactics ? [...new Set(technique.tactics.split(" "))] : [""]);
+const tactic_name = (name) =>
+  name ? t_or("tactic." + name, plain(name[0].toUpperCase() + name.slice(1).replaceAll("-", " "), 40)) : t("tactic.none");
+
+/** @param {any[]} techniques parts of a dossier */
+export function attack(techniques) {
+  if (techniques.length === 0) return null;
+  const tactics = new Map();
+  for (const each of techniques)
+    for (const name of tactics_of(each)) (tactics.get(name) || tactics.set(name, []).get(name)).push(each);
+  const place = (name) => (name === "" ? order.length + 1 : order.includes(name) ? order.indexOf(name) : order.length);
+  const several = new Set(techniques.flatMap((each) => each.sources)).size > 1;
+  const tile = (each) =>
+    el(
+      "li",
+      {},
+      link_to(each, 70),
+      el("small", {}, joined([each.code && foreign(each.code), several && sources(each.sources)], " · ")),
+    );
+  const column = (name) => {
+    const all = tactics.get(name);
+    return el(
+      "div",
+      { class: name ? "tactic" : "tactic none" },
+      el("h3", {}, el("bdi", {}, tactic_name(name)), el("span", { class: "quiet" }, number(all.length))),
+      el("ul", { class: "plain" }, all.slice(0, COLUMN_MOST).map(tile)),
+      all.length > COLUMN_MOST && el("small", {}, t("and.more", { count: all.length - COLUMN_MOST })),
+    );
+  };
+  const strip = el(
+    "div",
+    { class: "attack" },
+    [...tactics.keys()]
+      .sort((a, b) => place(a) - place(b))
+      .slice(0, 40)
+      .map(column),
+  );
+  const columns = [
+    { head: t("type.attack-pattern"), cell: (row) => link_to(row) },
+    { head: t("number"), cell: (row) => row.code && foreign(row.code), class: "tight" },
+    { head: t("tactics"), cell: (row) => tactics_of(row).map(tactic_name).join(", ") },
+    { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
+  ];
+  const node = picture(t("section.technique"), strip, long_table(t("section.technique"), columns, techniques));
+  node.id = "part-technique";
+  return node;
+}

@@ -1,0 +1,260 @@
+// Dossier: all that the agencies say about one report, event, actor, campaign, malware or other object, with the source of each
+// statement. node/dossier/dossier.h explains heads and parts.
+import "./dossier.words.js";
+import { ask } from "./ask.js";
+import { attack } from "./attack.js";
+import { csv, download } from "./files.js";
+import { button } from "./forms.js";
+import { graph } from "./graph.js";
+import { markdown } from "./markdown.js";
+import { stored_facts } from "./object.js";
+import { address, badge, card, el, empty, foreign, head, put, section, style, tlp, when } from "./show.js";
+import { slots } from "./slots.js";
+import { strictest } from "./subjects.js";
+import { cut, joined, kind_name, link_to, long_table, sources, title_of, type_name, verdict_badge } from "./terms.js";
+import { has, number, sentence, t } from "./words.js";
+
+await style("dossier.css");
+
+const TEXT_SHOWN = 900; // characters of a text that are shown without a click
+const NAMED_MOST = 8; // things that one sentence names
+
+// --- what each agency says ---
+
+function folded(source) {
+  const text = markdown(source);
+  if (source.length <= TEXT_SHOWN) return text;
+  const more = el("button", { type: "button", class: "link", "aria-expanded": "false" }, t("text.whole"));
+  const unfold = (open) => {
+    text.classList.toggle("folded", !open);
+    more.setAttribute("aria-expanded", String(open));
+    more.textContent = t(open ? "text.less" : "text.whole");
+  };
+  more.addEventListener("click", () => unfold(text.classList.contains("folded")));
+  text.addEventListener("focusin", () => unfold(true));
+  unfold(false);
+  return [text, more];
+}
+
+const is_event = (each) => each.type === "x-misp-event";
+
+function statement(each, dossier, page) {
+  const line = [
+    each.title !== dossier.title && each.type !== "relationship" && sentence("known.as", { name: foreign(each.title, 80) }),
+    when(each.modified),
+  ];
+  return card(
+    el(
+      "p",
+      { class: "byline" },
+      el("strong", {}, foreign(each.author, 80)),
+      el("span", { class: "quiet" }, joined(line, " · ")),
+      each.revoked && badge(t("revoked"), "warn"),
+      tlp(each.tlp),
+    ),
+    each.text && folded(each.text),
+    stored_facts(each.stored, is_event(each)),
+    !is_event(each) && el("div", { class: "buttons" }, slots.object?.({ ...each, title: title_of(each) }, page)),
+  );
+}
+
+// --- the parts ---
+
+const of = (dossier, ...names) => dossier.parts.filter((each) => names.includes(each.section));
+
+function involved(dossier) {
+  const several = new Set(dossier.parts.flatMap((each) => each.sources)).size > 1;
+  const group = (name) => {
+    const parts = of(dossier, name),
+      row = (each) => el("li", {}, link_to(each, 70), several && [" ", el("small", {}, sources(each.sources))]),
+      first = parts.slice(0, parts.length > 6 ? 5 : 6),
+      rest = parts.slice(first.length, 500);
+    if (parts.length === 0) return null;
+    return section(
+      [t("section." + name), el("small", {}, number(parts.length))],
+      el("ul", { class: "plain names" }, first.map(row)),
+      rest.length > 0 &&
+        el(
+          "details",
+          {},
+          el("summary", {}, t("and.more", { count: rest.length })),
+          el("ul", { class: "plain names" }, rest.map(row)),
+        ),
+    );
+  };
+  return ["actor", "campaign", "malware", "report", "mention"].map(group).filter(Boolean);
+}
+
+const sighted = (row) =>
+  joined([
+    row.seen && t("sighting.seen", { count: row.seen }),
+    row.false_positive && t("sighting.false_positive", { count: row.false_positive }),
+  ]);
+
+const named = (row) => [link_to(row), row.revoked && [" ", badge(t("revoked"))]];
+const comment = (row) => row.text && row.text !== row.title && foreign(row.text, 90);
+
+function values(name, parts) {
+  if (parts.length === 0) return null;
+  const order = (row) => ["block", "detect", "context", "harmless"].indexOf(row.verdict) >>> 0;
+  const rows = [...parts].sort((a, b) => order(a) - order(b) || (a.kind || "").localeCompare(b.kind || ""));
+  const columns = [
+    { head: t({ file: "type.file", value: "pasted.value", other: "name" }[name]), cell: named },
+    { head: t("kind"), cell: (row) => kind_name(row.kind || row.type), class: "tight" },
+    rows.some((row) => row.verdict) && { head: t("verdict"), cell: verdict_badge, class: "tight" },
+    rows.some((row) => row.seen || row.false_positive) && { head: t("sightings"), cell: sighted, class: "tight" },
+    rows.some(comment) && { head: t("comment"), cell: comment, class: "comment quiet note" },
+    { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
+  ].filter(Boolean);
+  const title = t("section." + name),
+    place = el("div", {}, long_table(title, columns, rows));
+  const filter = el("input", { type: "search", "aria-label": t("values.filter"), placeholder: t("values.filter") });
+  filter.addEventListener("input", () => {
+    const wanted = filter.value.trim().toLowerCase(),
+      found = rows.filter((row) => (row.title + " " + (row.text || "")).toLowerCase().includes(wanted));
+    put(place, found.length > 0 ? long_table(title, columns, found) : empty(t("values.none")));
+  });
+  const lines = () => rows.map((row) => [row.title, row.kind, row.verdict, row.tlp, row.sources.join(" "), row.text]);
+  const save = () =>
+    download("indicators.csv", csv([["value", "kind", "verdict", "tlp", "sources", "comment"], ...lines()]), "text/csv");
+  const tools = el("div", { class: "buttons" }, rows.length > 25 && filter, name === "value" && button(t("download.csv"), save));
+  const bar = el("div", { class: "bar" }, el("h2", {}, title, " ", el("small", {}, number(rows.length))), tools);
+  return el("section", { id: "part-" + name }, bar, place);
+}
+
+function list(parts) {
+  const links = parts.map((each) => link_to(each, 60));
+  if (links.length <= NAMED_MOST) return joined(links);
+  const more = button(t("and.more", { count: links.length - NAMED_MOST }), () => put(node, joined(links)), "link");
+  const node = el("span", {}, joined(links.slice(0, NAMED_MOST)), " ", more);
+  return node;
+}
+
+// "Sandworm uses A, B and C": the relationships that share a verb, their sources and one end make one sentence.
+function relationships({ parts, relationships: all }) {
+  const groups = new Map();
+  for (const each of all) {
+    const plural = each.to === 0 || parts[each.from].section === "value",
+      key = JSON.stringify([
+        plural,
+        plural ? each.to : each.from,
+        each.verb,
+        each.sources,
+        parts[plural ? each.from : each.to].section,
+      ]);
+    const group = groups.get(key) || { ...each, froms: new Set(), tos: new Set() };
+    groups.set(key, group);
+    group.froms.add(parts[each.from]);
+    group.tos.add(parts[each.to]);
+  }
+  const rows = [...groups.values()].sort((a, b) => +(parts[a.from].section === "value") - +(parts[b.from].section === "value"));
+  const ends = (set) => (set.size === 1 && set.has(parts[0]) ? el("strong", {}, cut(title_of(parts[0]), 60)) : list([...set]));
+  const words = (row) => [
+    sentence(has("verb." + row.verb) ? "verb." + row.verb : "verb.other", {
+      count: row.froms.size,
+      from: ends(row.froms),
+      to: ends(row.tos),
+      verb: foreign(row.verb.replaceAll("-", " "), 40),
+    }),
+    row.text && row.froms.size + row.tos.size === 2 && el("div", { class: "quiet note" }, markdown(row.text)),
+  ];
+  const columns = [
+    { head: t("statement"), cell: words },
+    { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
+  ];
+  return (
+    rows.length > 0 &&
+    section(
+      [t("section.relationship"), el("small", {}, number(all.length))],
+      long_table(t("section.relationship"), columns, rows, 12),
+    )
+  );
+}
+
+function remarks(parts) {
+  const remark = (each) =>
+    card(
+      el(
+        "p",
+        { class: "byline" },
+        el("strong", {}, sources(each.sources)),
+        el(
+          "span",
+          { class: "quiet" },
+          joined([type_name(each.type), each.title && foreign(each.title, 120), when(each.modified)], " · "),
+        ),
+        tlp(each.tlp),
+      ),
+      each.text && folded(each.text),
+    );
+  const rest = parts.slice(5),
+    columns = [
+      { head: t("kind"), cell: named },
+      { head: t("comment"), cell: comment },
+      { head: t("time"), cell: (row) => when(row.modified), class: "tight" },
+      { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
+    ];
+  const title = t("section.remark");
+  return parts.length > 0 && section(title, parts.slice(0, 5).map(remark), rest.length > 0 && long_table(title, columns, rest, 10));
+}
+
+// --- the page ---
+
+function top(dossier) {
+  const subject = dossier.parts[0],
+    blocked = of(dossier, "value", "file").filter((each) => each.verdict === "block").length;
+  const jump = (name, key) => {
+    const count = of(dossier, name).length;
+    return count > 0 && button(t(key, { count }), () => document.getElementById("part-" + name).scrollIntoView(), "link");
+  };
+  const save = () => download("dossier.json", JSON.stringify(dossier, null, 1), "application/json");
+  return el(
+    "div",
+    { class: "title" },
+    el("p", { class: "eyebrow" }, joined([type_name(dossier.type), subject.code && foreign(subject.code)], " · ")),
+    head(foreign(title_of(dossier), 200), el("div", { class: "buttons" }, button(t("download.json"), save))),
+    el(
+      "p",
+      { class: "figures" },
+      tlp(strictest([...dossier.heads, ...dossier.parts].map((each) => each.tlp))),
+      subject.value && el("a", { href: address("search", { value: subject.value }) }, t("value.page")),
+      verdict_badge(subject),
+      el("span", {}, sources(subject.sources)),
+      jump("value", "count.indicators"),
+      blocked > 0 && badge(t("count.blocked", { count: blocked }), "bad"),
+      jump("technique", "count.techniques"),
+      jump("file", "count.files"),
+    ),
+  );
+}
+
+/** @param {import("./app.js").Page} page */
+export async function show(page) {
+  const { main, fields, signal, tell } = page;
+  const dossier = await ask("dossier", { id: fields.id || "" }, signal);
+  tell("show", fields.id);
+  if (dossier.heads.length === 0)
+    return put(main, head(t("dossier.unknown")), empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))));
+  const beside = involved(dossier),
+    statements = el(
+      "div",
+      { class: "statements" },
+      dossier.heads.map((each) => statement(each, dossier, page)),
+    ),
+    first = dossier.heads.find((each) => each.own) || dossier.heads[0];
+  put(
+    main,
+    top(dossier),
+    dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
+    beside.length > 0 ? el("div", { class: "columns" }, statements, el("div", { class: "column" }, beside)) : statements,
+    !is_event(first) && slots.reach?.({ ...first, title: title_of(first) }, page),
+    graph(dossier, main.clientWidth - 84),
+    attack(of(dossier, "technique")),
+    values("value", of(dossier, "value")),
+    values("file", of(dossier, "file")),
+    relationships(dossier),
+    values("other", of(dossier, "other")),
+    remarks(of(dossier, "remark")),
+    dossier.missing > 0 && el("p", { class: "quiet" }, t("dossier.missing", { count: dossier.missing })),
+  );
+}

@@ -1,0 +1,166 @@
+// The words of the pages about dossiers, in English and German.
+import { words } from "./words.js";
+
+words({
+  "section.report": ["Reports", "Berichte"],
+  "section.actor": ["Actors", "Akteure"],
+  "section.campaign": ["Campaigns", "Kampagnen"],
+  "section.malware": ["Malware and tools", "Schadsoftware"],
+  "section.technique": ["Techniques", "Techniken"],
+  "section.other": ["Other objects", "Weitere Objekte"],
+  "section.value": ["Indicators", "Indikatoren"],
+  "section.file": ["Files", "Dateien"],
+  "section.mention": ["Mentioned in", "Erwähnt in"],
+  "section.remark": ["Notes, opinions and sightings", "Notizen, Einschätzungen und Sichtungen"],
+  "section.relationship": ["Relationships", "Beziehungen"],
+  "comment": ["Comment", "Anmerkung"],
+  "statement": ["Statement", "Aussage"],
+  "known.as": ["as {name}", "als {name}"],
+  "text.whole": ["Read the whole text", "Den ganzen Text lesen"],
+  "text.less": ["Show less", "Weniger zeigen"],
+  "value.page": ["The value's page", "Seite des Werts"],
+  "values.filter": ["Filter these rows", "Zeilen filtern"],
+  "values.none": ["No row has this text.", "Keine Zeile enthält diesen Text."],
+  "dossier.unknown": ["This object is not here", "Dieses Objekt ist nicht hier"],
+  "dossier.gone": [
+    "It was recalled, has expired, never arrived, or is not for your account.",
+    "Es wurde zurückgerufen, ist abgelaufen, kam nie an oder ist nicht für Ihr Konto bestimmt.",
+  ],
+  "dossier.gone.next": ["Browse the dossiers", "Dossiers durchsehen"],
+  "dossier.cut": [
+    "This dossier is too large to be shown whole: some parts are left out.",
+    "Dieses Dossier ist zu groß, um es ganz zu zeigen: Einige Teile fehlen.",
+  ],
+  "dossier.missing": [
+    ["It refers to one more object that you cannot see here.", "It refers to {count} more objects that you cannot see here."],
+    [
+      "Es verweist auf ein weiteres, hier nicht sichtbares Objekt.",
+      "Es verweist auf {count} weitere, hier nicht sichtbare Objekte.",
+    ],
+  ],
+  "dossiers.words": ["Whole words of a name", "Ganze Wörter eines Namens"],
+  "dossiers.unnamed": ["Nothing of this kind has these words in its name.", "Nichts von dieser Art hat diese Wörter im Namen."],
+  "dossiers.none": ["Nothing of this kind has arrived yet.", "Von dieser Art ist noch nichts eingegangen."],
+  "dossiers.none.next": [
+    "Dossiers come from STIX bundles and MISP events that you or your partners share.",
+    "Dossiers entstehen aus STIX-Bundles und MISP-Ereignissen, die Sie oder Ihre Partner teilen.",
+  ],
+  "graph": ["Connections", "Verbindungen"],
+  "graph.actor": ["Actors", "Akteure"],
+  "graph.campaign": ["Campaigns", "Kampagnen"],
+  "graph.malware": ["Malware and tools", "Schadsoftware"],
+  "graph.value": ["Indicators", "Indikatoren"],
+  "graph.other": ["Other", "Weiteres"],
+  "graph.more": ["{count} more", "{count} weitere"],
+  "graph.from": ["From", "Von"],
+  "graph.to": ["To", "Zu"],
+  "graph.count": ["Number", "Anzahl"],
+  "tactics": ["Tactics", "Taktiken"],
+  "tactic.none": ["No tactic given", "Ohne Angabe der Taktik"],
+  "tactic.reconnaissance": ["Reconnaissance", "Aufklärung"],
+  "tactic.resource-development": ["Resource development", "Vorbereitung"],
+  "tactic.initial-access": ["Initial access", "Erstzugriff"],
+  "tactic.execution": ["Execution", "Ausführung"],
+  "tactic.persistence": ["Persistence", "Persistenz"],
+  "tactic.privilege-escalation": ["Privilege escalation", "Rechteausweitung"],
+  "tactic.defense-evasion": ["Defence evasion", "Tarnung"],
+  "tactic.evasion": ["Evasion", "Umgehung"],
+  "tactic.credential-access": ["Credential access", "Zugangsdaten"],
+  "tactic.discovery": ["Discovery", "Erkundung"],
+  "tactic.lateral-movement": ["Lateral movement", "Ausbreitung"],
+  "tactic.collection": ["Collection", "Sammlung"],
+  "tactic.command-and-control": ["Command and control", "Steuerung"],
+  "tactic.exfiltration": ["Exfiltration", "Datenabfluss"],
+  "tactic.inhibit-response-function": ["Inhibit response function", "Reaktion hemmen"],
+  "tactic.impair-process-control": ["Impair process control", "Prozess stören"],
+  "tactic.impact": ["Impact", "Auswirkung"],
+  "verb.other": ["{from} {verb} {to}", "{from} „{verb}“ {to}"],
+  "verb.uses": [
+    ["{from} uses {to}", "{from} use {to}"],
+    ["{from} nutzt {to}", "{from} nutzen {to}"],
+  ],
+  "verb.indicates": [
+    ["{from} indicates {to}", "{from} indicate {to}"],
+    ["{from} deutet auf {to} hin", "{from} deuten auf {to} hin"],
+  ],
+  "verb.targets": [
+    ["{from} targets {to}", "{from} target {to}"],
+    ["{from} zielt auf {to}", "{from} zielen auf {to}"],
+  ],
+  "verb.attributed-to": [
+    ["{from} is attributed to {to}", "{from} are attributed to {to}"],
+    ["{from} wird {to} zugeschrieben", "{from} werden {to} zugeschrieben"],
+  ],
+  "verb.mitigates": [
+    ["{from} mitigates {to}", "{from} mitigate {to}"],
+    ["{from} wirkt gegen {to}", "{from} wirken gegen {to}"],
+  ],
+  "verb.related-to": [
+    ["{from} is related to {to}", "{from} are related to {to}"],
+    ["{from} hängt mit {to} zusammen", "{from} hängen mit {to} zusammen"],
+  ],
+  "verb.variant-of": [
+    ["{from} is a variant of {to}", "{from} are variants of {to}"],
+    ["{from} ist eine Variante von {to}", "{from} sind Varianten von {to}"],
+  ],
+  "verb.communicates-with": [
+    ["{from} communicates with {to}", "{from} communicate with {to}"],
+    ["{from} kommuniziert mit {to}", "{from} kommunizieren mit {to}"],
+  ],
+  "verb.exploits": [
+    ["{from} exploits {to}", "{from} exploit {to}"],
+    ["{from} nutzt {to} aus", "{from} nutzen {to} aus"],
+  ],
+  "verb.drops": [
+    ["{from} drops {to}", "{from} drop {to}"],
+    ["{from} legt {to} ab", "{from} legen {to} ab"],
+  ],
+  "verb.downloads": [
+    ["{from} downloads {to}", "{from} download {to}"],
+    ["{from} lädt {to} nach", "{from} laden {to} nach"],
+  ],
+  "verb.delivers": [
+    ["{from} delivers {to}", "{from} deliver {to}"],
+    ["{from} liefert {to} aus", "{from} liefern {to} aus"],
+  ],
+  "verb.controls": [
+    ["{from} controls {to}", "{from} control {to}"],
+    ["{from} steuert {to}", "{from} steuern {to}"],
+  ],
+  "verb.hosts": [
+    ["{from} hosts {to}", "{from} host {to}"],
+    ["{from} beherbergt {to}", "{from} beherbergen {to}"],
+  ],
+  "verb.consists-of": [
+    ["{from} consists of {to}", "{from} consist of {to}"],
+    ["{from} besteht aus {to}", "{from} bestehen aus {to}"],
+  ],
+  "verb.based-on": [
+    ["{from} is based on {to}", "{from} are based on {to}"],
+    ["{from} beruht auf {to}", "{from} beruhen auf {to}"],
+  ],
+  "verb.located-at": [
+    ["{from} is located in {to}", "{from} are located in {to}"],
+    ["{from} befindet sich in {to}", "{from} befinden sich in {to}"],
+  ],
+  "verb.originates-from": [
+    ["{from} originates from {to}", "{from} originate from {to}"],
+    ["{from} stammt aus {to}", "{from} stammen aus {to}"],
+  ],
+  "verb.authored-by": [
+    ["{from} was written by {to}", "{from} were written by {to}"],
+    ["{from} stammt von {to}", "{from} stammen von {to}"],
+  ],
+  "verb.detects": [
+    ["{from} detects {to}", "{from} detect {to}"],
+    ["{from} erkennt {to}", "{from} erkennen {to}"],
+  ],
+  "verb.subtechnique-of": [
+    ["{from} is a form of {to}", "{from} are forms of {to}"],
+    ["{from} ist eine Form von {to}", "{from} sind Formen von {to}"],
+  ],
+  "verb.revoked-by": [
+    ["{from} is replaced by {to}", "{from} are replaced by {to}"],
+    ["{from} ist durch {to} ersetzt", "{from} sind durch {to} ersetzt"],
+  ],
+});

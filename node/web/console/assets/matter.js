@@ -1,0 +1,39 @@
+// matter: something that waits for a person, with its text and its buttons.
+import "./inbox.words.js";
+import { cause } from "./causes.js";
+import { markdown } from "./markdown.js";
+import { badge, distance, el, foreign, tlp, when } from "./show.js";
+import { slots } from "./slots.js";
+import { joined } from "./terms.js";
+import { sentence, t, t_or } from "./words.js";
+
+/** @param {any} each a row of api/matters @param {import("./app.js").Page} page */
+export function matter(each, page) {
+  const buttons = el("div", { class: "buttons" }, slots.matter?.(each, page)),
+    seen = each.acknowledged_by;
+  const notes = [
+    t_or("matter." + each.kind, each.kind),
+    each.deadline ? el("strong", {}, t("due", { when: distance(each.deadline) })) : each.since && when(each.since),
+    seen && [sentence("matter.acknowledged", { name: foreign(seen, 60) }), each.note && [": ", foreign(each.note, 200)]],
+  ];
+  return el(
+    "li",
+    {
+      class: "matter" + (seen ? " seen" : each.urgent ? " urgent" : each.due ? " due" : ""),
+      "data-key": each.id + (seen ? "!" : ""),
+    },
+    el("p", { class: "cause" }, cause(each.cause)),
+    each.text && el("blockquote", {}, each.text.length > 400 ? foreign(each.text, 400) : markdown(each.text)),
+    el(
+      "p",
+      { class: "quiet" },
+      each.tlp.startsWith("TLP:") && each.tlp !== "TLP:NONE" && [tlp(each.tlp), " "],
+      each.urgent && !seen && [badge(t("matter.urgent"), "bad"), " "],
+      joined(notes, " · "),
+    ),
+    buttons,
+    each.command &&
+      buttons.childNodes.length === 0 &&
+      el("p", { class: "quiet" }, t("matter.shell"), " ", el("code", {}, foreign(each.command, 200))),
+  );
+}

@@ -1,0 +1,92 @@
+// terms: STIX's and Comity's terms in the user's language, and the small pieces that the pages for reading share.
+import "./terms.words.js";
+import { address, badge, el, foreign, plain, put, table } from "./show.js";
+import { t, t_or } from "./words.js";
+
+/** @param {string} type of an object */
+export const type_name = (type) => t_or("type." + type, plain(type, 40));
+/** @param {string} kind of a value */
+export const kind_name = (kind) => t_or("kind." + kind, type_name(kind));
+
+/** An id is no title: what has no name is called by its type. @param {{title?: string, type: string}} thing */
+export const title_of = (thing) => thing.title || t("untitled", { type: type_name(thing.type) });
+
+export const verdict_tones = { block: "bad", detect: "warn", harmless: "good", context: "" };
+
+/** @param {{verdict?: string, verdict_reason?: string, never_block?: string}} row */
+export function verdict_badge({ verdict, verdict_reason, never_block }) {
+  if (never_block || verdict_reason === "never-block") return badge(t("verdict.never"), "good");
+  if (!verdict || verdict === "none") return null;
+  const node = badge(t("verdict." + verdict), verdict_tones[verdict]);
+  node.title = t("reason." + verdict_reason);
+  return node;
+}
+
+/** A link to a value's page or to a dossier. @param {{id?: string, value?: string, title?: string, type: string}} thing */
+export function link_to(thing, most = 120) {
+  const href =
+    thing.value || !thing.id ? address("search", { value: thing.value || thing.title }) : address("dossier", { id: thing.id });
+  return el("a", { href, class: thing.value && thing.value === thing.title ? "value" : null }, cut(title_of(thing), most));
+}
+
+/** Like `foreign`, without a button: for links. */
+export const cut = (text, most) =>
+  foreign(Array.from(text.slice(0, 2 * most + 2)).length > most ? plain(text, most) : text, Infinity);
+
+/** @param {import("./show.js").Content[]} items */
+export const joined = (items, between = ", ") => items.filter(Boolean).map((each, at) => [at > 0 ? between : null, each]);
+
+/** The agencies behind a statement. @param {string[]} names */
+export const sources = (names) => el("span", { class: "sources" }, joined(names.map((each) => foreign(each, 60))));
+
+/** A table that shows `step` rows at a time. Its other parameters are those of `table`. */
+export function long_table(caption, columns, rows, step = 25) {
+  const place = el("div", { class: "long" });
+  const draw = (count) => {
+    const left = rows.length - count,
+      more = el("button", { type: "button" }, t("rows.more", { count: Math.min(left, 3 * count, 1000), left }));
+    more.addEventListener("click", () => {
+      draw(count + Math.min(3 * count, 1000));
+      /** @type {HTMLElement} */ (place.querySelector(`tbody tr:nth-child(${count + 1}) a`))?.focus();
+    });
+    put(place, table(caption, columns, rows.slice(0, count)), left > 0 && more);
+  };
+  draw(rows.length < 1.2 * step ? rows.length : step);
+  return place;
+}
+
+/** An object's conditions of use as clauses. @param {Record<string, any>} marks */
+export const conditions = (marks) =>
+  joined(
+    [
+      ...(marks.handling || []).map((code) => t("condition." + code)),
+      marks.handling_text && foreign(marks.handling_text),
+      marks.pap && t_or("condition." + marks.pap, marks.pap),
+      marks.personal && t("condition.personal"),
+      marks.police_data && t("condition.police"),
+      ...(marks.levels || []).map((each) =>
+        foreign([each.authority, each.level, ...(each.caveats || []), ...(each.releasable_to || [])].join(" ")),
+      ),
+      ...["purposes", "legal_basis", "case", "gradings", "retain_until", "unknown_marking"]
+        .filter((key) => marks[key])
+        .map((key) => [t("condition." + key), " ", foreign(flat(key === "retain_until" ? marks[key].slice(0, 10) : marks[key]))]),
+    ],
+    "; ",
+  );
+const flat = (value) =>
+  typeof value === "object"
+    ? Object.values(value ?? {})
+        .map(flat)
+        .join(", ")
+    : String(value);
+
+// A long list of values is no address: it stays in this page's memory.
+const lists = [];
+/** The address that looks this text up. @param {string} text */
+export function search_address(text) {
+  if (text.length <= 2000) return address("search", { value: text });
+  if (lists.length >= 5) lists[lists.length - 5] = "";
+  return address("search", { list: lists.push(text) });
+}
+/** The text of such an address; empty if it is gone. @param {Record<string, string>} fields */
+export const searched = (fields) => (fields.value || lists[Number(fields.list) - 1] || "").trim();

@@ -1,0 +1,110 @@
+// value: the page of one value. It begins with the verdict: block or not, and why.
+import "./value.words.js";
+import { object, quoted, shown } from "./object.js";
+import { address, el, foreign, head, section, style } from "./show.js";
+import { slots } from "./slots.js";
+import { cut, joined, kind_name, link_to, sources, type_name, verdict_tones } from "./terms.js";
+import { timeline } from "./timeline.js";
+import { number, t, t_or } from "./words.js";
+
+await style("value.css");
+
+const FOUND_MOST = 1024; // objects that the node looks at for one value
+
+const capital = (text) => text.slice(0, 1).toUpperCase() + text.slice(1);
+
+function score(told, terms) {
+  const term = (each) =>
+    el(
+      "li",
+      {},
+      foreign(each.author, 60),
+      ": ",
+      joined([t_or("score." + each.counts, each.counts), each.confidence !== null && t("confidence", { count: each.confidence })]),
+    );
+  return el(
+    "details",
+    { class: "score" },
+    el("summary", {}, el("strong", {}, number(told.score)), el("span", {}, t("score"))),
+    el(
+      "ul",
+      { class: "plain" },
+      terms?.reports.map(term),
+      terms?.seen_by > 0 && el("li", {}, t("score.seen", { count: terms.seen_by })),
+      terms?.false_positive_for > 0 && el("li", {}, t("score.false", { count: terms.false_positive_for })),
+    ),
+  );
+}
+
+/** The verdict, its reason, and what other reports of the value say. `search` is null if no object has the value. */
+export function verdict(told, search) {
+  const never = told.verdict_reason === "never-block" || !search,
+    detail = told.verdict_detail || (never ? told.never_block : ""),
+    others = (search?.verdict_reasons || []).filter((each) => each !== told.verdict_reason && each !== "mentioned");
+  if (told.never_block && !never && !others.includes("never-block")) others.push("never-block");
+  return el(
+    "div",
+    { class: "verdict " + (never ? "good" : verdict_tones[told.verdict]) },
+    el(
+      "div",
+      {},
+      el("strong", { id: "verdict" }, t(never ? "verdict.never" : "verdict." + told.verdict)),
+      el(
+        "p",
+        {},
+        capital(t("reason." + (never ? "never-block" : told.verdict_reason))),
+        detail && [" (", foreign(detail, 80), ")"],
+        ".",
+      ),
+      others.length > 0 && el("p", {}, t("verdict.others"), " ", others.map((each) => t("reason." + each)).join("; "), "."),
+      search && el("p", {}, t("value.sources"), ": ", sources(told.authors.map((each) => each.agency))),
+    ),
+    search && score(told, search.score),
+  );
+}
+
+// Other values in the patterns of the same objects.
+function related(objects, value) {
+  const found = new Map();
+  for (const each of objects.filter((each) => quoted(each.object.pattern).length > 1))
+    for (const text of quoted(each.object.pattern)) found.set(text, (found.get(text) || 0) + 1);
+  const texts = [...found.keys()].filter((each) => each.toLowerCase() !== value.toLowerCase());
+  const chip = (each) => el("a", { href: address("search", { value: each }), class: "chip value" }, cut(each, 40));
+  texts.sort((a, b) => found.get(b) - found.get(a));
+  return texts.length > 0 && section(t("related"), el("p", { class: "chips" }, texts.slice(0, 12).map(chip)));
+}
+
+/**
+ * @param {any} told the answer of api/value
+ * @param {any} search the answer of api/search
+ * @param {import("./app.js").Page} page
+ */
+export function value_page(told, search, page) {
+  search.objects.sort((a, b) => +(a.object.revoked === true) - +(b.object.revoked === true));
+  const objects = search.objects.map((each) => shown(each, page.user)),
+    first = objects.find((each) => each.own) || objects[0],
+    counted = search.found >= FOUND_MOST ? "found.least" : search.outer === "network" ? "found.around" : "found";
+  const lead = (each) => el("li", {}, link_to(each, 90), " ", el("small", {}, type_name(each.type)));
+  const buttons = el(
+    "div",
+    { class: "buttons" },
+    slots.value?.({ value: told.normal || told.value, verdict: told.verdict, objects }, page),
+  );
+  return [
+    el(
+      "div",
+      { class: "title" },
+      el("p", { class: "eyebrow" }, kind_name(told.kind)),
+      head(el("span", { class: "value" }, foreign(told.normal || told.value, 200)), buttons),
+    ),
+    verdict(told, search),
+    told.dossiers.length > 0 && section(t("value.dossiers"), el("ul", { class: "plain names leads" }, told.dossiers.map(lead))),
+    related(search.objects, told.normal || told.value),
+    timeline(told),
+    first && slots.reach?.(first, page),
+    section(
+      [t("value.objects"), el("small", {}, t(counted, { count: search.found }))],
+      search.objects.map((each) => object(each, page)),
+    ),
+  ];
+}
