@@ -30,8 +30,6 @@ words({
     "{count} weniger dringende Aufgaben erscheinen, wenn diese erledigt sind.",
   ],
   "matter.urgent": ["urgent", "dringend"],
-  "matter.case": ["case", "Vorgang"],
-  "matter.correction": ["correction", "Berichtigung"],
   "matter.link": ["link", "Verbindung"],
   "matter.acknowledged": ["seen by {name}", "gesehen von {name}"],
   "matter.shell": ["In the shell:", "In der Shell:"],
