@@ -24,9 +24,9 @@ Q := $(if $(V),,@)
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
-                 liblzma-dev libbz2-dev libminizip-dev libssl-dev libicu-dev
+                 liblzma-dev libbz2-dev libminizip-dev libssl-dev libcurl4-gnutls-dev libicu-dev
 # comity-sink links these as well; the node does not.
-PACKAGES_SINK  = libcurl4-gnutls-dev libnats-dev
+PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
 PACKAGES_TEST  = libcmocka-dev python3
 PACKAGES_BENCH = python3-zmq python3-msgpack python3-cryptography curl zstd procps

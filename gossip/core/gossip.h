@@ -119,6 +119,8 @@ struct gossip_link_view {
 };
 size_t gossip_link_count(const struct gossip *gossip);
 void gossip_link_view(const struct gossip *gossip, size_t index, struct gossip_link_view *out);
+/* Does the peer of this link carry that node's log too? */
+bool gossip_link_carries(const struct gossip *gossip, size_t index, const uint8_t node_id[static NODE_ID_BYTES]);
 /* What the peer of this link said it lacks of this agency's logs, by reason; the last: for reasons that only a later version knows. False: nothing. */
 bool gossip_link_lacks(struct gossip *gossip, size_t index, uint64_t lacks[static LACK_KINDS + 1]);
 

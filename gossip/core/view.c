@@ -58,6 +58,12 @@ static uint64_t clock_of(const struct gossip *gossip, const struct link *link) {
     return told_ms ? told_ms + (gossip->monotonic_ms - link->hello_ms) : 0;
 }
 
+bool gossip_link_carries(const struct gossip *gossip, size_t index, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct link *link = link_at(gossip, index);
+    const struct peer *peer = peers_find(&gossip->peers, node_id);
+    return link && peer && link_shares(link, peers_index(&gossip->peers, peer));
+}
+
 void gossip_link_view(const struct gossip *gossip, size_t index, struct gossip_link_view *out) {
     const struct link *link = link_at(gossip, index);
     *out = (struct gossip_link_view){0};

@@ -1,5 +1,6 @@
 #include "node/access/tokens.h"
 
+#include "crypto/random.h"
 #include "node/access/rights.h"
 #include "node/base/fields.h"
 
@@ -205,4 +206,26 @@ bool token_group(const struct token *token, struct bytes name, const uint8_t id[
         if (group.size >= ID_DIGITS && group.size <= 2 * HASH_BYTES && memcmp(digits, group.data, group.size) == 0) return true;
     }
     return token_groups_all(token);
+}
+
+bool token_recipients_good(struct bytes text) {
+    size_t count = 0;
+    if (bytes_equal_text(text, "*")) return true;
+    if (text.size == 0) return false;
+    while (count++ < TOKENS_RECIPIENTS_MAX) {
+        const uint8_t *comma = memchr(text.data, ',', text.size);
+        struct bytes name = bytes_of(text.data, comma ? (size_t)(comma - text.data) : text.size);
+        if (!fields_name_valid(name)) return false;
+        if (!comma) return true;
+        text = bytes_of(comma + 1, text.size - name.size - 1);
+    }
+    return false;
+}
+
+void token_issue(struct token *token, char text[static TOKENS_TEXT_BYTES], struct random *random) {
+    uint8_t secret[32];
+    random_bytes(random, secret, sizeof secret);
+    token_text(text, secret);
+    token_hash(token->hash, bytes_of_text(text));
+    sodium_memzero(secret, sizeof secret);
 }

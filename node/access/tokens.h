@@ -74,6 +74,12 @@ void token_mark(uint8_t out[static HASH_BYTES], const uint8_t hash[static HASH_B
 /* The text of 32 random bytes. */
 void token_text(char out[static TOKENS_TEXT_BYTES], const uint8_t random[static 32]);
 
+/* Makes a new token's text, and sets token->hash to its hash. */
+struct random;
+void token_issue(struct token *token, char text[static TOKENS_TEXT_BYTES], struct random *random);
+/* "*", or at most TOKENS_RECIPIENTS_MAX names with commas between. */
+bool token_recipients_good(struct bytes text);
+
 /* Into token->collections and token->scope, a view: "all,green,group:nightfall". ERR_NOT_FOUND for a name that no collection
    has; ERR_LIMIT. Whether there is such a group the node knows, when the token is used. */
 enum err collections_parse(struct token *token, struct bytes text) MUST_USE;

@@ -137,6 +137,39 @@ void users_remove(struct users *users, struct bytes name) {
 
 /* --- permissions, and hashes of credentials --- */
 
+bool user_groups_set(struct user *user, struct bytes groups) {
+    struct token token;
+    struct buf scope = {0};
+    const bool all = bytes_equal_text(groups, "*");
+    buf_put_text(&scope, all ? "*" : "all");
+    while (!all && groups.size > 0 && !bytes_equal_text(groups, "-")) {
+        buf_put_text(&scope, ",group:");
+        buf_put(&scope, fields_split(&groups, ','));
+    }
+    const bool good = !scope.failed && collections_parse(&token, bytes_of_buf(&scope)) == OK;
+    if (good) snprintf(user->scope, sizeof user->scope, "%.*s", (int)scope.size, (const char *)scope.data);
+    buf_free(&scope);
+    return good;
+}
+
+static void provided_key(uint8_t out[static HASH_BYTES], const struct user *user) {
+    hash_of(out, "comity-user-provider", bytes_of(user->salt, sizeof user->salt), bytes_of(NULL, 0));
+}
+
+void user_provided_make(struct user *user, const char *issuer, const char *subject) {
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity-user-subject", bytes_of(issuer, strlen(issuer) + 1), bytes_of_text(subject));
+    memcpy(user->salt, hash, sizeof user->salt);
+    provided_key(user->key, user);
+    user->keyed = true;
+}
+
+bool user_is_provided(const struct user *user) {
+    uint8_t key[HASH_BYTES];
+    provided_key(key, user);
+    return user->keyed && memcmp(key, user->key, sizeof key) == 0;
+}
+
 struct token user_token(const struct user *user) {
     struct token token = {
         .name = bytes_of_text(user->name), .label_max = user->label_max, .read = true, .rate = TOKENS_RATE_DEFAULT};

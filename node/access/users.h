@@ -61,6 +61,14 @@ struct user *users_of_link(const struct users *users, const uint8_t link[static 
 enum err users_add(struct users *users, const struct user *user) MUST_USE;
 void users_remove(struct users *users, struct bytes name);
 
+/* Sets the user's collections from a list of groups: "*" for all, "-" or nothing for none, or names with commas between. False: it
+   is no such list. */
+bool user_groups_set(struct user *user, struct bytes groups) MUST_USE;
+
+/* An account from single sign-on is its issuer and subject. Their hash is its salt, and its key is one that no passphrase gives. */
+void user_provided_make(struct user *user, const char *issuer, const char *subject);
+bool user_is_provided(const struct user *user);
+
 /* The user's read permissions, expressed as a token (see node/access/tokens.h). Views point into `user`. */
 struct token user_token(const struct user *user);
 

@@ -15,20 +15,21 @@ enum role {
     ROLE_WEB = 4,
     ROLE_LIVE = 5,
     ROLE_HOOK = 6,
-    ROLE_RESOLVE = 7,
-    ROLE_TOKEN = 8
+    ROLE_SSO = 7,
+    ROLE_RESOLVE = 8,
+    ROLE_TOKEN = 9
 };
-#define ROLE_COUNT 9 /* size of an array indexed by role; 0 is unused */
+#define ROLE_COUNT 10 /* size of an array indexed by role; 0 is unused */
 
 /* ROLE_NET to ROLE_KEY are the inner ones, and up to ROLE_LAST the outer ones. */
-#define ROLE_LAST ROLE_HOOK
+#define ROLE_LAST ROLE_SSO
 
 static inline bool role_outer(int role) { return role >= ROLE_WEB && role <= ROLE_LAST; }
 /* Connections of an outer role to the engine. */
 #define ROLE_LINKS_MAX 6
-static inline int role_links(int role) { return role == ROLE_WEB ? 6 : role_outer(role) ? 4 : 0; }
+static inline int role_links(int role) { return role == ROLE_WEB ? 6 : role == ROLE_SSO ? 2 : role_outer(role) ? 4 : 0; }
 
-/* "net", "engine", "key", "web", "live", "hook", "resolve", "token"; null outside the enum. */
+/* "net", "engine", "key", "web", "live", "hook", "sso", "resolve", "token"; null outside the enum. */
 const char *role_name(int role);
 /* 0 when unknown. */
 int role_of(const char *name);

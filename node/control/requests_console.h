@@ -5,16 +5,17 @@
 VERBS(150, ASK_USER)
 /* "add" creates a console user, and "link" makes a new login link for one. Both reply with [link str], the one-time link, which
    cannot be retrieved later. */
-VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_add)
-VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_link)
+VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_add)
+VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_link)
 /* Takes away a user's passphrase, second factor and sessions, and replies like "link". */
-VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_reset)
-VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN, CHANGES | NAME, accounts_ask_change)
+VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_reset)
+VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_change)
 /* "remove" deletes a console user, and "end" ends a user's sessions. Both reply with [number of sessions ended]. */
-VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, accounts_ask_remove)
-VERB(ASK_USER, "end", "user end", TABLE(ask_user_end), BY_LOGIN, CHANGES | NAME, accounts_ask_end)
+VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS),
+     accounts_ask_remove)
+VERB(ASK_USER, "end", "user end", TABLE(ask_user_end), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_end)
 /* Lists the console's users. Reply: a document. */
-VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_list)
+VERB(ASK_USER, "list", "user list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEEDS_TO_READ(ACCOUNTS), accounts_ask_list)
 /* Lists the console's sessions. Reply: a document. */
 VERB(ASK_USER, "sessions", "user sessions", TABLE(ask_verb), BY_LOGIN, 0, accounts_ask_sessions)
 /* Reply: a document that describes the user who is logged in to this session. */
@@ -51,8 +52,8 @@ VERBS(153, ASK_OFFICE)
    members, name}...], recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
 VERB(ASK_OFFICE, "work", "work", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, office_ask_work)
 /* Returns a batch of the disclosure ledger's rows, newest first. Reply: a document {before: where the next batch starts, or 0 at
-   the end; rows: [{by, kind, number, text, time_ms}...]}. */
-VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, office_ask_ledger)
+   the end; rows: [{by, fields: [{key, values}...], kind, number, text, time_ms}...]}. */
+VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, ledger_pages_ask_rows)
 
 #elif !defined NODE_REQUESTS_CONSOLE_H
 #define NODE_REQUESTS_CONSOLE_H
@@ -110,12 +111,14 @@ struct ask_newest {
 };
 SCHEMA_FOR(ask_newest);
 
-/* Selects the ledger rows before row `before` (0: from the newest) that have this kind and whose user's name contains `by`. An
-   empty `kind` or `by` matches all. */
+/* Selects the ledger rows before row `before` (0: from the newest) that have this kind and whose user's name contains `by`, that
+   concern `partner`, and that lie in the period. An empty text or a 0 matches all. */
 struct ask_rows {
     uint64_t before;
     struct bytes kind;
     struct bytes by;
+    struct bytes partner;
+    uint64_t since_ms, until_ms;
 };
 SCHEMA_FOR(ask_rows);
 

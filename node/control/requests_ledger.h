@@ -6,7 +6,7 @@
    told_ledger_head (a signature over the ledger) for LEDGER_HEADS, and otherwise a told_ledger_block. */
 REQUEST(136, ASK_LEDGER, "ledger", TABLE(ask_ledger), BY_LOGIN, 0, ledger_ask)
 /* Records that the ledger is exported, then signs it up to its last row. Reply, once both are on disk: [row number, 0]. */
-REQUEST(137, ASK_LEDGER_SIGN, "ledger sign", TABLE(ask_name), BY_LOGIN, 0, ledger_ask_sign)
+REQUEST(137, ASK_LEDGER_SIGN, "ledger sign", TABLE(ask_name), BY_LOGIN | BY_OFFICERS, OWN_ROW | NEEDS(EVIDENCE), ledger_ask_sign)
 /* Finds every stored version of every object that contains one of the values (a value of kind 0 is an object id). Reply:
    ANSWER_HELD frames (struct told_held), then [count, more]. */
 REQUEST(138, ASK_SUBJECT, "subject", TABLE(ask_values), BY_LOGIN, SHOWS, ledger_ask_subject)
@@ -22,7 +22,7 @@ REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, 0, ledger_erase_ask
    here, node, why: the reason for no answer}, then that node's result. Last comes [number of other nodes]. */
 VERBS(154, ASK_NODES)
 /* Has each node of this agency check its ledger. Each returns a document with the result of its check (ledger_check_document). */
-VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN, 0, nodes_ask_verify)
+VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN | BY_OFFICERS, 0, nodes_ask_verify)
 /* Each node looks for data about a value, and returns its objects (ANSWER_HELD; ANSWER_KEPT if only a legal hold keeps them), its
    ledger rows (ANSWER_LEDGER), and a document {more, texts_read}. */
 VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)

@@ -2,5 +2,57 @@
 #include "node/control/requests_login.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/access/rights.h"
+
+#include <string.h>
 
 SCHEMA(ask_enrol, WORD("enrol"), STR(code), STR(address), FIXED(key));
+SCHEMA(ask_own_passphrase, WORD("passphrase"), STR(address), FIXED(key), FIXED(new_key));
+
+SCHEMA(told_sso_begun, BIN(secret, SSO_SECRET_BYTES, SSO_SECRET_BYTES), STR(url));
+SCHEMA(ask_sso_finish, WORD("finish"), FIXED(secret), STR(state), LINE(code, 1, SSO_CODE_BYTES_MAX), STR(issuer), STR(origin),
+       STR(address));
+SCHEMA(told_sso_job, UINT(number), STR(code), STR(verifier));
+SCHEMA(ask_sso_token, WORD("token"), UINT(number), BIN(token), BIN(keys), BIN(problem));
+
+SCHEMA(ask_token, WORD("add"), STR(name), STR(label), STR(collections), STR(recipients), BOOL(read), BOOL(write),
+       BOOL(misp_published), BOOL(sightings), UINT(expires_ms), UINT(rate, 0, TOKENS_RATE_MAX), BIN(certificate), STR(tool),
+       LINE(address, 0, 512));
+SCHEMA(ask_token_reach, WORD("reach"), STR(name), UINT(after));
+SCHEMA(ask_ledger_part, UINT(end), UINT(since_ms), UINT(until_ms), UINT(next), UINT(rows));
+
+struct ask_token ask_token_of(const struct token *token) {
+    return (struct ask_token){.name = token->name,
+                              .label = bytes_of_text(tlp_name(token->label_max)),
+                              .collections = token->scope,
+                              .recipients = token->recipients,
+                              .read = token->read,
+                              .write = token->write,
+                              .misp_published = token->misp_published,
+                              .sightings = token->sightings,
+                              .expires_ms = token->expires_ms,
+                              .rate = token->rate,
+                              .certificate = bytes_of(token->fingerprint, token->bound ? TOKENS_FINGERPRINT : 0)};
+}
+
+const char *ask_token_take(struct token *out, const struct ask_token *ask) {
+    *out = (struct token){.name = ask->name,
+                          .read = ask->read,
+                          .write = ask->write,
+                          .misp_published = ask->misp_published,
+                          .sightings = ask->sightings,
+                          .expires_ms = ask->expires_ms,
+                          .rate = ask->rate != 0 ? ask->rate : TOKENS_RATE_DEFAULT,
+                          .recipients = ask->recipients.size > 0 ? ask->recipients : bytes_of_text("-"),
+                          .bound = ask->certificate.size > 0};
+    if (!fields_name_valid(ask->name)) return "a name is 1 to 64 of letters, digits, dot, dash and underscore";
+    if (!rights_label_parse(&out->label_max, ask->label)) return "the label is TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT";
+    if (ask->collections.size == 0 || collections_parse(out, ask->collections) != OK)
+        return "the collections are *, or some of all, clear, green, amber, amber-strict and group:NAME, with commas between";
+    if (!token_recipients_good(out->recipients)) return "the recipients are *, or at most 64 names with commas between";
+    if (!out->write && !bytes_equal_text(out->recipients, "-")) return "only a token that writes has recipients";
+    if (!out->read && (!out->write || out->sightings || out->misp_published)) return "such a token has to read";
+    if (out->bound && ask->certificate.size != TOKENS_FINGERPRINT) return "a certificate's fingerprint has 32 bytes";
+    if (out->bound) memcpy(out->fingerprint, ask->certificate.data, TOKENS_FINGERPRINT);
+    return NULL;
+}

@@ -1,4 +1,5 @@
-/* requests_login: second factors of console users (node/engine/admin/factors.h). node/control/requests.h explains the notation. */
+/* requests_login: second factors and single sign-on of console users, and the console's administrative pages.
+   node/control/requests.h explains the notation. */
 #ifdef REQUEST
 
 VERBS(215, ASK_FACTOR)
@@ -8,8 +9,45 @@ VERB(ASK_FACTOR, "offer", "factor offer", TABLE(ask_verb), BY_USERS, 0, factors_
 /* Gives the user the offered secret, against the passphrase and a first code. A user who has codes already must have shown one just
    now. Ends all sessions of the user, and replies like "user login". */
 VERB(ASK_FACTOR, "enrol", "factor enrol", TABLE(ask_enrol), BY_USERS, CHANGES | OWN_ACCOUNT, factors_ask_enrol)
+/* Changes the user's own passphrase, under the same conditions and with the same reply as "enrol". */
+VERB(ASK_FACTOR, "passphrase", "own passphrase", TABLE(ask_own_passphrase), BY_USERS, CHANGES | OWN_ACCOUNT, factors_ask_passphrase)
 /* Shows a code, for the actions that need a fresh one. */
 VERB(ASK_FACTOR, "show", "factor show", TABLE(ask_named), BY_USERS, 0, factors_ask_show)
+
+/* Single sign-on (node/engine/admin/sso_logins.h). */
+VERBS(216, ASK_SSO)
+/* What the login page says. Reply: a document {agency, console, provider}; the last two are empty without single sign-on. */
+VERB(ASK_SSO, "offer", "sso offer", TABLE(ask_verb), BY_WEB, 0, sso_ask_offer)
+/* Begins a login; with the number 1, the provider is to check the person anew. Reply: a struct told_sso_begun. */
+VERB(ASK_SSO, "begin", "sso begin", TABLE(ask_verb_number), BY_WEB, 0, sso_ask_begin)
+/* Replies like "user login". ERR_BUSY: the provider is being asked; send the same request again. */
+VERB(ASK_SSO, "finish", "sso finish", TABLE(ask_sso_finish), BY_WEB, 0, sso_ask_finish)
+/* Names the provider's authorization endpoint; an empty name says that the provider cannot be reached. Reply: empty. */
+VERB(ASK_SSO, "found", "sso found", TABLE(ask_named), BY_SSO, 0, sso_ask_found)
+/* Reply, once a browser has brought a code: a struct told_sso_job. */
+VERB(ASK_SSO, "next", "sso next", TABLE(ask_verb), BY_SSO, 0, sso_ask_next)
+VERB(ASK_SSO, "token", "sso token", TABLE(ask_sso_token), BY_SSO, 0, sso_ask_token)
+
+/* The tokens of the web process. "add" and "remove" end like ASK_TOKENS. ERR_TIMEOUT: a command holds the lock on the access files. */
+VERBS(217, ASK_TOKEN)
+/* Reply: a document {settings, token}. */
+VERB(ASK_TOKEN, "add", "token add", TABLE(ask_token), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), tokens_ask_add)
+VERB(ASK_TOKEN, "remove", "token remove", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS),
+     tokens_ask_remove)
+/* Reply: a document {started, tokens: [{certificate, collections, expires, label, name, publish_to, read, sightings, used, within: the
+   asker may remove it, write}...]}. */
+VERB(ASK_TOKEN, "list", "token list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEEDS_TO_READ(ACCOUNTS), tokens_ask_list)
+/* Counts the values of the indicators that the asker may see, by the reason for which the token's block lists have or lack them.
+   Reply: a document {after: where the next request goes on, or 0; end; reasons: [{count, reason}...]; unseen}. */
+VERB(ASK_TOKEN, "reach", "token reach", TABLE(ask_token_reach), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(ACCOUNTS),
+     tokens_ask_reach)
+
+/* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,
+   suspended, taken_back, title, trust}. */
+REQUEST(218, ASK_PARTNERS, "partners", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, partners_ask)
+/* A part of an export of the ledger. Reply: a document {next: for the next request, or 0 at the end; rows; text}. */
+REQUEST(219, ASK_LEDGER_PART, "ledger part", TABLE(ask_ledger_part), BY_LOGIN | BY_OFFICERS, OWN_ROW | NEEDS(EVIDENCE),
+        ledger_pages_ask_part)
 
 #elif !defined NODE_REQUESTS_LOGIN_H
 #define NODE_REQUESTS_LOGIN_H
@@ -23,5 +61,68 @@ struct ask_enrol {
     uint8_t key[USERS_SECRET_BYTES]; /* derived from the passphrase */
 };
 SCHEMA_FOR(ask_enrol);
+
+struct ask_own_passphrase {
+    struct bytes address;
+    uint8_t key[USERS_SECRET_BYTES], new_key[USERS_SECRET_BYTES];
+};
+SCHEMA_FOR(ask_own_passphrase);
+
+#define SSO_SECRET_BYTES   32
+#define SSO_CODE_BYTES_MAX 4096
+#define SSO_ENDPOINT_BYTES 1024
+
+struct told_sso_begun {
+    struct bytes secret; /* for the browser's cookie */
+    struct bytes url;    /* where the browser goes */
+};
+SCHEMA_FOR(told_sso_begun);
+
+/* What a browser brings back from the provider, with its cookie, its header Origin, and its network address. */
+struct ask_sso_finish {
+    uint8_t secret[SSO_SECRET_BYTES];
+    struct bytes state, code, issuer, origin, address;
+};
+SCHEMA_FOR(ask_sso_finish);
+
+struct told_sso_job {
+    uint64_t number;
+    struct bytes code, verifier;
+};
+SCHEMA_FOR(told_sso_job);
+
+/* The outcome of a job: the provider's token and keys, or why there are none. */
+struct ask_sso_token {
+    uint64_t number;
+    struct bytes token, keys, problem;
+};
+SCHEMA_FOR(ask_sso_token);
+
+/* A new token; the members are those of struct token. `tool` and `address` select the settings in the reply, and may be empty. */
+struct ask_token {
+    struct bytes name, label, collections, recipients;
+    bool read, write, misp_published, sightings;
+    uint64_t expires_ms;
+    unsigned rate;            /* 0: the default */
+    struct bytes certificate; /* its fingerprint; empty: the token needs none */
+    struct bytes tool, address;
+};
+SCHEMA_FOR(ask_token);
+/* The views of each result point into the argument. ask_token_take returns null, or what is wrong with the request. */
+struct ask_token ask_token_of(const struct token *token);
+const char *ask_token_take(struct token *out, const struct ask_token *ask);
+
+struct ask_token_reach {
+    struct bytes name;
+    uint64_t after;
+};
+SCHEMA_FOR(ask_token_reach);
+
+/* `end` is the row that "ledger sign" returned. `next` and `rows` are 0 at first, and then those of the last reply. until_ms 0: the
+   period has no end. */
+struct ask_ledger_part {
+    uint64_t end, since_ms, until_ms, next, rows;
+};
+SCHEMA_FOR(ask_ledger_part);
 
 #endif

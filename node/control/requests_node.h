@@ -38,19 +38,20 @@ REQUEST(126, ASK_CARD, "card", TABLE(ask_name), BY_LOGIN, 0, trust_card_ask)
    newest PREKEY entry. */
 REQUEST(190, ASK_PREKEYS, "prekeys", TABLE(ask_name), BY_LOGIN, 0, trust_prekeys_ask)
 /* Invitations (gossip/statements/invitation.h). Unless a verb says otherwise, the reply is a document on the invitation and the
-   invited agency: {code, ends, open, listening, problem, name, card, accepted, agreed, used}. */
+   invited agency: {code, ends, open, listening, problem, name, title, fingerprint, card, accepted, agreed, used}. */
 VERBS(134, ASK_INVITE)
-VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN, CHANGES, invitation_ask_make)
-VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN, 0, invitation_ask_show)
-VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN, CHANGES, invitation_ask_accept)
-VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN, CHANGES, invitation_ask_end)
+VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_make)
+VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(PIN), invitation_ask_show)
+VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_accept)
+VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_end)
 /* Introduces one partner to several others, and them to it. Reply: [number of agencies]. */
 VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME, introduction_ask_send)
 /* Lists the agencies that partners introduced and that wait to be accepted. Reply: a document {introductions: [{agency, card,
    fingerprint, introduced_by, note, since}...]}. */
-VERB(ASK_INVITE, "introduced", "introduced", TABLE(ask_verb), BY_LOGIN, 0, introduction_ask_list)
+VERB(ASK_INVITE, "introduced", "introduced", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(PIN), introduction_ask_list)
 /* Accepts an agency that a partner introduced. Reply: empty, once the agency is pinned. */
-VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, introduction_ask_take)
+VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(PIN),
+     introduction_ask_take)
 /* Sets or removes the key pre-shared with a partner. Reply: empty. */
 VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANGES | NAME, preshared_ask_set)
 /* Lists the pre-shared keys. Reply: a document {preshared: [{agency, held, nodes, holding}...]}, where `holding` is how many of the

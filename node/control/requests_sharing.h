@@ -3,17 +3,20 @@
 #ifdef REQUEST
 
 VERBS(110, ASK_GROUP)
-VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN, 0, group_ask_list)
-VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN, 0, group_ask_show)
+VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, group_ask_list)
+VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 0, group_ask_show)
 /* Reply: {purpose, retain_until_ms, tlp_max}: the marks that the agreements with the members demand of the group's tasks. */
 VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN, 0, group_ask_terms)
-VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN, CHANGES | NAME, group_ask_create)
-VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
-VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN, CHANGES | NAMES, group_ask_members)
+VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(GROUPS),
+     group_ask_create)
+VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS),
+     group_ask_members)
+VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS),
+     group_ask_members)
 VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES, group_ask_link)
-VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_reply)
-VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_reply)
-VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, group_ask_close)
+VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_reply)
+VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_reply)
+VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_close)
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)

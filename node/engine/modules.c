@@ -18,6 +18,7 @@
 #include "node/engine/misp/feed_ask.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/ownlog/say.h"
+#include "node/engine/admin/sso_logins.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/recall/lost_recall.h"
@@ -152,6 +153,7 @@ static const struct module list[] = {
     {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},
     {.name = "acknowledgements", STATE(forgetting), .work = matters_forget},
     {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},
+    {.name = "single sign-on", STATE(sso_logins)},
     {.name = "subscriptions", STATE(subscriptions), .load = subscriptions_load, .free = subscriptions_free},
     {.name = "group names", .load = group_names_load},
     {.name = "group names in filters", .load = subscriptions_groups_load},

@@ -11,6 +11,8 @@
      live        none             TCP over IPv4 and IPv6          the same
      hook        the folders of   inherited ones                  the same
                  its files only
+     sso         reads those for  TCP and UDP over IPv4 and IPv6  the same
+                 names and TLS
      resolve     read only        any (names may be asked for     no exec, ptrace
                                   over UDP, TCP or a local one)
      token       any              any but servers                 no exec, ptrace
@@ -34,6 +36,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -51,7 +54,8 @@ enum {
     W = 1 << ROLE_WEB,
     L = 1 << ROLE_LIVE,
     H = 1 << ROLE_HOOK,
-    ALL = N | E | K | W | L | H
+    S = 1 << ROLE_SSO,
+    ALL = N | E | K | W | L | H | S
 };
 
 static const struct right {
@@ -145,7 +149,8 @@ static const struct right {
     {"sigaltstack", ALL},
     {"getrlimit", ALL},
     /* network: the kinds of sockets are told apart below */
-    {"connect", N | L},
+    {"connect", N | L | S},
+    {"sendmmsg", S}, /* the C library asks name servers with it */
     {"bind", N | L},
     {"listen", N | L},
     {"accept", N | E | W | L},
@@ -154,13 +159,13 @@ static const struct right {
     {"open", E | H},
     {"openat", E | H},
     {"creat", E | H},
-    {"stat", E | H},
+    {"stat", E | H | S},
     {"lstat", E | H},
-    {"newfstatat", E | H},
-    {"statx", E | H},
-    {"access", E | H},
-    {"faccessat", E | H},
-    {"faccessat2", E | H},
+    {"newfstatat", E | H | S},
+    {"statx", E | H | S},
+    {"access", E | H | S},
+    {"faccessat", E | H | S},
+    {"faccessat2", E | H | S},
     {"readlink", E},
     {"readlinkat", E},
     {"getcwd", E},
@@ -209,7 +214,7 @@ static const struct right {
 #ifdef __SANITIZE_ADDRESS__
     /* The sanitizers' own, in their builds only. */
     {"process_vm_readv", ALL},
-    {"socketpair", ALL},
+    {"socketpair", ALL & ~S},
     {"personality", ALL},
     {"arch_prctl", ALL},
     {"prlimit64", ALL},
@@ -223,13 +228,22 @@ static const struct refusal {
     int error;
 } refusals[] = {
     {"clone3", ALL, ENOSYS}, /* its flags stand in memory, where no filter sees them: the C library falls back to clone */
-    {"io_uring_setup", ALL, ENOSYS},  {"open", FILELESS, EACCES},
-    {"openat", FILELESS, EACCES},     {"stat", FILELESS, EACCES},
-    {"lstat", FILELESS, EACCES},      {"statx", FILELESS, EACCES},
-    {"access", FILELESS, EACCES},     {"faccessat", FILELESS, EACCES},
-    {"faccessat2", FILELESS, EACCES}, {"readlink", FILELESS, EACCES},
-    {"readlinkat", FILELESS, EACCES}, {"unlink", FILELESS, EACCES},
-    {"ioctl", ALL, ENOTTY},           {"mbind", ALL, EPERM},
+    {"io_uring_setup", ALL, ENOSYS},
+    {"open", FILELESS, EACCES},
+    {"openat", FILELESS, EACCES},
+    {"stat", FILELESS, EACCES},
+    {"lstat", FILELESS, EACCES},
+    {"statx", FILELESS, EACCES},
+    {"access", FILELESS, EACCES},
+    {"faccessat", FILELESS, EACCES},
+    {"faccessat2", FILELESS, EACCES},
+    {"readlink", FILELESS, EACCES},
+    {"readlinkat", FILELESS, EACCES},
+    {"unlink", FILELESS, EACCES},
+    {"ioctl", ALL & ~S, ENOTTY},
+    {"open", S, EACCES},
+    {"bind", S, EACCES},
+    {"mbind", ALL, EPERM},
     {"get_mempolicy", ALL, EPERM},
 };
 
@@ -274,12 +288,21 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
 #ifndef __SANITIZE_ADDRESS__
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0));
 #endif
-    if (role != ROLE_ENGINE && role != ROLE_HOOK) {
+    if (role != ROLE_ENGINE && role != ROLE_HOOK && role != ROLE_SSO) {
         /* By descriptor yes, by name no. */
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, AT_EMPTY_PATH));
         good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, 0));
     }
-    if (role == ROLE_NET || role == ROLE_LIVE) {
+    if (role == ROLE_SSO) {
+        /* It writes no file. A local socket would reach the control socket, which takes the node's user for an operator. */
+        const scmp_datum_t writing = O_ACCMODE | O_CREAT | O_TRUNC;
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "openat", SCMP_A2(SCMP_CMP_MASKED_EQ, writing, O_RDONLY));
+        good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "socket", SCMP_A0(SCMP_CMP_EQ, AF_UNIX));
+        /* libcurl wakes itself through a pair. One of streams is connected for good, and so leads nowhere else. */
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "socketpair", SCMP_A1(SCMP_CMP_MASKED_EQ, 0xf, SOCK_STREAM));
+        good = good && rule_one(filter, SCMP_ACT_ALLOW, "ioctl", SCMP_A1(SCMP_CMP_EQ, FIONREAD));
+    }
+    if (role == ROLE_NET || role == ROLE_LIVE || role == ROLE_SSO) {
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET));
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET6));
         /* libzmq asks for the list of interfaces before it takes an address as such, and takes this error for "there is no list". */
@@ -347,14 +370,14 @@ enum err sandbox_enter_folders(enum role role, const char *const *folders, size_
     const char *failed;
     if (count > FOLDERS_MAX) return ERR_TOO_BIG;
     for (size_t i = 0; i < count; i++)
-        paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | LANDLOCK_WRITE, role == ROLE_HOOK};
+        paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | (role == ROLE_SSO ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
     limits_set(role);
     if (prctl(PR_SET_DUMPABLE, 0) != 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
         snprintf(why, 256, "prctl: %s", strerror(errno));
         return ERR_IO;
     }
     struct landlock_wish wish = {.paths = paths,
-                                 .count = role == ROLE_ENGINE || role == ROLE_HOOK ? count : 0,
+                                 .count = role == ROLE_ENGINE || role == ROLE_HOOK || role == ROLE_SSO ? count : 0,
                                  .read_anywhere = role == ROLE_RESOLVE,
                                  .tcp_denied = role == ROLE_ENGINE || role == ROLE_KEY || role == ROLE_WEB || role == ROLE_HOOK};
     if (role != ROLE_TOKEN && landlock_enter(&wish, &failed) != OK) {

@@ -12,7 +12,8 @@
    read and write; it must exist. sodium_init must have run. `why` (256 bytes) gets a text on an error: ERR_IO when the kernel refuses
    seccomp, so nothing runs without it. Landlock is used as far as the kernel knows it. */
 enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) MUST_USE;
-/* The same for a role with several folders (the hook process: the folders of its files). A missing folder stays inaccessible.
+/* The same for a role with several folders (the hook process: the folders of its files; the sso process: the files that it
+   reads). A missing folder stays inaccessible.
    ERR_TOO_BIG: too many folders. */
 enum err sandbox_enter_folders(enum role role, const char *const *folders, size_t count, char why[static 256]) MUST_USE;
 

@@ -81,12 +81,12 @@ class Asker:
     """Questions as the console's pages ask them, with a cookie of their own."""
 
     def __init__(self, node, cookies=None):
-        self.node, self.cookies = node, dict(cookies or {})
+        self.node, self.cookies, self.headers = node, dict(cookies or {}), {}
         context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
         self.connection = http.client.HTTPSConnection("127.0.0.1", node.web_port, timeout=30 * PATIENCE, context=context)
 
     def __call__(self, question, **fields):
-        headers = {"Comity-Console": "1", "Content-Type": "application/x-www-form-urlencoded"}
+        headers = {"Comity-Console": "1", "Content-Type": "application/x-www-form-urlencoded", **self.headers}
         if self.cookies:
             headers["Cookie"] = "; ".join("%s=%s" % each for each in self.cookies.items())
         for attempt in range(2):  # a connection that nobody used for a while has ended, as browsers know
@@ -123,7 +123,7 @@ class Browser:
                      "--user-data-dir=" + self.profile,
                      "--disable-background-networking", "--disable-component-update", "--no-first-run",
                      "--force-device-scale-factor=1",
-                     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=%d,%d" % (width, height)):
+                     "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=%d,%d" % (width, height)):
             options.add_argument(each)
         options.binary_location = shutil.which("chromium")
         options.set_capability("acceptInsecureCerts", True)

@@ -100,7 +100,7 @@ def pages(page, node):
     page.sees("agency.b", "agency.c", "ms")
     page.picture("mesh")
     page.open(node, "#ledger?kind=look")
-    page.sees("user olga", "search")
+    page.sees("olga searched for objects")
     asked = {row["command"] for row in looks(node) if row["by"] == "user olga"}
     check({"today", "matter", "search", "why", "work", "peers", "ledger"} <= asked,
           "the ledger names the user for every question of the pages", asked)

@@ -10,6 +10,9 @@ import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import commits  # noqa: E402
+import one_time_codes  # noqa: E402
+import web  # noqa: E402
+from browser import PASSPHRASE, Asker  # noqa: E402
 from lib import (BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, Node, bundle, check, check_equal, comity,  # noqa: E402
                  feed_id, indicators, main, must, note, skip, story, wait_until)
 
@@ -193,6 +196,44 @@ def older_own_nodes(place):
     for node in (oldest, older):
         sealed_with(node, own + [partner], partner, node.name)
     check_equal(older("check-config").code, OK, "and no policy that it would refuse")
+
+
+@story
+def codes_and_an_older_node(place):
+    """A node of 0.2.0 knows no one-time codes, so it must not admit a user who has them."""
+    try:
+        older = Version(place, "older", commits.program(commits.RELEASES[1], BUILD, note, commits.PLAIN))
+    except commits.Absent as why:
+        skip(str(why))
+    newest = Version(place, "newest", COMITY, older)
+    for node in (older, newest):
+        web.enable(node)
+        node.start()
+    must(lambda: web.listens(older) and web.listens(newest), 20, "both have a console")
+    anna = Asker(newest).enter("anna", "analyst", "--may", "act")
+
+    def users(node):
+        with open(os.path.join(node.dir, "web.users")) as file:
+            return sorted(line for line in file if not line.startswith("#"))
+
+    def settled():
+        must(lambda: os.path.exists(os.path.join(older.dir, "web.users")) and users(older) == users(newest), 60,
+             "both nodes have the same users", older.log_tail)
+
+    settled()
+    there = Asker(older)
+    check_equal(there("login", name="anna", passphrase=PASSPHRASE)[0], 200, "without codes she logs in at both")
+    phone = one_time_codes.enrol(anna)
+    link = newest("user", "link", "anna", "--json").value["link"].rsplit("/", 1)[1]
+    settled()
+    check_equal([there("self")[1], there("login", name="anna", passphrase=PASSPHRASE)[0],
+                 there("passphrase", link=link, passphrase=PASSPHRASE)[0]], [{}, 403, 403],
+                "with codes, her session there has ended, and neither passphrase nor link opens another")
+    check_equal(older("user", "change", "anna", "--role", "officer").code, OK, "the older node rewrites her line")
+    settled()
+    again = Asker(newest)
+    check_equal([again("login", name="anna", passphrase=PASSPHRASE, code=code)[0] for code in ("", phone.code())], [403, 200],
+                "and her codes are still needed, and good")
 
 
 @story

@@ -49,10 +49,11 @@ static const struct {
     {RIGHT_SHARE, ",correct,"},
     {RIGHT_REQUESTS, ","},
     {RIGHT_DECIDE, ","},
-    {RIGHT_EVIDENCE, ","},
-    {RIGHT_GROUPS, ","},
-    {RIGHT_PIN, ","},
-    {RIGHT_ACCOUNTS, ","},
+    {RIGHT_EVIDENCE, ",ledger sign,ledger part,"},
+    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,"},
+    {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
+    {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
+                     "token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
 };
 

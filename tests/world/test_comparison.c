@@ -27,7 +27,7 @@
 
 /* Roles that no TLP label limits: a local login, another node of the agency, and the web and hook processes, which serve all their
    users. */
-#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS)
+#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO)
 
 /* --- the scenario; all requests go to agency a --- */
 
@@ -205,6 +205,7 @@ static const char *const words[] = {"",
                                     "covert.example",
                                     "kept.example",
                                     "nightfall",
+                                    "daylight",
                                     "group:nightfall",
                                     "group:daylight",
                                     "tap",
@@ -319,8 +320,11 @@ static bool is(const struct request *request, const char *name) { return strcmp(
 
 /* True for the requests whose replies are not compared; the reasons are given below. */
 static bool excepted(const struct request *request, const struct principal *principal) {
-    if (is(request, "ledger newest")) return (principal->role & BY_OFFICERS) != 0; /* officers audit the whole ledger */
-    if (is(request, "factor offer")) return (principal->role & BY_USERS) != 0;     /* the reply is a random secret */
+    /* Officers audit the whole ledger. */
+    if (is(request, "ledger newest") || is(request, "ledger sign") || is(request, "ledger part") || is(request, "nodes verify"))
+        return (principal->role & BY_OFFICERS) != 0;
+    if (is(request, "factor offer") || is(request, "invite"))
+        return (principal->role & BY_USERS) != 0; /* the reply is a random secret */
     /* With these requests the live process waits for new objects or reports on its clients; they never end, or have no reply. */
     return (is(request, "watch") || is(request, "held") || is(request, "live clients")) && principal->role == BY_LIVE;
 }
@@ -360,6 +364,7 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     }
     world_must(world, A, "token add tool --max-label %s --collections all,group:daylight --read --write --publish-to b",
                story->ceiling);
+    world_must(world, A, "token add b --max-label clear --collections all"); /* a name that `words` has */
     const struct principal others[] = {{.role = BY_HOOK, .name = "hook", .exits = 1u << POLICY_HOOK | 1u << POLICY_BLOCKING},
                                        {.role = BY_CLIENT, .name = "client", .exits = 1u << POLICY_LIVE},
                                        {.role = BY_LIVE, .name = "live", .exits = 1u << POLICY_LIVE}};
@@ -372,13 +377,20 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     return count;
 }
 
+/* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c makes them. */
+static bool administers(const struct request *request) {
+    const bool changes = request_acts(request) && (request_right(request) & (RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_GROUPS)) != 0;
+    return changes || is(request, "invite show");
+}
+
 /* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
-           is(request, "factor show") || request_right(request) == RIGHT_CONFIRM;
+           is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||
+           administers(request);
 }
 
 static void everything_ask(const struct story *story, struct buf *out) {

@@ -230,7 +230,8 @@ static void test_logins_tell_no_names(void **state) {
         for (int known = 0; known < 2; known++)
             snprintf(answers[known], sizeof *answers, "%s",
                      TEXT(&web, USER, ask_login, bytes_of_text("login"), bytes_of_text(known ? "anna" : "arno"),
-                          bytes_of_text(known ? "192.0.2.1" : "192.0.2.2"), bytes_of(NULL, 0), bytes_of(key, sizeof key)));
+                          bytes_of_text(known ? "192.0.2.1" : "192.0.2.2"), bytes_of(NULL, 0), bytes_of(key, sizeof key),
+                          bytes_of(NULL, 0)));
         assert_string_equal(answers[0], answers[1]);
         limited += strtoul(answers[0] + 1, NULL, 10) == ERR_LIMIT;
     }

@@ -1,72 +1,89 @@
 /* comity token: who may use the web process. */
-#include "gossip/codec/pack.h"
-#include "node/cmd/access/access_change.h"
-#include "node/cmd/cli/dealing.h"
-#include "node/cmd/access/token_settings.h"
-#include "node/base/clock.h"
-#include "node/cmd/cli/cmd.h"
-#include "node/base/dir.h"
-#include "node/formats/json/document_map.h"
-#include "node/formats/json/json_out.h"
-#include "node/base/moment.h"
-#include "node/cmd/cli/setup.h"
-#include "node/access/tokens.h"
 #include "crypto/random.h"
 #include "crypto/secret.h"
+#include "node/access/token_file.h"
+#include "node/access/token_settings.h"
+#include "node/base/dir.h"
+#include "node/base/moment.h"
+#include "node/cmd/access/web_address.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/stopped_change.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/control/requests_login.h"
+#include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/json_out.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define RELOAD_MS 10000
+#define TRIES     8 /* to reach the node while another command holds the lock on the access files */
 
-/* DIR/web.tokens, as it is, and what stands in it. */
-struct held_tokens {
-    struct tokens tokens;
-    struct access_change change;
+/* A change of the tokens. */
+struct token_change {
+    const struct link_question *question;
+    struct bytes name;
+    struct token *added;          /* null: the tokens of `name` are removed */
+    char text[TOKENS_TEXT_BYTES]; /* receives the new token */
 };
 
-static void tokens_end(struct held_tokens *held) {
-    tokens_free(&held->tokens);
-    access_change_end(&held->change);
+/* Changes the file while the node is stopped. A node that has started meanwhile is told. */
+static enum outcome change_here(const struct invocation *invocation, struct token_change *change) {
+    char why[TOKEN_FILE_WHY_BYTES];
+    struct random random;
+    struct link_end end;
+    int lock = -1;
+    enum err err = access_hold(&lock, invocation->dir, true);
+    if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s/" ACCESS_LOCK ": %s", invocation->dir, err_text(err));
+    if (change->added) {
+        random_init_kernel(&random);
+        token_issue(change->added, change->text, &random);
+        random_wipe(&random);
+    }
+    err =
+        change->added ? token_file_add(invocation->dir, change->added, why) : token_file_remove(invocation->dir, change->name, why);
+    access_let_go(&lock);
+    if (err != OK) return command_fail(invocation, command_outcome(err), "%s", why);
+    err = link_once(invocation->dir, &(struct link_question){.type = FRAME_ASK_TOKENS, .timeout_ms = RELOAD_MS}, &end);
+    if (err == ERR_CLOSED) stopped_change_note(invocation, ACCESS_TOKENS);
+    if (err == ERR_CLOSED || (err == OK && end.err == OK)) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_INTERNAL, "the change is saved, but the running node was not told (%s): restart it",
+                        err_text(err == OK ? ERR_BUSY : err));
 }
 
-/* Ends with tokens_end, also after a failure. */
-static enum outcome tokens_load(const struct invocation *invocation, struct held_tokens *held, bool change) {
-    size_t line = 0;
-    *held = (struct held_tokens){0};
-    enum outcome outcome = access_change_open(invocation, &held->change, ACCESS_TOKENS, change);
-    enum err err = outcome == OUTCOME_SUCCESS ? tokens_parse(&held->tokens, bytes_of_buf(&held->change.file), &line) : OK;
-    if (err == OK) return outcome;
-    return command_fail(invocation, OUTCOME_INTERNAL, "%s/" DIR_TOKENS ":%zu: %s; remove that line, or the file with all tokens",
-                        invocation->dir, line, err_text(err));
+static enum err text_take(void *context, const struct frame *frame) {
+    const struct bytes text = document_string(frame->body, "token");
+    if (frame->type != FRAME_ANSWER_DOCUMENT || text.size == 0 || text.size >= TOKENS_TEXT_BYTES) return ERR_FORMAT;
+    memcpy(context, text.data, text.size);
+    return OK;
 }
 
-/* Without those of `without`, and with `added` if not null. The node tells the web process, and it holds when that has it. */
-static enum outcome tokens_save(const struct invocation *invocation, struct held_tokens *held, struct bytes without,
-                                const struct token *added) {
-    const struct link_question question = {.type = FRAME_ASK_TOKENS, .timeout_ms = RELOAD_MS};
-    struct buf line = {0};
-    if (added) token_write(&line, added);
-    enum outcome outcome = line.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
-                                       : access_change_save(invocation, &held->change, without, bytes_of_buf(&line), &question);
-    buf_free(&line);
-    return outcome;
+/* Has the node make the change. It is in force when this returns: the web process has confirmed it. */
+static enum outcome change_make(const struct invocation *invocation, struct token_change *change) {
+    struct link_question question = *change->question;
+    struct link_end end = {.err = ERR_TIMEOUT};
+    enum err err = OK;
+    question.part = text_take;
+    question.context = change->text;
+    question.timeout_ms = RELOAD_MS;
+    for (int i = 0, lock = -1; i < TRIES && err == OK && end.err == ERR_TIMEOUT; i++) {
+        if (i > 0 && access_hold(&lock, invocation->dir, true) == OK) access_let_go(&lock);
+        err = link_once(invocation->dir, &question, &end);
+    }
+    /* ERR_FORMAT: the program was upgraded, and the node still runs a release without these requests. */
+    if (err == ERR_CLOSED || (err == OK && end.err == ERR_FORMAT)) return change_here(invocation, change);
+    if (err != OK)
+        return command_fail(invocation, OUTCOME_INTERNAL, "the node did not answer (%s): see `comity token list`", err_text(err));
+    if (end.err == ERR_BUSY)
+        return command_fail(invocation, OUTCOME_INTERNAL, "the change is saved, but %s: restart the node", end.why);
+    return end.err == OK ? OUTCOME_SUCCESS : command_fail(invocation, command_outcome(end.err), "%s", end.why);
 }
 
 /* --- add --- */
-
-static bool recipients_good(struct bytes text) {
-    size_t count = 0;
-    if (bytes_equal_text(text, "*")) return true;
-    while (count++ < TOKENS_RECIPIENTS_MAX) {
-        const uint8_t *comma = memchr(text.data, ',', text.size);
-        struct bytes name = bytes_of(text.data, comma ? (size_t)(comma - text.data) : text.size);
-        if (!fields_name_valid(name)) return false;
-        if (!comma) return true;
-        text = bytes_of(comma + 1, text.size - name.size - 1);
-    }
-    return false;
-}
 
 static enum outcome token_rights(const struct invocation *invocation, struct token *token) {
     const char *to = command_value(invocation, "publish-to");
@@ -82,7 +99,7 @@ static enum outcome token_rights(const struct invocation *invocation, struct tok
     if (token->write && !to && !group)
         return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
                                          "pinned), or --collections group:NAME: to that group");
-    if (to && !recipients_good(token->recipients))
+    if (to && !token_recipients_good(token->recipients))
         return command_usage(invocation, "--publish-to %s: give the names of at most %d pinned agencies with commas between, or *",
                              to, TOKENS_RECIPIENTS_MAX);
     return OUTCOME_SUCCESS;
@@ -118,84 +135,59 @@ static enum outcome token_options(const struct invocation *invocation, struct to
     return token_rights(invocation, token);
 }
 
-static void settings_put(struct buf *out, const struct invocation *invocation, const struct token *token, const char *text) {
-    struct config config;
-    struct buf settings = {0}, address = {0};
-    struct json_out json = json_out_of(out);
-    /* The token is stored by now, so it is printed even if the address is not known. */
-    if (setup_config(invocation, &config) != OUTCOME_SUCCESS) memset(&config, 0, sizeof config);
-    token_settings_address(&address, &config);
-    token_settings_write(invocation->json ? &settings : out, token_tool_find(command_value(invocation, "for")), token, text,
-                         &config, invocation->dir);
+/* Prints the token, or the tool's settings with it. The address goes to standard error where standard output is the bare token. */
+static void token_say(const struct invocation *invocation, const struct config *config, const struct token *token,
+                      const char *text) {
+    const struct token_tool *tool = token_tool_find(asked_text(command_value(invocation, "for")));
+    struct buf out = {0}, settings = {0}, address = {0};
+    struct json_out json = json_out_of(&out);
+    web_address_put(&address, config);
+    if (tool) token_settings_write(&settings, tool, token, text, bytes_of_buf(&address));
+    if (tool && !config->web_certificate[0] && !config->web_url[0]) token_settings_authority(&settings, tool, invocation->dir);
     if (invocation->json) {
         json_out_map(&json, KEY("name", token->name), KEY("token", text), KEY("url", bytes_of_buf(&address)),
-                     KEY("settings", bytes_of_buf(&settings)));
+                     KEY_IF(tool, KEY("settings", bytes_of_buf(&settings))));
         json_out_line(&json);
-    }
-    secret_wipe(settings.data, settings.capacity);
-    buf_free(&settings);
-    buf_free(&address);
-}
-
-static void token_say(const struct invocation *invocation, const struct token *token, const char *text) {
-    struct buf out = {0};
-    if (command_has(invocation, "for")) {
-        settings_put(&out, invocation, token, text);
-    } else if (invocation->json) {
-        struct json_out json = json_out_of(&out);
-        json_out_map(&json, KEY("name", token->name), KEY("token", text));
-        json_out_line(&json);
+    } else if (tool) {
+        buf_put(&out, bytes_of_buf(&settings));
     } else {
         buf_put_format(&out, "%s\n", text);
     }
     command_print_buf(&out);
-    secret_wipe(out.data, out.capacity);
-    buf_free(&out);
     command_flush();
-}
-
-/* A token opens nothing where no web process listens. */
-static void web_note(const struct invocation *invocation) {
-    struct config config;
-    if (setup_config(invocation, &config) == OUTCOME_SUCCESS && !config.web_listen[0])
+    buf_put_u8(&address, 0);
+    if (!config->web_listen[0])
         command_fail(invocation, OUTCOME_SUCCESS,
                      "note: the web process is not enabled: set web.listen in %s/" DIR_CONFIG " and start it again",
                      invocation->dir);
+    else if (!invocation->json && !tool && !address.failed)
+        fprintf(stderr,
+                "TAXII: %s/taxii2/\nLists: %s/lists/ipv4.txt (also ipv6, domain, url)\n`--for TOOL` prints a tool's settings.\n",
+                (const char *)address.data, (const char *)address.data);
+    secret_wipe(out.data, out.capacity);
+    secret_wipe(settings.data, settings.capacity);
+    buf_free(&out);
+    buf_free(&settings);
+    buf_free(&address);
 }
 
 static enum outcome add(const struct invocation *invocation) {
     struct token token = {.name = bytes_of_text(invocation->arguments[1])};
-    struct held_tokens held;
-    struct random random;
-    uint8_t secret[32];
-    char text[TOKENS_TEXT_BYTES];
+    struct config config;
     if (!fields_name_valid(token.name))
         return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
                              invocation->arguments[1]);
     const char *tool = command_value(invocation, "for");
-    if (tool && !token_tool_find(tool)) return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
+    if (tool && !token_tool_find(bytes_of_text(tool)))
+        return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
     enum outcome outcome = token_options(invocation, &token);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    outcome = tokens_load(invocation, &held, true);
-    /* Creating a token of the same name at each node of the agency is allowed: each node issues one. */
-    if (outcome == OUTCOME_SUCCESS && !access_is_elsewhere(bytes_of_buf(&held.change.file), token.name))
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "%s has a token already: `comity token remove %s` revokes it",
-                               invocation->arguments[1], invocation->arguments[1]);
-    if (outcome == OUTCOME_SUCCESS && held.tokens.count == TOKENS_MAX)
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "there are %d tokens already; remove some", TOKENS_MAX);
-    if (outcome == OUTCOME_SUCCESS) {
-        random_init_kernel(&random);
-        random_bytes(&random, secret, sizeof secret);
-        random_wipe(&random);
-        token_text(text, secret);
-        token_hash(token.hash, bytes_of_text(text));
-        outcome = tokens_save(invocation, &held, bytes_of(NULL, 0), &token);
-        if (outcome == OUTCOME_SUCCESS) token_say(invocation, &token, text);
-        if (outcome == OUTCOME_SUCCESS) web_note(invocation);
-        secret_wipe(secret, sizeof secret);
-        secret_wipe(text, sizeof text);
-    }
-    tokens_end(&held);
+    const struct ask_token ask = ask_token_of(&token);
+    struct token_change change = {.question = QUESTION_OF(TOKEN, ask_token, &ask), .added = &token};
+    outcome = change_make(invocation, &change);
+    if (outcome == OUTCOME_SUCCESS) token_say(invocation, &config, &token, change.text);
+    secret_wipe(change.text, sizeof change.text);
     return outcome;
 }
 
@@ -231,43 +223,43 @@ static void token_line(struct buf *out, const struct token *token) {
 }
 
 static enum outcome list(const struct invocation *invocation) {
-    struct held_tokens held;
-    const struct tokens *tokens = &held.tokens;
+    char why[TOKEN_FILE_WHY_BYTES];
+    struct config config;
+    struct tokens tokens = {0};
     struct buf out = {0};
     struct json_out json = json_out_of(&out);
-    enum outcome outcome = tokens_load(invocation, &held, false);
+    enum outcome outcome = setup_config(invocation, &config);
+    if (outcome == OUTCOME_SUCCESS && token_file_read(&tokens, NULL, invocation->dir, why) != OK)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", why);
     if (outcome == OUTCOME_SUCCESS) {
         terminal_table("name 16, labels up to 16, may 10, validity 32, rate 15, collections 16, may publish");
         if (invocation->json) json_out_array(&json);
-        for (size_t i = 0; i < tokens->count; i++)
-            invocation->json ? token_json(&json, &tokens->items[i]) : token_line(&out, &tokens->items[i]);
+        for (size_t i = 0; i < tokens.count; i++)
+            invocation->json ? token_json(&json, &tokens.items[i]) : token_line(&out, &tokens.items[i]);
         if (invocation->json) {
             json_out_array_end(&json);
             json_out_line(&json);
         }
-        if (!invocation->json && tokens->count == 0) buf_put_text(&out, "There is no token: comity token add NAME\n");
+        if (!invocation->json && tokens.count == 0) buf_put_text(&out, "There is no token: comity token add NAME\n");
         command_print_buf(&out);
     }
     buf_free(&out);
-    tokens_end(&held);
+    tokens_free(&tokens);
     return outcome;
 }
 
 static enum outcome remove_one(const struct invocation *invocation) {
-    struct held_tokens held;
+    const struct bytes name = asked_text(invocation->arguments[1]);
+    struct token_change change = {.question = QUESTION(TOKEN, ask_named, asked_text("remove"), name), .name = name};
+    struct config config;
     struct buf out = {0};
-    struct bytes name = bytes_of_text(invocation->arguments[1]);
-    enum outcome outcome = tokens_load(invocation, &held, true);
-    if (outcome == OUTCOME_SUCCESS && !tokens_of_name(&held.tokens, name))
-        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "%s has no token; `comity token list` shows who has",
-                               invocation->arguments[1]);
-    if (outcome == OUTCOME_SUCCESS) outcome = tokens_save(invocation, &held, name, NULL);
+    enum outcome outcome = setup_config(invocation, &config);
+    if (outcome == OUTCOME_SUCCESS) outcome = change_make(invocation, &change);
     if (outcome == OUTCOME_SUCCESS && !invocation->json) {
         buf_put_format(&out, "The token of %s is revoked: it is refused from now on.\n", invocation->arguments[1]);
         command_print_buf(&out);
     }
     buf_free(&out);
-    tokens_end(&held);
     return outcome;
 }
 

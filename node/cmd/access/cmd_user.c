@@ -2,6 +2,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
@@ -9,34 +10,11 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define CONSOLE_PATH "/console/"
 
 /* --- the one-time login link --- */
-
-/* Appends the address at which a browser reaches the web process. */
-static void address_put(struct buf *out, const struct config *config) {
-    static const char *const any[] = {"0.0.0.0:", "[::]:"};
-    char name[256] = "localhost";
-    const char *listen = config->web_listen;
-    if (config->web_url[0]) {
-        buf_put_text(out, config->web_url);
-        return;
-    }
-    buf_put_text(out, "https://");
-    for (size_t i = 0; i < sizeof any / sizeof *any; i++) {
-        size_t size = strlen(any[i]);
-        if (strncmp(listen, any[i], size) != 0) continue;
-        if (gethostname(name, sizeof name - 1) != 0) memcpy(name, "localhost", sizeof "localhost");
-        buf_put_format(out, "%s:", name);
-        listen += size;
-    }
-    /* if no web address is configured, print the placeholder HOST:PORT in the login link; a note tells the user so */
-    buf_put_text(out, *listen ? listen : "HOST:PORT");
-}
 
 static enum outcome link_say(const struct invocation *invocation, struct bytes done) {
     struct pack_reader reader = pack_reader_of(done);
@@ -47,7 +25,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     if (outcome != OUTCOME_SUCCESS) return outcome;
     pack_read_array(&reader);
     struct bytes secret = pack_read_str(&reader);
-    address_put(&link, &config);
+    web_address_put(&link, &config);
     buf_put_text(&link, CONSOLE_PATH "#welcome/");
     buf_put(&link, secret);
     if (invocation->json) {
@@ -68,22 +46,6 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
 }
 
 /* --- requests to the node --- */
-
-/* Converts a console user's option --groups ("*": all groups; "-": none; or group names) to the list of readable collections in the
-   form that tokens use, such as "all,group:NAME". The caller frees the result; null if out of memory. */
-static char *collections_of(const char *groups) {
-    struct buf out = {0};
-    if (strcmp(groups, "*") == 0) return strdup("*");
-    buf_put_text(&out, "all");
-    for (struct bytes rest = bytes_of_text(strcmp(groups, "-") == 0 ? "" : groups); rest.size > 0;) {
-        buf_put_text(&out, ",group:");
-        buf_put(&out, fields_split(&rest, ','));
-    }
-    buf_put_u8(&out, 0);
-    if (!out.failed) return (char *)out.data;
-    buf_free(&out);
-    return NULL;
-}
 
 /* Sends a change of a user to the node, and prints the text `said`; if that is null, prints the login link from the reply. */
 static enum outcome change(const struct invocation *invocation, const struct link_question *question, const char *said) {
@@ -116,18 +78,16 @@ static enum outcome facts_change(const struct invocation *invocation) {
         return command_usage(invocation, "give %s a role: --role reader, analyst, officer or operator", invocation->arguments[1]);
     if (!fresh && !role && !label && !groups && !rights)
         return command_usage(invocation, "specify what to change: --role, --tlp-max, --groups or --may");
-    char *collections = collections_of(groups ? groups : "*");
-    if (!collections) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    struct user user;
+    if (!user_groups_set(&user, bytes_of_text(groups ? groups : "*")))
+        return command_fail(invocation, OUTCOME_REFUSED, "the groups are names with commas between, or * for all");
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
                                  .name = asked_text(invocation->arguments[1]),
                                  .role = asked_text(role),
                                  .label = asked_text(!label && fresh ? "TLP:AMBER" : label),
-                                 .collections = asked_text(groups || fresh ? collections : NULL),
+                                 .collections = asked_text(groups || fresh ? user.scope : NULL),
                                  .rights = asked_text(rights)};
-    enum outcome outcome =
-        change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
-    free(collections);
-    return outcome;
+    return change(invocation, QUESTION_OF(USER, ask_user, &ask), fresh ? NULL : "is changed, with immediate effect.");
 }
 
 static enum outcome end(const struct invocation *invocation) {

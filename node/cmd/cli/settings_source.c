@@ -5,6 +5,7 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/hook/settings/hook_file.h"
 #include "node/neverblock/collect.h"
+#include "node/sso/rules/sso_file.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -17,8 +18,8 @@
 
 /* The settings files that are copied from the --config source. Do not reorder them: the file DIR_SOURCE has one digit for each, in
    this order (1: it was copied), then a space and the source's path. */
-enum { FILE_CONFIG, FILE_POLICY, FILE_HOOKS, FILE_NEVER_BLOCK, FILE_COUNT };
-static const char *const names[FILE_COUNT] = {DIR_CONFIG, DIR_POLICY, DIR_HOOKS, COLLECT_OWN};
+enum { FILE_CONFIG, FILE_POLICY, FILE_HOOKS, FILE_NEVER_BLOCK, FILE_SSO, FILE_COUNT };
+static const char *const names[FILE_COUNT] = {DIR_CONFIG, DIR_POLICY, DIR_HOOKS, COLLECT_OWN, SSO_FILE};
 
 struct source {
     /* the absolute path given by --config; symbolic links in it are not resolved, because Kubernetes updates a ConfigMap by
@@ -129,7 +130,7 @@ static enum outcome files_copy(const struct invocation *invocation, const struct
         if (!file->found && source->copied[i]) err = dir_remove(dir, names[i]);
         if (err == ERR_NOT_FOUND) err = OK;
         if (!file->found || !copy_differs(dir, names[i], file)) continue;
-        if (running && i == FILE_CONFIG)
+        if (running && (i == FILE_CONFIG || i == FILE_SSO))
             (void)command_fail(invocation, OUTCOME_SUCCESS, "note: %s has changed, which takes a restart", file->path);
         else
             err = dir_write(dir, names[i], bytes_of_buf(&file->text), 0600);

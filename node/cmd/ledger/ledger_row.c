@@ -49,15 +49,6 @@ void ledger_put_row(struct json_out *json, const struct disclosure_row *row) {
     json_out_keys(json, KEY("number", row->number), KEY_MOMENT("time", row->time_ms), KEY("kind", disclosure_kind_name(row->kind)));
 }
 
-void ledger_put_details(struct json_out *json, const struct disclosure_record *record) {
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&record->details));
-    size_t before = json->out->size;
-    if (record->details_state == DISCLOSURE_GOOD && document_json(json, &reader) == OK && pack_done(&reader) == OK) return;
-    json->out->size = before;
-    json->comma = false;
-    json_out_null(json);
-}
-
 void ledger_row_line(struct buf *out, const struct disclosure_row *row, const struct disclosure_record *record,
                      struct ledger_names *names) {
     char moment[MOMENT_TEXT_BYTES];

@@ -3,6 +3,7 @@
 #define NODE_LEDGER_ROW_H
 
 #include "node/cmd/ledger/ledger_source.h"
+#include "node/engine/ledger/ledger_export.h"
 #include "node/formats/json/json_out.h"
 
 /* Of all pinned agencies and of this one; what cannot be read is shown by its id. */
@@ -20,8 +21,6 @@ const char *ledger_names_find(void *names, const uint8_t agency_id[static AGENCY
 
 /* Begins an object with "number", "time" and "kind"; the caller adds what else it shows, and ends it. */
 void ledger_put_row(struct json_out *json, const struct disclosure_row *row);
-/* The value of "details": an object, or null when they are gone or damaged. */
-void ledger_put_details(struct json_out *json, const struct disclosure_record *record);
 /* "number TAB moment TAB kind TAB details", without the end of the line. */
 void ledger_row_line(struct buf *out, const struct disclosure_row *row, const struct disclosure_record *record,
                      struct ledger_names *names);

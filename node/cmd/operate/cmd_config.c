@@ -8,6 +8,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/base/clock.h"
 #include "node/base/moment.h"
+#include "node/sso/sso.h"
 #include "node/web/web.h"
 #include "node/web/web_identity.h"
 
@@ -54,11 +55,23 @@ static void certificate_warning(char out[static WARNING_BYTES], const struct con
                  ends_ms <= now_ms ? "ended" : "ends", moment);
 }
 
+/* Checks the sso.yaml beside the configuration at `path`, if there is one. */
+static enum outcome sso_check(const struct invocation *invocation, const char *path) {
+    char folder[DIR_PATH_MAX] = ".", why[YAML_TREE_ERROR_MAX];
+    const char *slash = strrchr(path, '/');
+    struct buf settings = {0};
+    if (slash) snprintf(folder, sizeof folder, "%.*s", (int)(slash - path), path);
+    const enum err err = sso_settings_make(folder, LOG_LEVEL_INFO, &settings, why);
+    buf_free(&settings);
+    return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_REFUSED, "%s", why);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct config config;
     struct buf out = {0};
     char path[DIR_PATH_MAX];
     enum outcome outcome = settings_source_config(invocation, &config, path);
+    if (outcome == OUTCOME_SUCCESS && config.web_listen[0]) outcome = sso_check(invocation, path);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     char warning[WARNING_BYTES];
     certificate_warning(warning, &config);

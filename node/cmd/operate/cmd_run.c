@@ -17,6 +17,7 @@
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/token_key.h"
+#include "node/sso/sso.h"
 #include "node/web/web.h"
 #include "node/web/web_identity.h"
 #include "node/engine/runtime/settings.h"
@@ -32,7 +33,7 @@
 
 /* The settings that proc_run borrows, one buffer for each role. The key role's buffer contains the passphrase and is guarded. */
 struct settings {
-    struct buf net, engine, key, web, live, hook;
+    struct buf net, engine, key, web, live, hook, sso;
     void *key_memory;
 };
 
@@ -45,6 +46,8 @@ static void settings_free(struct settings *settings) {
     if (settings->live.data) secret_wipe(settings->live.data, settings->live.capacity);
     buf_free(&settings->live);
     buf_free(&settings->hook);
+    if (settings->sso.data) secret_wipe(settings->sso.data, settings->sso.capacity);
+    buf_free(&settings->sso);
     secret_free(settings->key_memory);
 }
 
@@ -146,6 +149,14 @@ static enum outcome hooks_make(const struct invocation *invocation, const char *
     return command_fail(invocation, err == ERR_SYNTAX ? OUTCOME_REFUSED : command_outcome(err), "%s", why);
 }
 
+/* Nothing without a console, or where no file names a provider. */
+static enum outcome sso_make(const struct invocation *invocation, const char *dir, const struct config *config,
+                             enum log_level level, struct buf *out) {
+    char why[YAML_TREE_ERROR_MAX];
+    if (!config->web_listen[0] || sso_settings_make(dir, level, out, why) == OK) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "%s", why);
+}
+
 /* The settings needed to reload the hooks while the node runs. */
 struct again {
     const char *dir;
@@ -181,6 +192,7 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     outcome = live_settings_make(invocation, dir, config, level, &out->live);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = hooks_make(invocation, dir, level, &out->hook);
+    if (outcome == OUTCOME_SUCCESS) outcome = sso_make(invocation, dir, config, level, &out->sso);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     engine_settings_of_config(&engine, config, dir);
     engine.web_begins_ms = web_term.begins_ms;
@@ -216,6 +228,7 @@ static enum outcome processes_run(const struct settings *settings, const struct 
     options.settings[ROLE_WEB] = bytes_of_buf(&settings->web);
     options.settings[ROLE_LIVE] = bytes_of_buf(&settings->live);
     options.settings[ROLE_HOOK] = bytes_of_buf(&settings->hook);
+    options.settings[ROLE_SSO] = bytes_of_buf(&settings->sso);
     background_detach(background);
     int status = proc_run(&options);
     if (status != 0) laststop_write(dir, clock_wall_ms(), why[0] ? why : "it ended without a reason: see the log");

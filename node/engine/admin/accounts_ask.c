@@ -3,6 +3,7 @@
 #include "node/control/requests_console.h"
 #include "node/engine/admin/accounts_ask.h"
 #include "node/engine/admin/factors.h"
+#include "node/engine/policy/giving.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/reply.h"
@@ -34,6 +35,21 @@ static enum err user_named(struct engine *engine, struct client *client, struct 
                          (int)(name.size < 64 ? name.size : 64), name.size > 0 ? (const char *)name.data : "");
 }
 
+/* Finds a user whom the client may change: one who has nothing that the client lacks. */
+static enum err user_to_change(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
+    enum err err = user_named(engine, client, name, out);
+    const char *beyond = err == OK ? giving_user_beyond(engine, &client->principal, *out) : NULL;
+    return beyond ? server_refuse(client, ERR_DENIED, "the account has %s", beyond) : err;
+}
+
+/* Like user_to_change, for what only an account with a passphrase has. */
+static enum err local_user(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
+    enum err err = user_to_change(engine, client, name, out);
+    if (err != OK || !user_is_provided(*out)) return err;
+    return server_refuse(client, ERR_DENIED, "%s logs in by single sign-on: credentials and role come from the provider",
+                         (*out)->name);
+}
+
 static enum err save(struct engine *engine, struct client *client) {
     enum err err = accounts_keep(engine);
     if (err == OK) origins_asked_by(engine, ACCESS_USERS, client);
@@ -43,16 +59,11 @@ static enum err save(struct engine *engine, struct client *client) {
 
 /* --- users --- */
 
-/* Gives the user the rights that `text` names. Nobody gives or takes a right that they lack, and only a login gives the right to
-   confirm as second person. */
+/* Gives the user the rights that `text` names. Only a login gives the right to confirm as second person. */
 static enum err rights_read(struct client *client, struct bytes text, struct user *user) {
     unsigned rights = user->rights;
     if (text.size > 0 && !user_rights_parse(&rights, text))
         return server_refuse(client, ERR_FORMAT, "the rights are " USER_RIGHTS_WORDS);
-    if (user->role == USER_READER && (rights & ~(unsigned)RIGHT_RECORDS))
-        return server_refuse(client, ERR_FORMAT, "a reader only reads: the rights to act need the role analyst or a higher one");
-    if ((rights | user->rights) & ~client->principal.rights)
-        return server_refuse(client, ERR_DENIED, "the account would have, or has, a right that you lack");
     if (rights & ~user->rights & RIGHT_CONFIRM && client->principal.role != BY_LOGIN)
         return server_refuse(client, ERR_DENIED, "only the command line gives the right 'confirm'");
     user->rights = rights;
@@ -60,7 +71,7 @@ static enum err rights_read(struct client *client, struct bytes text, struct use
 }
 
 /* Copies the role, label, groups and rights from the request into the user. An empty text leaves its field unchanged. */
-static enum err facts_read(struct client *client, const struct ask_user *ask, struct user *out) {
+static enum err facts_read(struct engine *engine, struct client *client, const struct ask_user *ask, struct user *out) {
     const struct bytes role = ask->role, label = ask->label, scope = ask->collections;
     struct token token;
     const char *wrong = NULL;
@@ -72,7 +83,9 @@ static enum err facts_read(struct client *client, const struct ask_user *ask, st
         wrong = "the groups are names with commas between, or * for all";
     if (wrong) return server_refuse(client, ERR_FORMAT, "%s", wrong);
     if (scope.size > 0) snprintf(out->scope, sizeof out->scope, "%.*s", (int)scope.size, (const char *)scope.data);
-    return rights_read(client, ask->rights, out);
+    enum err err = rights_read(client, ask->rights, out);
+    const char *beyond = err == OK ? giving_user_beyond(engine, &client->principal, out) : NULL;
+    return beyond ? server_refuse(client, ERR_DENIED, "the account would have %s", beyond) : err;
 }
 
 /* Makes a one-time link with which the user sets a passphrase. Once it is on disk, answers with [link str]. */
@@ -112,7 +125,7 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     enum err err = users_of(engine, client, &users);
     if (err == OK && !fields_name_valid(name))
         err = server_refuse(client, ERR_FORMAT, "a name is 1 to 64 of letters, digits, dot, dash and underscore");
-    if (err == OK) err = facts_read(client, ask, &user);
+    if (err == OK) err = facts_read(engine, client, ask, &user);
     if (err != OK) return err;
     memcpy(user.name, name.data, name.size);
     random_bytes(&engine->random, user.salt, sizeof user.salt);
@@ -129,7 +142,7 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
 enum err accounts_ask_link(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = user_named(engine, client, ask->name, &user);
+    enum err err = local_user(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
     return link_make(engine, client, frame, user, &before);
@@ -139,7 +152,7 @@ enum err accounts_ask_link(struct engine *engine, struct client *client, const s
 enum err accounts_ask_reset(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = user_named(engine, client, ask->name, &user);
+    enum err err = local_user(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
     user->keyed = false;
@@ -151,10 +164,11 @@ enum err accounts_ask_reset(struct engine *engine, struct client *client, const 
 enum err accounts_ask_change(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_user *ask = frame->record;
     struct user *user;
-    enum err err = user_named(engine, client, ask->name, &user);
+    enum err err = (ask->role.size + ask->label.size + ask->collections.size > 0 ? local_user : user_to_change)(engine, client,
+                                                                                                                ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
-    err = facts_read(client, ask, user);
+    err = facts_read(engine, client, ask, user);
     if (err == OK) err = save(engine, client);
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
     *user = before;
@@ -164,7 +178,7 @@ enum err accounts_ask_change(struct engine *engine, struct client *client, const
 enum err accounts_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     struct user *user;
-    enum err err = user_named(engine, client, ask->name, &user);
+    enum err err = user_to_change(engine, client, ask->name, &user);
     if (err != OK) return err;
     const struct user before = *user;
     users_remove(accounts_users(engine), bytes_of_text(before.name));
@@ -224,7 +238,7 @@ static enum err end(struct engine *engine, struct client *client, const struct f
 enum err accounts_ask_end(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_user_end *ask = frame->record;
     struct user *user;
-    enum err err = user_named(engine, client, ask->name, &user);
+    enum err err = user_to_change(engine, client, ask->name, &user);
     return err == OK ? end(engine, client, frame, user->name, ask->number) : err;
 }
 
@@ -248,11 +262,14 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
         bool open = user->linked && user->link_ends_ms > now_ms;
         struct buf names = {0};
         const uint32_t count = user_rights_pack(&names, user->rights);
-        document_row(&rows, KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
-                     KEY("label", tlp_name(user->label_max)), KEY("link_ends_ms", open ? user->link_ends_ms : 0),
-                     KEY("made_ms", user->made_ms), KEY("name", user->name), KEY("passphrase", user->keyed),
-                     KEY("rights", ((struct schema_list){count, bytes_of_buf(&names)})), KEY("role", user_role_name(user->role)),
-                     KEY("sessions", sessions_open(engine, user->name)));
+        const struct token token = user_token(user);
+        const bool within = giving_user_beyond(engine, &client->principal, user) == NULL;
+        document_row(&rows, KEY_IF(giving_groups_known(engine, &client->principal, &token), KEY("collections", user->scope)),
+                     KEY("factor", factor_kind(engine, user)), KEY("label", tlp_name(user->label_max)),
+                     KEY("link_ends_ms", open ? user->link_ends_ms : 0), KEY("made_ms", user->made_ms), KEY("name", user->name),
+                     KEY("passphrase", user->keyed), KEY("rights", ((struct schema_list){count, bytes_of_buf(&names)})),
+                     KEY("role", user_role_name(user->role)), KEY("sessions", sessions_open(engine, user->name)),
+                     KEY_IF(client->principal.role != BY_LOGIN, KEY("within", within)));
         rows.values.failed |= names.failed;
         buf_free(&names);
     }
@@ -271,9 +288,10 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     struct document_rows rights = {0};
     rights.count = user_rights_pack(&rights.values, user->rights);
     reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
-          KEY("factor_ms", session ? session->factor_ms : 0), KEY("label", tlp_name(user->label_max)), KEY("name", user->name),
-          KEY("now_ms", engine_wall_ms(engine)), KEY("rights", &rights), KEY("role", user_role_name(user->role)),
-          KEY("session", client->principal.session), KEY("sessions", &sessions));
+          KEY("factor_needed", (bool)!engine->settings.factor_optional), KEY("factor_shown_ms", session ? session->factor_ms : 0),
+          KEY("label", tlp_name(user->label_max)), KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)),
+          KEY("rights", &rights), KEY("role", user_role_name(user->role)), KEY("session", client->principal.session),
+          KEY("sessions", &sessions));
     buf_free(&rights.values);
     buf_free(&sessions.values);
     return OK;

@@ -14,6 +14,14 @@ struct ask_login;
    wrong passphrase. */
 enum err accounts_passphrase_check(struct engine *engine, struct client *client, const struct user *user,
                                    const struct ask_login *ask) MUST_USE;
+/* Gives the user new credentials, and ends the user's sessions and link. `factor` (null: no one-time codes) has its passphrase
+   replaced by `key`, which is derived from the passphrase. */
+struct factor;
+enum err accounts_credentials_set(struct engine *engine, struct client *client, struct user *user, const uint8_t *key,
+                                  struct factor *factor) MUST_USE;
+/* Charges a login attempt without a name to its address, and refunds one that succeeded. */
+enum err accounts_attempt_charge(struct engine *engine, struct client *client, struct bytes address) MUST_USE;
+void accounts_attempt_refund(struct engine *engine, struct bytes address);
 /* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. `factor_ms`: when the user showed a second
    factor; 0: not at all. */
 enum err accounts_let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,

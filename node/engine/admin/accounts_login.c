@@ -49,6 +49,17 @@ static enum err refuse_wait(struct client *client, uint64_t wait_ms) {
     return server_refuse(client, ERR_LIMIT, "too many attempts: try again in %" PRIu64 " seconds", seconds);
 }
 
+enum err accounts_attempt_charge(struct engine *engine, struct client *client, struct bytes address) {
+    const struct login_try by = {.address = address_key(address)};
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (login_limits_take(accounts_limits(engine), &by, now_ms)) return OK;
+    return refuse_wait(client, login_limits_wait(accounts_limits(engine), &by, now_ms));
+}
+
+void accounts_attempt_refund(struct engine *engine, struct bytes address) {
+    login_limits_good(accounts_limits(engine), &(struct login_try){.address = address_key(address)});
+}
+
 static enum err answer(struct client *client, const struct frame *frame, struct buf *body) {
     server_answer(client, FRAME_ANSWER_DONE, frame->tag, bytes_of_buf(body));
     if (body->data) sodium_memzero(body->data, body->size);
@@ -144,6 +155,24 @@ enum err accounts_ask_login(struct engine *engine, struct client *client, const 
     return accounts_let_in(engine, client, frame, user, told->address, coded ? engine_wall_ms(engine) : 0);
 }
 
+/* The link ends even where only codes are added, for a node of a release without codes would accept it without one. */
+enum err accounts_credentials_set(struct engine *engine, struct client *client, struct user *user, const uint8_t *key,
+                                  struct factor *factor) {
+    const struct user before = *user;
+    user_key_hash(factor ? factor->passphrase : user->key, key);
+    enum err err = factor ? factor_give(engine, user, factor) : OK;
+    user->keyed = true;
+    user->linked = false;
+    user->link_ends_ms = 0;
+    if (err == OK) err = accounts_keep(engine);
+    if (err != OK) {
+        *user = before;
+        return server_refuse(client, err, "the credentials cannot be stored: %s", err_text(err));
+    }
+    accounts_sessions_end(engine, user->name, 0);
+    return OK;
+}
+
 /* --- a link that works once --- */
 
 static enum err linked(struct engine *engine, struct client *client, const struct ask_welcome *ask, struct user **out) {
@@ -181,19 +210,9 @@ enum err accounts_ask_passphrase(struct engine *engine, struct client *client, c
     enum err err = linked(engine, client, told, &user);
     if (err == OK) err = code_check(engine, client, user, told->code, &factor, &coded);
     if (err != OK) return err;
-    const struct user before = *user;
-    user_key_hash(coded ? factor.passphrase : user->key, told->key.data);
-    if (coded) err = factor_give(engine, user, &factor);
-    user->keyed = true;
-    user->linked = false;
-    user->link_ends_ms = 0;
-    if (err == OK) err = accounts_keep(engine);
-    if (err != OK) {
-        *user = before;
-        return server_refuse(client, err, "the passphrase cannot be stored: %s", err_text(err));
-    }
+    err = accounts_credentials_set(engine, client, user, told->key.data, coded ? &factor : NULL);
+    if (err != OK) return err;
     origins_asked(engine, ACCESS_USERS, "the holder of the user's link");
-    accounts_sessions_end(engine, user->name, 0); /* end all sessions that were opened with the old passphrase */
     ledger_act(engine, NULL, client, "passphrase", user->name);
     return accounts_let_in(engine, client, frame, user, told->address, coded ? engine_wall_ms(engine) : 0);
 }

@@ -5,6 +5,7 @@
 #include "node/base/folder.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/identity/agency_secret.h"
+#include "node/sso/rules/sso_file.h"
 
 #include <string.h>
 
@@ -13,7 +14,7 @@ const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
     {DIR_ROOT_KEY, false, true},    {DIR_POLICY, false, true},         {DIR_TOKENS, false, true},       {DIR_USERS, false, true},
     {DIR_WEB_CERT, false, true},    {DIR_WEB_KEY, false, true},        {DIR_CLIENTS, false, true},      {DIR_LIVE_KEY, false, true},
     {DIR_HOOKS, false, true},       {DIR_ROOT_NEXT, false, true},      {DIR_JOINED, false, true},       {COLLECT_OWN, false, true},
-    {COLLECT_POPULAR, false, true}, {AGENCY_SECRET_FILE, false, true}, {USER_RIGHTS_FILE, false, true},
+    {COLLECT_POPULAR, false, true}, {AGENCY_SECRET_FILE, false, true}, {USER_RIGHTS_FILE, false, true}, {SSO_FILE, false, true},
 };
 
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) {

@@ -14,7 +14,7 @@ struct backup_file {
     bool needed;   /* every node has this file */
     bool restored; /* copied to the new directory unchanged; the other files are created again there */
 };
-#define BACKUP_FILE_COUNT 19
+#define BACKUP_FILE_COUNT 20
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
 /* Copies the files that exist; with `restoring`, only the files marked `restored`. `name` reports the file that failed. */

@@ -44,7 +44,7 @@ bool factor_find(const struct engine *engine, const struct user *user, struct fa
 
 const char *factor_kind(const struct engine *engine, const struct user *user) {
     struct factor factor;
-    return factor_find(engine, user, &factor) ? "code" : "none";
+    return factor_find(engine, user, &factor) ? "code" : user_is_provided(user) ? "provider" : "none";
 }
 
 static enum err keep(struct engine *engine, const struct factor *factor) {

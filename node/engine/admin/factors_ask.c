@@ -1,4 +1,4 @@
-/* A user's requests about the own one-time codes. */
+/* A user's requests about the own one-time codes and passphrase. */
 #include "node/control/requests_console.h"
 #include "node/control/requests_login.h"
 #include "node/engine/admin/accounts_ask.h"
@@ -37,43 +37,50 @@ enum err factors_ask_offer(struct engine *engine, struct client *client, const s
     return err;
 }
 
-/* Gives the user the factor. An open login link ends, for a node of a release without codes would accept it without one. */
-static enum err enrol(struct engine *engine, struct client *client, struct user *user, const struct factor *factor) {
-    const struct user before = *user;
-    user->linked = false;
-    user->link_ends_ms = 0;
-    enum err err = factor_give(engine, user, factor);
-    if (err == OK) err = accounts_keep(engine);
-    if (err != OK) {
-        *user = before;
-        return server_refuse(client, err, "the second factor cannot be stored: %s", err_text(err));
-    }
-    origins_asked_by(engine, ACCESS_USERS, client);
-    accounts_sessions_end(engine, user->name, 0);
-    return OK;
+/* A session alone changes no credential: the user gives the passphrase, and has just shown a code if there are codes. */
+static enum err owner_check(struct engine *engine, struct client *client, const struct asking *asking, const uint8_t *key,
+                            struct bytes address) {
+    const struct ask_login login = {
+        .name = bytes_of_text(asking->user->name), .address = address, .key = bytes_of(key, USERS_SECRET_BYTES)};
+    if (factor_find(engine, asking->user, &(struct factor){0}) && !factor_fresh(engine, asking->session->factor_ms))
+        return server_refuse(client, ERR_UNCONFIRMED, "first show a code of the device that you have used so far");
+    return accounts_passphrase_check(engine, client, asking->user, &login);
 }
 
 enum err factors_ask_enrol(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_enrol *ask = frame->record;
     const uint64_t now_ms = engine_wall_ms(engine);
     struct asking asking;
-    struct factor factor = {0}, former;
+    struct factor factor = {0};
     enum err err = asking_of(engine, client, &asking);
     if (err != OK) return err;
     if (sodium_is_zero(asking.session->offered, TOTP_SECRET_BYTES))
         return server_refuse(client, ERR_EXPIRED, "the node has been restarted since it showed this key: begin again");
-    if (factor_find(engine, asking.user, &former) && !factor_fresh(engine, asking.session->factor_ms))
-        return server_refuse(client, ERR_UNCONFIRMED, "first show a code of the device that you have used so far");
-    const struct ask_login login = {
-        .name = bytes_of_text(asking.user->name), .address = ask->address, .key = bytes_of(ask->key, sizeof ask->key)};
-    err = accounts_passphrase_check(engine, client, asking.user, &login);
+    err = owner_check(engine, client, &asking, ask->key, ask->address);
     if (err != OK) return err;
     memcpy(factor.secret, asking.session->offered, TOTP_SECRET_BYTES);
-    user_key_hash(factor.passphrase, ask->key);
     err = totp_check(&factor.guard, factor.secret, ask->code, now_ms);
-    err = err == OK ? enrol(engine, client, asking.user, &factor) : factor_refuse(client, err, 0);
+    err = err == OK ? accounts_credentials_set(engine, client, asking.user, ask->key, &factor) : factor_refuse(client, err, 0);
     sodium_memzero(&factor, sizeof factor);
-    return err == OK ? accounts_let_in(engine, client, frame, asking.user, ask->address, now_ms) : err;
+    if (err != OK) return err;
+    origins_asked_by(engine, ACCESS_USERS, client);
+    return accounts_let_in(engine, client, frame, asking.user, ask->address, now_ms);
+}
+
+enum err factors_ask_passphrase(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_own_passphrase *ask = frame->record;
+    struct asking asking;
+    struct factor factor;
+    enum err err = asking_of(engine, client, &asking);
+    if (err == OK) err = owner_check(engine, client, &asking, ask->key, ask->address);
+    if (err != OK) return err;
+    const uint64_t factor_ms = asking.session->factor_ms;
+    err = accounts_credentials_set(engine, client, asking.user, ask->new_key,
+                                   factor_find(engine, asking.user, &factor) ? &factor : NULL);
+    sodium_memzero(&factor, sizeof factor);
+    if (err != OK) return err;
+    origins_asked_by(engine, ACCESS_USERS, client);
+    return accounts_let_in(engine, client, frame, asking.user, ask->address, factor_ms);
 }
 
 enum err factors_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -1,15 +1,12 @@
-#define _GNU_SOURCE /* for memmem */
 #include "node/control/requests_console.h"
 #include "node/engine/admin/office.h"
 
-#include "node/engine/ledger/ledger_details.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/engine/ledger/ledger.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -19,10 +16,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define RECALLS_MAX     50
-#define RECEIPTS_MAX    200 /* most receipts listed for one recall */
-#define ROWS_LOOKED_MAX 512 /* most ledger rows read at a time when the console lists the ledger */
-#define ROWS_MAX        100
+#define RECALLS_MAX  50
+#define RECEIPTS_MAX 200 /* most receipts listed for one recall */
 
 /* --- groups --- */
 
@@ -142,68 +137,4 @@ enum err office_ask_work(struct engine *engine, struct client *client, const str
     groups_put(engine, &client->principal, &body);
     recalls_put(engine, &client->principal, &body);
     return server_document(client, frame->tag, &body);
-}
-
-/* --- the ledger --- */
-
-struct reading {
-    struct engine *engine;
-    struct bytes kind, by;
-    /* the ledger rows that were read at one time for the console's list, in order; rows that do not match the filter are empty */
-    struct buf rows[ROWS_LOOKED_MAX];
-    uint64_t from;
-};
-
-static const char *agency_named(void *context, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct engine *engine = context;
-    return engine_agency(engine, agency_id) ? engine_agency_name(engine, agency_id) : NULL;
-}
-
-static bool row_take(void *context, uint64_t number, const struct disclosure_record *record) {
-    struct reading *reading = context;
-    struct disclosure_row row;
-    struct buf text = {0};
-    struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
-    if (record->row_state != DISCLOSURE_GOOD || disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK)
-        return true;
-    struct bytes by = details.size > 0 ? ledger_details_str(details, "by") : bytes_of(NULL, 0);
-    if (reading->kind.size > 0 && !bytes_equal_text(reading->kind, disclosure_kind_name(row.kind))) return true;
-    if (reading->by.size > 0 && (by.size == 0 || !memmem(by.data, by.size, reading->by.data, reading->by.size))) return true;
-    if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
-    struct buf *out = &reading->rows[number - reading->from];
-    document_map(out, KEY("by", by), KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number),
-                 KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
-                 KEY("time_ms", row.time_ms));
-    buf_free(&text);
-    return true;
-}
-
-enum err office_ask_ledger(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_rows *ask = frame->record;
-    struct reading *reading = calloc(1, sizeof *reading);
-    struct buf body = {0}, rows = {0};
-    uint8_t hash[HASH_BYTES];
-    uint32_t count = 0;
-    uint64_t before = ask->before, last = store_disclosure_last(engine->store, hash);
-    if (!reading) return ERR_MEMORY;
-    if (before == 0 || before > last + 1) before = last + 1;
-    reading->engine = engine;
-    reading->kind = ask->kind;
-    reading->by = ask->by;
-    reading->from = before > ROWS_LOOKED_MAX ? before - ROWS_LOOKED_MAX : 1;
-    enum err err = before > 1 ? store_disclosures(engine->store, reading->from, before - 1, row_take, reading) : OK;
-    for (; before > reading->from && count < ROWS_MAX; before--) {
-        const struct buf *row = &reading->rows[before - 1 - reading->from];
-        count += row->size > 0;
-        buf_put(&rows, bytes_of_buf(row));
-    }
-    document_map(&body, KEY("before", before > 1 ? before : 0), KEY("rows", ((struct schema_list){count, bytes_of_buf(&rows)})));
-    ledger_access(engine, client, "ledger");
-    ledger_client_of(client)->look.shown += count;
-    for (size_t i = 0; i < ROWS_LOOKED_MAX; i++) buf_free(&reading->rows[i]);
-    buf_free(&rows);
-    free(reading);
-    if (err == OK) return server_document(client, frame->tag, &body);
-    buf_free(&body);
-    return server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
 }

@@ -2,6 +2,7 @@
 
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
 #include "node/base/log.h"
 
 #include <string.h>
@@ -133,4 +134,30 @@ void ledger_details_words(struct buf *out, struct bytes details, ledger_name *na
         }
         if (out->size == empty || bytes_equal_text(key, "root") || bytes_equal_text(key, "asked")) out->size = before;
     }
+}
+
+uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_name *name, void *context) {
+    struct pack_reader reader = pack_reader_of(details);
+    struct document_rows values = {0};
+    struct buf text = {0};
+    uint32_t fields = 0;
+    for (uint32_t count = pack_read_map(&reader); count > 0 && !pack_failed(&reader); count--) {
+        const struct bytes key = pack_read_str(&reader);
+        buf_clear(&values.values);
+        values.count = is_array(&reader) ? pack_read_array(&reader) : 1;
+        for (uint32_t i = 0; i < values.count && !pack_failed(&reader); i++) {
+            buf_clear(&text);
+            if (is_str(&reader))
+                buf_put(&text, pack_read_str(&reader));
+            else
+                put_scalar(&text, &reader, name, context);
+            pack_write_str(&values.values, bytes_of_buf(&text));
+        }
+        if (pack_failed(&reader) || bytes_equal_text(key, "root") || bytes_equal_text(key, "asked")) continue;
+        document_map(out, KEY("key", key), KEY("values", &values));
+        fields++;
+    }
+    buf_free(&values.values);
+    buf_free(&text);
+    return fields;
 }

@@ -22,5 +22,7 @@ typedef const char *ledger_name(void *context, const uint8_t agency_id[static AG
 void ledger_details_line(struct buf *out, struct bytes details, ledger_name *name, void *context);
 /* The same for a person: "count: 3; to: agency.b", without empty values and without the hashes that only a proof needs. */
 void ledger_details_words(struct buf *out, struct bytes details, ledger_name *name, void *context);
+/* Appends a map {key, values: [text...]} for each key but the hashes that only a proof needs, and returns their number. */
+uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_name *name, void *context);
 
 #endif

@@ -5,6 +5,7 @@
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/sso/rules/sso_file.h"
 #include "node/store/keys.h"
 
 #include <sodium.h>
@@ -22,6 +23,7 @@ struct accounts {
     struct session sessions[ACCOUNTS_SESSIONS_MAX];
     uint64_t numbers; /* how many console sessions have been numbered so far; gives each new session its number */
     struct login_limits limits;
+    struct sso_file provider; /* its issuer is empty if there is none */
 };
 
 /* Loads DIR/web.users and DIR/web.rights. If either cannot be read, nobody can log in. */
@@ -46,6 +48,23 @@ static void file_read(struct engine *engine) {
         engine_event(engine, LOG_TOKENS_BAD, NULL,
                      "%s:%zu: %s: nobody can log in to the console until it is corrected and the node started again", name, line,
                      err_text(err));
+}
+
+/* Loads DIR/sso.yaml. The parent has checked it, and starts no node with a faulty one. */
+static void provider_read(struct engine *engine) {
+    struct sso_file *provider = &accounts_of(engine)->provider;
+    char message[YAML_TREE_ERROR_MAX];
+    struct buf file = {0};
+    if (dir_read(&file, engine->settings.dir, SSO_FILE, SSO_FILE_BYTES_MAX) == OK &&
+        sso_file_parse(provider, bytes_of_buf(&file), message) != OK) {
+        engine_notice(engine, "single sign-on is off: %s", message);
+        provider->issuer[0] = 0;
+    }
+    buf_free(&file);
+}
+
+const struct sso_file *accounts_provider(const struct engine *engine) {
+    return accounts_of(engine) && accounts_of(engine)->provider.issuer[0] ? &accounts_of(engine)->provider : NULL;
 }
 
 /* --- sessions on disk, by slot --- */
@@ -95,6 +114,7 @@ enum err accounts_load(struct engine *engine) {
     accounts_set(engine, calloc(1, sizeof *accounts_of(engine)));
     if (!accounts_of(engine)) return ERR_MEMORY;
     file_read(engine);
+    provider_read(engine);
     enum err err = store_meta_each(engine->store, META_SESSION, session_take, accounts_of(engine));
     if (err == OK) sessions_look(engine);
     return err;
@@ -155,10 +175,13 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
         if (session->number != 0 && sodium_memcmp(session->hash, hash, HASH_BYTES) == 0) found = session;
     }
     if (!found || accounts_session_over(found, now_ms)) return NULL;
+    const struct user *user = users_of_name(users, bytes_of_text(found->user));
+    const struct sso_file *provider = accounts_provider(engine);
+    if (user && user_is_provided(user) && !(provider && sso_file_allows(provider, user))) return NULL;
     found->asked_ms = now_ms;
     if (now_ms >= found->kept_ms + ACCOUNTS_ASKED_MS) session_keep(engine, found);
     *number = found->number;
-    return users_of_name(users, bytes_of_text(found->user));
+    return user;
 }
 
 struct session *accounts_session_numbered(struct engine *engine, uint64_t number) {

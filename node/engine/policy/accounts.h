@@ -19,6 +19,7 @@
 #define ACCOUNTS_NOTED_MAX     4
 
 struct client;
+struct sso_file;
 struct engine;
 
 struct session {
@@ -59,6 +60,7 @@ void accounts_look(struct engine *engine, struct client *client, const char *com
 struct users *accounts_users(struct engine *engine);
 /* returns the table of console sessions, which has ACCOUNTS_SESSIONS_MAX slots */
 struct session *accounts_sessions(struct engine *engine);
+const struct sso_file *accounts_provider(const struct engine *engine); /* null: this node has no single sign-on */
 struct login_limits *accounts_limits(struct engine *engine);
 /* Has the session expired? Also true for a free slot. */
 bool accounts_session_over(const struct session *session, uint64_t now_ms);

@@ -19,6 +19,11 @@ struct principals {
     struct tokens tokens;
     struct live_clients clients;
     struct hook_file hooks;
+    /* when each token was last used since this node started */
+    struct token_use {
+        group_owner token;
+        uint64_t at_ms;
+    } uses[TOKENS_MAX];
 };
 
 /* --- loading tokens, live clients and hooks --- */
@@ -90,7 +95,8 @@ void principals_hooks(struct engine *engine, struct bytes settings) {
 /* --- from a process to its users --- */
 
 void principal_of_process(struct engine *engine, struct client *client) {
-    static const enum principal_role roles[ROLE_COUNT] = {[ROLE_WEB] = BY_WEB, [ROLE_LIVE] = BY_LIVE, [ROLE_HOOK] = BY_HOOKS};
+    static const enum principal_role roles[ROLE_COUNT] = {
+        [ROLE_WEB] = BY_WEB, [ROLE_LIVE] = BY_LIVE, [ROLE_HOOK] = BY_HOOKS, [ROLE_SSO] = BY_SSO};
     struct principal *principal = &client->principal;
     *principal = (struct principal){.role = roles[client->process]};
     if (principal->role != BY_LIVE) return;
@@ -129,7 +135,7 @@ static const struct token *token_of(const struct engine *engine, struct bytes pr
     return token && (token->expires_ms == 0 || token->expires_ms > engine_wall_ms(engine)) ? token : NULL;
 }
 
-static void token_take(struct engine *engine, struct principal *out, const struct token *token) {
+void principal_of_token(struct engine *engine, struct principal *out, const struct token *token) {
     bool groups = token_groups_some(token);
     *out = (struct principal){.role = BY_TOKEN,
                               .exits = EXITS_TOKEN,
@@ -143,11 +149,27 @@ static void token_take(struct engine *engine, struct principal *out, const struc
     if (groups && !out->scope.any) groups_take(engine, &out->scope, token, out->group_names);
 }
 
+/* Returns the token's row of uses, else the row that was unused for longest. */
+static struct token_use *use_of(const struct engine *engine, group_owner token) {
+    struct token_use *uses = principals_of(engine)->uses, *oldest = uses;
+    for (struct token_use *use = uses; use < uses + TOKENS_MAX; use++) {
+        if (use->token == token || use->token == 0) return use;
+        if (use->at_ms < oldest->at_ms) oldest = use;
+    }
+    return oldest;
+}
+
+uint64_t principals_token_used_ms(const struct engine *engine, const struct token *token) {
+    const group_owner owner = group_owner_token(token->hash);
+    const struct token_use *use = principals_of(engine) ? use_of(engine, owner) : NULL;
+    return use && use->token == owner ? use->at_ms : 0;
+}
+
 /* A console user reads what a token with the same label and collections reads, but only through the console. */
 static void user_take(struct engine *engine, struct principal *out, const struct user *user) {
     static const enum principal_role roles[USER_ROLE_COUNT] = {BY_READER, BY_ANALYST, BY_OFFICER, BY_OPERATOR};
     const struct token token = user_token(user);
-    token_take(engine, out, &token);
+    principal_of_token(engine, out, &token);
     out->role = roles[user->role];
     out->exits = 1u << POLICY_CONSOLE;
     out->rights = user->rights;
@@ -186,7 +208,8 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
         const struct token *token = token_of(engine, frame->body);
         uint64_t number = 0;
         const struct user *user = session ? accounts_session(engine, frame->body.data + 1, &number) : NULL;
-        if (token) token_take(engine, out, token);
+        if (token) principal_of_token(engine, out, token);
+        if (token) *use_of(engine, out->group_names) = (struct token_use){out->group_names, engine_wall_ms(engine)};
         if (user) user_take(engine, out, user);
         out->session = number;
     } else if (client->process == ROLE_LIVE) {

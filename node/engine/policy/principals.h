@@ -23,6 +23,11 @@ void principals_clients(struct engine *engine, struct buf *told);
    (node/hook/settings/hook_settings.h). */
 void principals_hooks(struct engine *engine, struct bytes settings);
 
+struct token;
+void principal_of_token(struct engine *engine, struct principal *out, const struct token *token);
+/* When the web process last asked on behalf of this token; 0: not since this node started. */
+uint64_t principals_token_used_ms(const struct engine *engine, const struct token *token);
+
 /* Sets the client's principal to the process at the other end of the connection. */
 void principal_of_process(struct engine *engine, struct client *client);
 /* Handles FRAME_ASK_AS, by which a process names the principal for whom it makes its following requests. An unknown or removed

@@ -77,6 +77,7 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
         if (attempt->open) return;
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;
+        if (was_open) attempt->linked_ms = now_ms;
         attempt->reach = reach;
         text_set(attempt->why, sizeof attempt->why, why);
         return;

@@ -22,6 +22,7 @@ struct attempt {
     char why[96];
     char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* the address last dialled, as the node's certificate gives it; "": none */
     uint64_t ended_ms;                            /* monotonic time at which the last attempt or link ended; 0: none has */
+    uint64_t linked_ms;                           /* monotonic time at which the last open link ended; 0: none has */
 };
 
 struct attempts {

@@ -114,9 +114,20 @@ enum err group_commit(struct engine *engine, struct client *client, const struct
     return document_send(engine, client, frame, known);
 }
 
-/* The group that a client names. */
+static bool group_seen(const struct client *client, const struct group_known *known) {
+    return scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES));
+}
+
+/* Whoever creates a group or adds a member grants access to its objects, and so has to be allowed to read them all. */
+static enum err ceiling_within(struct client *client, enum tlp ceiling) {
+    if ((client->principal.labels | client->principal.group_labels) >> ceiling & 1) return OK;
+    return server_refuse(client, ERR_DENIED, "the group reaches up to %s, which is stricter than your label", tlp_name(ceiling));
+}
+
+/* The group that a client names. Groups outside a user's own do not exist for that user. */
 static enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
     enum err err = groups_named(engine, name, out);
+    if (!client->principal.scope.any && (err != OK || !group_seen(client, *out))) err = ERR_NOT_FOUND;
     if (err == OK) return OK;
     return server_refuse(client, err == ERR_EXISTS ? ERR_DENIED : ERR_NOT_FOUND, "%s '%.*s': `comity group list` shows them%s",
                          err == ERR_EXISTS ? "several groups are called" : "there is no group",
@@ -142,7 +153,9 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
                             .threshold = ask->threshold};
     struct group_known *known, *other;
     memcpy(roster.admins[0], engine->agency_id, AGENCY_ID_BYTES);
+    if (!client->principal.scope.any) return server_refuse(client, ERR_DENIED, "only a user who sees all groups may create one");
     enum err err = barred(engine, client);
+    if (err == OK) err = ceiling_within(client, ask->ceiling);
     if (err != OK) return err;
     err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
     if (err != OK) return err;
@@ -223,6 +236,7 @@ static enum err change_ask(struct engine *engine, struct client *client, const s
     struct group_change change = {.kind = kind};
     struct group_known *known;
     enum err err = group_to_change(engine, client, group, &known);
+    if (err == OK && kind == GROUP_ADD) err = ceiling_within(client, group_ceiling(known));
     if (err != OK) return err;
     const char *name = group_name(known);
     if (!group_led(engine, known))
@@ -252,7 +266,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
     struct document_rows groups = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *each = groups_of(engine)->list[i];
-        if (group_belongs(engine, each))
+        if (group_belongs(engine, each) && group_seen(client, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES),
                          KEY("membership", places[group_standing(engine, each, engine->agency_id)]), KEY("name", group_name(each)),
                          KEY("state", phase_name(group_phase(each, engine_wall_ms(engine)))),

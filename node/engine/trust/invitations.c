@@ -223,11 +223,16 @@ void invitation_on_net(struct engine *engine, const struct frame *frame) {
 static enum err show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct invitation *invitation = invitation_of(engine);
     struct buf card = {0};
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1] = "";
+    /* The code of an invitation that is accepted beforehand pins whoever has it, and a user reads this without a second factor. */
+    const bool coded = client->principal.role == BY_LOGIN || !invitation->accepted;
     bool came = invitation->guest.card.chain.size > 0;
     if (came && card_armour(&card, bytes_of_buf(&invitation->guest.binary)) != OK) buf_clear(&card);
+    if (came) agency_fingerprint(fingerprint, invitation->guest.card.agency.id);
     reply(client, frame, KEY("accepted", invitation->accepted), KEY("agreed", invitation->agreed), KEY("card", bytes_of_buf(&card)),
-          KEY("code", invitation->code), KEY_TIME("ends", invitation->ends_wall_ms), KEY("listening", invitation->listening),
-          KEY("name", came ? invitation->name : ""), KEY("open", invitation->open), KEY("problem", invitation->problem),
+          KEY("code", coded ? invitation->code : ""), KEY_TIME("ends", invitation->ends_wall_ms), KEY("fingerprint", fingerprint),
+          KEY("listening", invitation->listening), KEY("name", came ? invitation->name : ""), KEY("open", invitation->open),
+          KEY("problem", invitation->problem), KEY("title", came ? invitation->guest.card.agency.name : ""),
           KEY("used", invitation->used));
     buf_free(&card);
     return OK;
@@ -265,6 +270,8 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
     const struct ask_invite *ask = frame->record;
     struct invitation_code code = {0};
     char name[TRUST_NAME_BYTES_MAX + 1] = "";
+    if (ask->accepted && client->principal.role != BY_LOGIN)
+        return server_refuse(client, ERR_DENIED, "only the command line accepts an agency before it has shown itself");
     if (ask->as.size > 0 && ask->as.size < sizeof name) memcpy(name, ask->as.data, ask->as.size);
     if (ask->as.size > 0 && (!trust_name_valid(name) || trust_name_known(engine->settings.dir, name)))
         return server_refuse(client, ERR_EXISTS, "--as %s: %s", name,

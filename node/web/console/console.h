@@ -20,7 +20,7 @@ struct console_file {
 /* assets.c: finds an embedded file; null if there is none with this name. */
 const struct console_file *console_file_find(const char *name);
 
-enum console_cookie { CONSOLE_SESSION, CONSOLE_DEVICE, CONSOLE_COOKIES };
+enum console_cookie { CONSOLE_SESSION, CONSOLE_DEVICE, CONSOLE_SSO, CONSOLE_COOKIES };
 
 /* An API request in progress. */
 struct console_ask {
@@ -65,7 +65,8 @@ void console_refuse(struct console_ask *ask, struct buf *out, unsigned status, e
 /* An API handler. It writes its response to `out`. */
 typedef void console_answer(struct console_ask *ask, struct buf *out);
 /* --- console_login.c --- */
-console_answer console_front, console_login, console_welcome, console_passphrase, console_logout, console_enrol, console_qr;
+console_answer console_front, console_login, console_welcome, console_passphrase, console_logout, console_enrol,
+    console_own_passphrase, console_qr, console_sso_begin, console_sso_finish;
 /* Sets the cookies from the engine's reply to a login, and wipes the reply. */
 void console_session_set(struct console_ask *ask, struct buf *done, struct buf *out);
 

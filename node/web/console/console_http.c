@@ -83,9 +83,10 @@ enum MHD_Result console_json_answer(struct console_ask *ask, struct buf *body) {
 #define COOKIE_NAME_BYTES 48
 
 static void cookie_name(char out[static COOKIE_NAME_BYTES], const struct web *web, enum console_cookie which) {
+    static const char *const names[CONSOLE_COOKIES] = {"session", "device", "sso"};
     char agency[9];
     hex_encode(agency, bytes_of(web->settings.agency_id, 4));
-    snprintf(out, COOKIE_NAME_BYTES, "__Host-comity-%s-%s", which == CONSOLE_SESSION ? "session" : "device", agency);
+    snprintf(out, COOKIE_NAME_BYTES, "__Host-comity-%s-%s", names[which], agency);
 }
 
 bool console_cookie_read(const struct web_request *request, enum console_cookie which, uint8_t *out, size_t size) {

@@ -5,6 +5,7 @@
 #include "node/access/users.h"
 #include "node/control/requests_console.h"
 #include "node/control/requests_login.h"
+#include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/access/login_turn.h"
@@ -18,6 +19,7 @@
 #define ARGON_MEMORY_BYTES (64u * 1024 * 1024)
 #define PASSPHRASE_MIN     12 /* minimum length in characters */
 #define QR_BYTES_MAX       600
+#define SSO_SECONDS        600
 #define SESSION_SECONDS    (12ull * 3600)
 /* lifetime of the cookie that identifies a browser: the longest that browsers allow */
 #define DEVICE_SECONDS (400ull * 24 * 3600)
@@ -54,8 +56,9 @@ static bool question(struct console_ask *ask, const uint8_t *link, const uint8_t
     return console_engine_alone(ask, QUESTION_OF(USER, ask_welcome, &by_link), done, out);
 }
 
-/* Derives the key from the request's passphrase, with the salt that the engine has for the user. */
-static bool key_derive(struct console_ask *ask, const uint8_t *link, uint8_t key[static USERS_SECRET_BYTES], struct buf *out) {
+/* Derives the key from the passphrase in this field, with the salt that the engine has for the user. */
+static bool key_derive(struct console_ask *ask, const uint8_t *link, const char *field, uint8_t key[static USERS_SECRET_BYTES],
+                       struct buf *out) {
     struct buf done = {0};
     if (!question(ask, link, NULL, &done, out)) return false;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&done));
@@ -63,7 +66,7 @@ static bool key_derive(struct console_ask *ask, const uint8_t *link, uint8_t key
     if (link) pack_read_str(&reader);
     const struct bytes salt = pack_read_bin(&reader);
     const bool known = link || pack_read_bool(&reader); /* the browser has a valid link, or has logged in to this account before */
-    enum err err = key_make(key, console_field(ask, "passphrase"), salt, known);
+    enum err err = key_make(key, console_field(ask, field), salt, known);
     buf_free(&done);
     if (err != OK)
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, err, "somebody else is logging in at this moment: try again");
@@ -82,15 +85,21 @@ void console_session_set(struct console_ask *ask, struct buf *done, struct buf *
 static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out) {
     uint8_t key[USERS_SECRET_BYTES];
     struct buf done = {0};
-    if (key_derive(ask, link, key, out) && question(ask, link, key, &done, out)) console_session_set(ask, &done, out);
+    if (key_derive(ask, link, "passphrase", key, out) && question(ask, link, key, &done, out)) console_session_set(ask, &done, out);
     sodium_memzero(key, sizeof key);
     buf_free(&done);
 }
 
 /* Responds with what the login page says to strangers. */
 void console_front(struct console_ask *ask, struct buf *out) {
+    struct buf told = {0};
     struct json_out json = json_out_of(out);
-    json_out_map(&json, KEY("agency", ask->web->settings.agency_name));
+    const struct link_question offer = {ASK(SSO, ask_verb, asked_text("offer")), .part = link_document, .context = &told};
+    if (console_engine_alone(ask, &offer, NULL, out))
+        json_out_map(&json, KEY("agency", document_string(bytes_of_buf(&told), "agency")),
+                     KEY("console", document_string(bytes_of_buf(&told), "console")),
+                     KEY("provider", document_string(bytes_of_buf(&told), "provider")));
+    buf_free(&told);
 }
 
 void console_login(struct console_ask *ask, struct buf *out) { enter(ask, NULL, out); }
@@ -122,19 +131,31 @@ void console_welcome(struct console_ask *ask, struct buf *out) {
     buf_free(&done);
 }
 
-static size_t characters(struct bytes text) {
-    size_t count = 0;
-    for (size_t i = 0; i < text.size; i++) count += (text.data[i] & 0xc0) != 0x80;
-    return count;
+static bool long_enough(struct console_ask *ask, const char *field, struct buf *out) {
+    const struct bytes text = console_field(ask, field);
+    size_t characters = 0;
+    for (size_t i = 0; i < text.size; i++) characters += (text.data[i] & 0xc0) != 0x80;
+    if (characters < PASSPHRASE_MIN)
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "the passphrase must have at least 12 characters");
+    return characters >= PASSPHRASE_MIN;
 }
 
 void console_passphrase(struct console_ask *ask, struct buf *out) {
     uint8_t link[USERS_SECRET_BYTES];
-    if (!link_read(ask, link, out)) return;
-    if (characters(console_field(ask, "passphrase")) < PASSPHRASE_MIN)
-        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "the passphrase must have at least 12 characters");
-    else
-        enter(ask, link, out);
+    if (link_read(ask, link, out) && long_enough(ask, "passphrase", out)) enter(ask, link, out);
+}
+
+void console_own_passphrase(struct console_ask *ask, struct buf *out) {
+    char address[CONSOLE_ADDRESS_BYTES];
+    struct buf done = {0};
+    console_address(ask->request, address);
+    struct ask_own_passphrase change = {.address = bytes_of_text(address)};
+    if (long_enough(ask, "new", out) && key_derive(ask, NULL, "passphrase", change.key, out) &&
+        key_derive(ask, NULL, "new", change.new_key, out) &&
+        console_engine(ask, QUESTION_OF(FACTOR, ask_own_passphrase, &change), &done, out))
+        console_session_set(ask, &done, out);
+    sodium_memzero(&change, sizeof change);
+    buf_free(&done);
 }
 
 /* Ends one of the user's sessions by its number; 0: all of them. */
@@ -150,7 +171,8 @@ void console_enrol(struct console_ask *ask, struct buf *out) {
     struct buf done = {0};
     console_address(ask->request, address);
     struct ask_enrol enrol = {.code = console_text(ask, "code"), .address = bytes_of_text(address)};
-    if (key_derive(ask, NULL, enrol.key, out) && console_engine(ask, QUESTION_OF(FACTOR, ask_enrol, &enrol), &done, out))
+    if (key_derive(ask, NULL, "passphrase", enrol.key, out) &&
+        console_engine(ask, QUESTION_OF(FACTOR, ask_enrol, &enrol), &done, out))
         console_session_set(ask, &done, out);
     sodium_memzero(enrol.key, sizeof enrol.key);
     buf_free(&done);
@@ -174,4 +196,41 @@ void console_qr(struct console_ask *ask, struct buf *out) {
     }
     buf_put_text(out, "\"]");
     QRcode_free(code);
+}
+
+/* --- single sign-on. The provider sends the browser back to the page, which then makes the second request; so the cookies can be
+   SameSite=Strict, although the return itself comes from another site. --- */
+
+void console_sso_begin(struct console_ask *ask, struct buf *out) {
+    struct told_sso_begun begun;
+    struct buf done = {0};
+    struct json_out json = json_out_of(out);
+    if (!console_engine_alone(ask, QUESTION(SSO, ask_verb_number, asked_text("begin"), console_number(ask, "fresh", 0)), &done,
+                              out))
+        return;
+    if (told_sso_begun_read(&begun, bytes_of_buf(&done))) {
+        console_cookie_write(ask, CONSOLE_SSO, begun.secret, SSO_SECONDS);
+        json_out_map(&json, KEY("url", begun.url));
+    } else {
+        console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, ERR_FORMAT, "this page cannot read the node's answer");
+    }
+    buf_free(&done);
+}
+
+void console_sso_finish(struct console_ask *ask, struct buf *out) {
+    char address[CONSOLE_ADDRESS_BYTES];
+    struct buf done = {0};
+    console_address(ask->request, address);
+    struct ask_sso_finish finish = {.state = console_text(ask, "state"),
+                                    .code = console_text(ask, "code"),
+                                    .issuer = console_field(ask, "iss"),
+                                    .origin = asked_text(web_header(ask->request, "Origin")),
+                                    .address = bytes_of_text(address)};
+    if (!console_cookie_read(ask->request, CONSOLE_SSO, finish.secret, sizeof finish.secret)) {
+        console_refuse(ask, out, MHD_HTTP_FORBIDDEN, ERR_EXPIRED, "this login was not begun in this browser");
+    } else if (console_engine_alone(ask, QUESTION_OF(SSO, ask_sso_finish, &finish), &done, out)) {
+        console_session_set(ask, &done, out);
+        console_cookie_write(ask, CONSOLE_SSO, bytes_of(NULL, 0), 0);
+    }
+    buf_free(&done);
 }

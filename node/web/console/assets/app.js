@@ -2,7 +2,7 @@
 // to whoever opens it.
 import { ask, asker, events, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
-import { command, copier, el, empty, foreign, head, problem, put, tlp, when } from "./show.js";
+import { command, copier, el, empty, foreign, head, problem, put, tlp } from "./show.js";
 import { search_address } from "./terms.js";
 import { choose, language, languages, t, words } from "./words.js";
 
@@ -37,21 +37,6 @@ function where() {
 // --- the frame ---
 
 function account() {
-  const sessions = el(
-    "ul",
-    { class: "plain" },
-    user.sessions.map((each) =>
-      el(
-        "li",
-        {},
-        when(each.began),
-        " ",
-        foreign(each.address),
-        " ",
-        el("button", { type: "button", class: "link", onclick: () => leave(each.number) }, t("session.end")),
-      ),
-    ),
-  );
   return el(
     "details",
     { class: "who" },
@@ -60,7 +45,7 @@ function account() {
       "div",
       {},
       el("p", {}, t("sees"), " ", tlp(user.label)),
-      el("div", {}, el("strong", {}, t("sessions")), sessions),
+      el("a", { href: "#account" }, t("page.account")),
       el(
         "label",
         {},
@@ -258,13 +243,17 @@ async function start() {
   const { name } = where();
   user = null;
   if (Object.keys(pages).includes(name)) load(name).catch(() => {}); // while the node says whose session it is
+  if (new URLSearchParams(location.search).has("state")) {
+    const page = await (await load("login")).returned(start);
+    return page instanceof Node ? alone(page) : undefined;
+  }
   if (name.startsWith("welcome/")) {
     const entered = () => {
       history.replaceState(null, "", "#" + home);
       start();
     };
     const { welcome } = await load("login");
-    return alone(await welcome(name.slice(8), entered).catch((error) => problem(error)));
+    return alone(await welcome(name.slice(8), entered));
   }
   try {
     user = await self();
@@ -297,7 +286,7 @@ async function enter() {
   if (shown) shown.abort();
   user = null;
   const { login } = await load("login");
-  alone(login(start));
+  alone(await login(start));
 }
 events.addEventListener("ended", enter);
 

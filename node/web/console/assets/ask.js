@@ -13,6 +13,17 @@ export const events = new EventTarget(); // "ended": nobody is logged in any mor
 
 /** @param {string} name @param {Record<string, any>} fields @param {AbortSignal} [signal] @returns {Promise<any>} */
 export async function ask(name, fields = {}, signal = undefined) {
+  try {
+    return await once(name, fields, signal);
+  } catch (error) {
+    // Except where a passphrase is sent, this code means that the action lacks a second factor.
+    if (error.code !== "ERR_PASSPHRASE" || "passphrase" in fields) throw error;
+    if (!(await (await import("./factor.js")).prove())) throw error;
+    return once(name, fields, signal);
+  }
+}
+
+async function once(name, fields, signal) {
   let response;
   if (name !== "self") early = null; // it may have been a login
   try {
@@ -21,6 +32,7 @@ export async function ask(name, fields = {}, signal = undefined) {
       headers: { "Comity-Console": "1", "Content-Type": "application/x-www-form-urlencoded" },
       body: new URLSearchParams(fields),
       cache: "no-store",
+      referrerPolicy: "same-origin", // so that every browser names the origin
       signal,
     });
   } catch (error) {

@@ -1,69 +1,190 @@
-// Ledger: who saw, sent and requested what, the newest first.
+// Ledger: who sent, received, looked at and changed what, in sentences, the newest first.
 import "./ledger.words.js";
+import { may, request } from "./act.js";
+import { day_end, explained } from "./agency.js";
 import { ask } from "./ask.js";
-import { el, empty, foreign, table, when } from "./show.js";
-import { number, t } from "./words.js";
+import { button, choice, field, progress, toast } from "./forms.js";
+import { address, badge, card, el, empty, facts, foreign, head, put, table, tlp, when } from "./show.js";
+import { has, number, sentence, t, t_or } from "./words.js";
 
-const kinds = ["", "look", "out", "in", "act", "erase"];
-// "command=search questions=2": what the other columns say already is left out.
-const hidden = ["by", "pid", "uid"];
-const said = (text) =>
-  el(
-    "dl",
-    { class: "inputs" },
-    [...text.matchAll(/([a-z_]+)=(.*?)(?= [a-z_]+=|$)/gs)]
-      .filter(([, key, value]) => value !== "" && !hidden.includes(key))
-      .map(([, key, value]) => el("div", {}, el("dt", {}, key), el("dd", {}, foreign(value, 160)))),
+const kinds = ["look", "out", "in", "act", "erase"];
+
+// --- a row as a sentence ---
+
+// "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000"
+function person(by) {
+  const [, role, name] = /^(\w*) ?(.*)$/s.exec(by);
+  if (role === "user") return el("strong", {}, foreign(name));
+  const key = "ledger.by." + (role || "none");
+  return el("strong", {}, has(key) ? sentence(key, { name: foreign(name) }) : foreign(by));
+}
+
+function act_sentence(who, { act: [act] = [""], about: [about] = [""] }) {
+  const values = { who, about: foreign(about, 160), act: foreign(act) };
+  if (act === "publish") return sentence("ledger.act.publish", { who, count: parseInt(about, 10) || 0 });
+  if (has("ledger.act." + act)) return sentence("ledger.act." + act, values);
+  return about ? sentence("ledger.act.other", values) : sentence("ledger.act.bare", values);
+}
+
+function look_sentence(who, details) {
+  const command = details.command?.[0] ?? "",
+    count = Number(details.shown?.[0] ?? 0),
+    key = "ledger.look." + (has("ledger.look." + command) ? command : command.split(" ")[0]);
+  if (command.endsWith(" ended")) return sentence("ledger.look.ended", { who, count });
+  const what = has(key) ? sentence(key, { who }) : sentence("ledger.look.other", { who, command: foreign(command, 80) });
+  return [what, count > 0 ? [" ", t("ledger.shown", { count })] : null];
+}
+
+function row_sentence(row, details) {
+  const who = person(row.by),
+    count = Number(details.count?.[0] ?? 0),
+    names = (key) => el("strong", {}, foreign((details[key] ?? []).join(", "), 200));
+  if (row.fields.length === 0) return el("span", { class: "quiet" }, t("ledger.gone"));
+  if (row.kind === "act") return act_sentence(who, details);
+  if (row.kind === "look") return look_sentence(who, details);
+  if (row.kind === "in") return sentence("ledger.in", { from: names("from"), count });
+  if (row.kind === "erase") return sentence("ledger.erase", { who, reason: foreign(details.reason?.[0], 160) });
+  if (row.kind !== "out") return t("ledger.begin");
+  // The node's own statements, such as receipts and changes of a group, are no objects.
+  const key =
+    (details.rules?.some((each) => each === "statement" || each === "recall") ? "ledger.told" : "ledger.out") +
+    (details.to?.length > 0 ? "" : ".own");
+  return [sentence(key, { who, count, to: names("to") }), (details.labels ?? []).map((each) => [" ", tlp(each)])];
+}
+
+function entry(row) {
+  const details = Object.fromEntries(row.fields.map(({ key, values }) => [key, values]));
+  const all = row.fields.map(({ key, values }) => [
+    t_or("ledger.key." + key, key),
+    values.join("") && foreign(values.join(", "), 200),
+  ]);
+  return el("details", {}, el("summary", {}, row_sentence(row, details)), facts(all));
+}
+
+const columns = [
+  { head: t("time"), cell: (row) => when(row.time), class: "tight" },
+  { head: "", cell: entry },
+  { head: t("number"), cell: (row) => el("span", { class: "quiet" }, number(row.number)), class: "number wide" },
+];
+
+// --- verify, export ---
+
+async function verify(notes, signal) {
+  const bar = progress(t("ledger.verifying"), signal);
+  put(notes, bar.node);
+  const { documents } = await explained("ledger", request("nodes verify", {}, bar.signal)).finally(bar.end);
+  const lines = documents.flatMap((node, at) => {
+    if (!("answered" in node)) return [];
+    const name = node.here ? t("ledger.this.node") : t("ledger.that.node", { name: node.node.slice(0, 8) }),
+      result = node.answered ? documents[at + 1] : null;
+    if (!result) return el("p", {}, badge(t("ledger.unchecked"), "warn"), " ", name, ": ", foreign(node.why));
+    const faults = result.faults.map((each) =>
+      el("p", { class: "problem" }, t("ledger.row", { row: each.row }), " ", foreign(each.text)),
+    );
+    const verdict = result.whole
+      ? badge(t("ledger.whole"), "good")
+      : badge(t("ledger.faults", { count: result.fault_count }), "bad");
+    return [el("p", {}, verdict, " ", name, ": ", t("ledger.checked", { count: result.rows, signed: result.signed_to })), faults];
+  });
+  put(notes, card(lines));
+}
+
+async function download(notes, signal, { since, until }, about) {
+  const [end] = (await explained("ledger", request("ledger sign", { name: about }))).done;
+  const bar = progress(t("ledger.exporting"), signal),
+    texts = [];
+  put(notes, bar.node);
+  let part = { next: 0, rows: 0 };
+  try {
+    do {
+      const body = { end, since_ms: since, until_ms: until, next: part.next, rows: part.rows };
+      [part] = (await explained("ledger", request("ledger part", body, bar.signal))).documents;
+      texts.push(part.text);
+      bar.step(part.next, end);
+    } while (part.next > 0);
+  } finally {
+    bar.end();
+  }
+  const href = URL.createObjectURL(new Blob(texts, { type: "application/x-ndjson" }));
+  el("a", { href, download: `ledger-${end}.jsonl` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60000);
+  put(notes, card(el("p", {}, t("ledger.exported", { count: part.rows, signed: end }))));
+}
+
+// --- the page ---
+
+function sieve(fields, partners) {
+  const any = ["", t("ledger.any")],
+    names = [...new Set([...partners, fields.partner].filter(Boolean))].sort();
+  const node = el(
+    "form",
+    { class: "sieve" },
+    choice(t("kind"), "kind", [any, ...kinds.map((each) => [each, t("ledger.kind." + each)])], fields.kind),
+    choice(t("ledger.partner"), "partner", [any, ...names.map((each) => [each, each])], fields.partner),
+    field(t("ledger.person"), { name: "by", value: fields.by ?? "", autocomplete: "off", spellcheck: "false" }),
+    field(t("ledger.from"), { name: "from", type: "date", value: fields.from ?? "" }),
+    field(t("ledger.to"), { name: "to", type: "date", value: fields.to ?? "" }),
+    el("button", {}, t("filter")),
   );
+  node.addEventListener("submit", (event) => {
+    event.preventDefault();
+    location.hash = address("ledger", Object.fromEntries(new FormData(node)));
+  });
+  return node;
+}
 
+/** @param {import("./app.js").Page} page */
 export async function show({ main, fields, signal, tell }) {
   const kind = kinds.includes(fields.kind) ? fields.kind : "",
-    by = fields.by || "",
+    period = { since: (fields.from && +new Date(fields.from + "T00:00")) || 0, until: day_end(fields.to) || 0 },
+    filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", ...period };
+  const notes = el("div", { role: "status", hidden: true }),
     body = el("div", {}),
-    more = el("button", { type: "button" }, t("older"));
-  const choice = el(
-    "select",
-    { name: "kind", "aria-label": t("kind") },
-    kinds.map((each) => el("option", { value: each, selected: each === kind }, t("ledger." + (each || "all")))),
-  );
-  const who = el("input", { name: "by", value: by, "aria-label": t("by"), placeholder: t("by.hint"), spellcheck: "false" });
-  const form = el("form", { class: "filter" }, choice, who, el("button", {}, t("filter")));
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    location.hash = "#ledger?" + new URLSearchParams({ kind: choice.value, by: who.value.trim() });
-  });
+    foot = el("div", { class: "buttons" }),
+    rows = [];
   let before = 0;
-  const rows = [];
-  const load = async () => {
-    more.disabled = true;
-    const answer = await ask("ledger", { before, kind, by }, signal);
-    before = answer.before;
-    rows.push(...answer.rows);
-    body.replaceChildren(
-      rows.length === 0
-        ? empty(t("nothing.found"))
-        : table(
-            t("page.ledger"),
-            [
-              { head: t("number"), cell: (row) => number(row.number), class: "number wide" },
-              { head: t("time"), cell: (row) => when(row.time), class: "tight" },
-              { head: t("by"), cell: (row) => foreign(row.by || "–", 80), class: "name" },
-              {
-                head: t("kind"),
-                cell: (row) => (t("ledger." + row.kind).startsWith("ledger.") ? row.kind : t("ledger." + row.kind)),
-                class: "tight wide",
-              },
-              { head: t("details"), cell: (row) => (row.text ? said(row.text) : t("details.gone")) },
-            ],
-            rows.map((each) => ({ ...each, key: each.number })),
-            { class: "ledger" },
-          ),
-    );
-    more.hidden = before === 0;
-    more.disabled = false;
+  // The node reads a bounded stretch for each request, so a rare kind of row takes several.
+  const more = async () => {
+    const bar = progress(t("ledger.searching"), signal),
+      wanted = rows.length + 50;
+    put(foot, bar.node);
+    try {
+      do {
+        const answer = await ask("ledger", { before, ...filter }, bar.signal);
+        rows.push(...answer.rows);
+        before = answer.before;
+      } while (before > 0 && rows.length < wanted);
+    } finally {
+      const none = before > 0 || bar.signal.aborted ? empty(t("cancelled")) : empty(t("ledger.none"), t("ledger.none.next"));
+      put(
+        body,
+        rows.length === 0
+          ? none
+          : table(t("page.ledger"), [columns[0], { ...columns[1], head: t("ledger.what") }, columns[2]], rows, {
+              class: "entries",
+            }),
+      );
+      put(foot, before > 0 ? button(t("ledger.older"), more) : null);
+    }
   };
-  main.replaceChildren(el("div", { class: "head" }, el("h1", { tabindex: "-1" }, t("page.ledger"))), form, body, more);
-  more.addEventListener("click", () => load().catch(() => {}));
-  tell("ledger", "show", kind ? "--kind" : null, kind || null);
-  await load();
+  const noted = (work) => () => ((notes.hidden = false), work());
+  const about = [fields.from && period.since ? "since " + fields.from : "", period.until ? "until " + fields.to : ""]
+    .join(" ")
+    .trim();
+  const buttons = [
+    button(
+      t("ledger.verify"),
+      noted(() => verify(notes, signal)),
+    ),
+    may("evidence")
+      ? button(
+          t("ledger.export"),
+          noted(() => download(notes, signal, period, about)),
+        )
+      : null,
+  ];
+  const partners = (await request("partners", {}, signal)).documents.map((each) => each.agency);
+  put(main, head(t("page.ledger"), el("div", { class: "buttons" }, buttons)), notes, sieve(fields, partners), body, foot);
+  tell("ledger", "show", kind && "--kind", kind, fields.from && "--since", fields.from);
+  await more().catch((error) => error.name === "AbortError" || toast(error));
 }

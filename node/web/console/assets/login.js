@@ -1,87 +1,127 @@
-// login: a name and a passphrase; and, with a link that works once, the choice of a passphrase.
-import "./login.words.js";
-import { ask } from "./ask.js";
-import { el, problem } from "./show.js";
-import { t } from "./words.js";
+// login: by name, passphrase and one-time code, or through the agency's provider; and, with a link that works once, the choice of a
+// passphrase.
+import { explained, patient } from "./agency.js";
+import { ask, self } from "./ask.js";
+import { code_field, enrol, normal, passphrase_fields, passphrase_of, provider_address, PROVED } from "./factor.js";
+import { button, field, form } from "./forms.js";
+import { el, foreign, plain, problem } from "./show.js";
+import { choose, language, languages, t } from "./words.js";
 
-const field = (label, props, note) =>
-  el("label", {}, el("span", {}, label), el("input", { required: true, ...props }), note ? el("small", {}, note) : null);
+const front = () => ask("front").catch(() => ({}));
 
-function form(title, note, fields, button, submit) {
-  const said = el("div", { "aria-live": "polite" });
-  const send = el("button", { class: "main" }, button);
-  const node = el(
-    "form",
-    { class: "login", method: "post" },
+const door = (agency, title, ...children) =>
+  el(
+    "div",
+    { class: "card door" },
+    el(
+      "header",
+      {},
+      el("img", { src: "icon.svg", alt: "" }),
+      el("p", {}, el("strong", {}, "Comity"), el("span", { class: "quiet" }, foreign(agency, 80))),
+    ),
     el("h1", { tabindex: "-1" }, title),
-    note ? el("p", { class: "quiet" }, note) : null,
-    fields,
-    said,
-    send,
+    children,
+    el(
+      "p",
+      {},
+      Object.entries(languages)
+        .filter(([key]) => key !== language)
+        .map(([key, name]) => el("button", { type: "button", class: "link", lang: key, onclick: () => choose(key) }, name)),
+    ),
   );
-  node.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    said.replaceChildren();
-    send.disabled = true;
-    try {
-      await submit(Object.fromEntries(new FormData(node)));
-    } catch (error) {
-      said.replaceChildren(problem(error));
-    }
-    send.disabled = false;
-  });
-  return node;
+
+function provider_button({ provider, console: address }) {
+  const errors = el("div", { class: "errors" });
+  const leave = async () => {
+    // The provider sends the browser back to one address only, and the cookie of this login has to be there.
+    if (new URL(address).origin !== location.origin) return location.assign(address + location.hash);
+    await provider_address(false).then(
+      (url) => location.assign(url),
+      (error) => errors.replaceChildren(problem(error)),
+    );
+  };
+  return [
+    el("div", { class: "buttons" }, button(t("login.provider", { name: plain(provider, 64) }), leave, "main")),
+    errors,
+    el("p", { class: "or" }, t("login.or")),
+  ];
 }
 
-// One login is computed at a time: another one waits for its turn.
-async function patient(name, fields) {
-  for (let left = 8; ; left--) {
+/** @param {() => void} done @param {Error} [error] of an earlier attempt */
+export async function login(done, error = undefined) {
+  const offer = await front(),
+    code = code_field();
+  code.hidden = code.querySelector("input").disabled = true;
+  const fields = [
+    field(t("name"), {
+      name: "name",
+      required: true,
+      autocomplete: "username",
+      autocapitalize: "none",
+      autofocus: !offer.provider,
+    }),
+    field(t("passphrase"), { name: "passphrase", required: true, type: "password", autocomplete: "current-password" }),
+    code,
+  ];
+  const enter = async (values) => {
     try {
-      return await ask(name, fields);
-    } catch (error) {
-      if (error.code !== "ERR_BUSY" || left === 0) throw error;
-      await new Promise((done) => setTimeout(done, 200 + 400 * Math.random()));
+      await explained("login", patient("login", { ...values, name: values.name.trim(), passphrase: normal(values.passphrase) }));
+      done();
+    } catch (refusal) {
+      if (refusal.reason !== "ERR_UNCONFIRMED") throw refusal;
+      code.hidden = code.querySelector("input").disabled = false;
+      code.querySelector("input").focus();
     }
+  };
+  const own = form(fields, t("login"), enter, { kind: offer.provider ? "" : "main" });
+  return door(offer.agency, t("login"), error ? problem(error) : null, offer.provider ? provider_button(offer) : null, own);
+}
+
+/** Finishes a login from which the provider has sent the browser back. @param {() => void} done */
+export async function returned(done) {
+  const fields = Object.fromEntries(new URLSearchParams(location.search)),
+    begun = JSON.parse(localStorage.getItem("sso") || "{}");
+  history.replaceState(null, "", location.pathname + (begun.state === fields.state ? begun.hash : ""));
+  try {
+    if (fields.error) throw new Error(t("sso.refused"));
+    await explained("sso", patient("sso-finish", fields, 100));
+  } catch (error) {
+    return login(done, error);
   }
+  localStorage.removeItem("sso");
+  if (!begun.fresh) return done();
+  new BroadcastChannel(PROVED).postMessage("");
+  close();
+  return door((await front()).agency, t("sso.confirmed"), el("p", {}, t("sso.close")));
 }
 
-const plain = (text) => text.normalize("NFKC");
-
-export function login(done) {
-  return form(
-    t("login"),
-    null,
-    [
-      field(t("name"), { name: "name", autocomplete: "username", autocapitalize: "none", spellcheck: "false", autofocus: true }),
-      field(t("passphrase"), { name: "passphrase", type: "password", autocomplete: "current-password" }),
-    ],
-    t("login"),
-    async (values) => {
-      await patient("login", { name: values.name.trim(), passphrase: plain(values.passphrase) });
-      done();
-    },
-  );
-}
-
+/** @param {string} link @param {() => void} done */
 export async function welcome(link, done) {
-  const { name } = await ask("welcome", { link });
-  return form(
+  const { agency } = await front();
+  let invited;
+  try {
+    invited = await ask("welcome", { link });
+  } catch (error) {
+    return door(agency, t("welcome.failed"), problem(error));
+  }
+  const { name, code } = invited;
+  const set = async (values) => {
+    const passphrase = passphrase_of(values);
+    await explained("welcome", patient("passphrase", { link, passphrase, code: values.code ?? "" }));
+    const user = await self();
+    // Somebody who is to act will be asked for codes, and has the passphrase at hand now.
+    if (user.factor === "none" && user.factor_needed && user.rights.length > 0) await enrol(user, passphrase);
+    done();
+  };
+  const fields = [
+    el("input", { name: "name", value: name, autocomplete: "username", hidden: true }),
+    passphrase_fields(t("passphrase"), true),
+    code ? code_field() : null,
+  ];
+  return door(
+    agency,
     t("welcome", { name }),
-    t("welcome.note"),
-    [
-      el("input", { name: "name", value: name, autocomplete: "username", hidden: true }),
-      field(
-        t("passphrase"),
-        { name: "passphrase", type: "password", autocomplete: "new-password", minlength: "12", autofocus: true },
-        t("passphrase.note"),
-      ),
-      field(t("passphrase.again"), { name: "again", type: "password", autocomplete: "new-password" }),
-    ],
-    t("passphrase.set"),
-    async (values) => {
-      if (values.passphrase !== values.again) throw Object.assign(new Error(t("passphrase.differs")), { code: "" });
-      await patient("passphrase", { link, passphrase: plain(values.passphrase) });
-      done();
-    },
+    el("p", { class: "quiet" }, t("welcome.note")),
+    form(fields, t("passphrase.set"), set),
   );
 }

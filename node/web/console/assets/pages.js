@@ -23,8 +23,12 @@ export const pages = {
   work: { section: "share", may: from("analyst"), title: ["Work", "Aufgaben"] },
 
   // This agency
-  mesh: { section: "agency", may: from("analyst"), title: ["Mesh", "Netz"] },
+  partners: { section: "agency", may: from("analyst"), title: ["Partners", "Partner"] },
+  groups: { section: "agency", may: from("analyst"), title: ["Groups", "Gruppen"] },
+  tools: { section: "agency", may: (user) => user.rights.includes("accounts"), title: ["Tools", "Werkzeuge"] },
+  users: { section: "agency", may: (user) => user.rights.includes("accounts"), title: ["Users", "Konten"] },
   ledger: { section: "agency", may: from("officer"), title: ["Ledger", "Protokoll"] },
+  account: { title: ["Your account", "Ihr Konto"] },
 };
 
 /** Addresses of earlier versions, and the pages that they lead to. @type {Record<string, string>} */
@@ -32,6 +36,7 @@ export const moved = {
   today: "inbox",
   value: "search",
   lookup: "search",
+  mesh: "partners",
 };
 
 export const home = "inbox";

@@ -56,16 +56,17 @@ static int teardown(void **state) {
 /* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
 #define FOR_READERS                                                                                                                \
     ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"   \
-    "dossier gather,dossier list,dossier values,dossier value,"
-#define FOR_ANALYSTS "look readers,why,peers,links,work,"
-#define FOR_OFFICERS "ledger newest,"
+    "own passphrase,dossier gather,dossier list,dossier values,dossier value,"
+#define FOR_ANALYSTS "look readers,why,peers,links,work,partners,group list,group show,"
+#define FOR_OFFICERS "ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */
 static const struct {
     enum principal_role role;
     const char *names; /* the permitted requests, with a comma before and after each name */
 } permitted[] = {
-    {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,"},
+    {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
+    {BY_SSO, ",sso found,sso next,sso token,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,page,take,taken,subscription "
                "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
@@ -81,7 +82,8 @@ static const struct {
 /* Internal requests of the processes, which a command line user may not make. */
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
-    "user passphrase,factor offer,factor enrol,factor show,misp search,";
+    "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
+    "sso offer,sso begin,sso finish,sso found,sso next,sso token,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

@@ -222,6 +222,18 @@ static void test_table(void **state) {
     }
 }
 
+/* The process of single sign-on dials out and reads what it was given. It cannot reach the control socket. */
+static void test_sso(void **state) {
+    (void)state;
+    check(ROLE_SSO, "TCP socket", try_socket_tcp, DONE);
+    check(ROLE_SSO, "local socket", try_socket_unix, DENIED);
+    check(ROLE_SSO, "read a file elsewhere", try_read_outside, sandbox_landlock_abi() > 0 ? DENIED : DONE);
+    check(ROLE_SSO, "write a file", try_write_outside, DEATH);
+    check(ROLE_SSO, "exec", try_exec, DEATH);
+    check(ROLE_SSO, "fork", try_fork, DEATH);
+    check(ROLE_SSO, "executable memory", try_executable_memory, DEATH);
+}
+
 static bool try_everything_written(void) {
     int fd = open(inside("hooked"), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     return fd >= 0 && write(fd, "x", 1) == 1 && fchmod(fd, 0644) == 0 && fsync(fd) == 0 && unlink(inside("hooked")) == 0;
@@ -367,9 +379,9 @@ int main(void) {
     if (kept < 0) return 1;
     close(kept);
     made_before = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_table),   cmocka_unit_test(test_hook),
-                                       cmocka_unit_test(test_program), cmocka_unit_test(test_mark),
-                                       cmocka_unit_test(test_resolve), cmocka_unit_test(test_no_folder)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_table),    cmocka_unit_test(test_hook), cmocka_unit_test(test_sso),
+                                       cmocka_unit_test(test_program),  cmocka_unit_test(test_mark), cmocka_unit_test(test_resolve),
+                                       cmocka_unit_test(test_no_folder)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     unlink(inside("kept"));
     rmdir(dir);

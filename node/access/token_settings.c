@@ -1,8 +1,7 @@
-#include "node/cmd/access/token_settings.h"
+#include "node/access/token_settings.h"
 
 #include <string.h>
 #include <strings.h>
-#include <unistd.h>
 
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
@@ -76,42 +75,27 @@ static const struct token_tool {
      "Password:  $T\n"},
 };
 
-const struct token_tool *token_tool_find(const char *name) {
+const struct token_tool *token_tool_find(struct bytes name) {
     for (size_t i = 0; i < sizeof tools / sizeof *tools; i++)
-        if (strcasecmp(name, tools[i].name) == 0) return &tools[i];
+        if (name.size == strlen(tools[i].name) && strncasecmp((const char *)name.data, tools[i].name, name.size) == 0)
+            return &tools[i];
     return NULL;
 }
 
-void token_settings_address(struct buf *out, const struct config *config) {
-    const char *listen = config->web_listen, *port = strrchr(listen, ':');
-    char host[256] = "";
-    if (config->web_url[0]) {
-        size_t size = strlen(config->web_url);
-        while (config->web_url[size - 1] == '/') size--;
-        buf_put_raw(out, config->web_url, size);
-    } else if (!port) {
-        buf_put_text(out, "https://HOST:PORT");
-    } else if (strncmp(listen, "0.0.0.0:", 8) == 0 || strncmp(listen, "[::]:", 5) == 0 || strncmp(listen, "*:", 2) == 0) {
-        /* The web process listens on all addresses, so use the machine's host name in the URL: the TLS certificate that the node
-           makes is for that name. */
-        buf_put_format(out, "https://%s%s", gethostname(host, sizeof host - 1) == 0 ? host : "HOST", port);
-    } else {
-        buf_put_format(out, "https://%s", listen);
-    }
-}
-
 void token_settings_write(struct buf *out, const struct token_tool *tool, const struct token *token, const char *secret,
-                          const struct config *config, const char *dir) {
+                          struct bytes address) {
     for (const char *at = tool->text; *at; at++) {
         const char letter = at[0] == '$' && at[1] && strchr("UNTS!", at[1]) ? *++at : 0;
         if (letter == 0) buf_put_u8(out, (uint8_t)*at);
-        if (letter == 'U') token_settings_address(out, config);
+        if (letter == 'U') buf_put(out, address);
         if (letter == 'N') buf_put(out, token->name);
         if (letter == 'T') buf_put_text(out, secret);
         if (letter == 'S') buf_put_text(out, token->sightings ? "true" : "false");
         if (letter == '!' && !token->sightings) buf_put_text(out, NO_SIGHTINGS);
     }
-    if (config->web_certificate[0] || config->web_url[0]) return;
+}
+
+void token_settings_authority(struct buf *out, const struct token_tool *tool, const char *dir) {
     const bool xml = tool->text[0] == '<';
     buf_put_format(out, "%sThe tool's machine has to trust the certificate authority in %s/web.crt.%s\n", xml ? "<!-- " : "# ", dir,
                    xml ? " -->" : "");

@@ -1,0 +1,19 @@
+/* token_file: adds tokens to DIR/web.tokens and removes them. The engine does so for the command line and the console, and the
+   command line itself while the node is stopped. */
+#ifndef NODE_TOKEN_FILE_H
+#define NODE_TOKEN_FILE_H
+
+#include "node/access/tokens.h"
+
+#define TOKEN_FILE_WHY_BYTES 700
+
+/* Reads all tokens; `text` may be null, or receives the file. ERR_CORRUPT, ERR_IO, ERR_MEMORY. Release both, also after an error. */
+enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
+
+/* The caller of these two holds the lock on the access files. After an error nothing is changed. */
+/* ERR_EXISTS: this node has issued a token of that name. ERR_LIMIT. */
+enum err token_file_add(const char *dir, const struct token *token, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
+/* Removes all tokens of this name. ERR_NOT_FOUND: there is none. */
+enum err token_file_remove(const char *dir, struct bytes name, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
+
+#endif

@@ -1,0 +1,160 @@
+/* The disclosure ledger for the console: its rows from the newest on, and an export in parts. */
+#define _GNU_SOURCE /* for memmem */
+#include "node/base/dir.h"
+#include "node/control/requests_console.h"
+#include "node/control/requests_login.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/ledger/ledger_export.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+#include "node/identity/trust_files.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BATCH_ROWS  256 /* rows that are read from the store at a time */
+#define BATCHES_MAX 32  /* for one request */
+#define ROWS_MAX    100
+#define PART_BYTES  (512 * 1024) /* a part of an export ends with the row that passes this size */
+
+/* --- rows --- */
+
+struct reading {
+    struct engine *engine;
+    const struct ask_rows *ask;
+    uint8_t partner[AGENCY_ID_BYTES]; /* zeros: the name is not pinned */
+    uint64_t from;
+    struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
+};
+
+static const char *agency_named(void *context, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct engine *engine = context;
+    return engine_agency(engine, agency_id) ? engine_agency_name(engine, agency_id) : NULL;
+}
+
+/* Is the partner the row's sender, among its recipients, or a word in what an act was about? */
+static bool concerns_partner(const struct reading *reading, struct bytes details) {
+    const struct bytes id = bytes_of(reading->partner, AGENCY_ID_BYTES);
+    if (ledger_details_to(details, id) || bytes_equal(ledger_details_bin(details, "from"), id)) return true;
+    for (struct bytes about = ledger_details_str(details, "about"); about.size > 0;)
+        for (struct bytes word = fields_split(&about, ' '); word.size > 0;)
+            if (bytes_equal(fields_split(&word, ','), reading->ask->partner)) return true;
+    return false;
+}
+
+static bool row_take(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct reading *reading = context;
+    const struct ask_rows *ask = reading->ask;
+    struct buf *out = &reading->rows[number - reading->from];
+    struct disclosure_row row;
+    if (record->row_state != DISCLOSURE_GOOD || disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK)
+        return true;
+    if (row.time_ms < ask->since_ms || (ask->until_ms != 0 && row.time_ms >= ask->until_ms)) return true;
+    if (ask->kind.size > 0 && !bytes_equal_text(ask->kind, disclosure_kind_name(row.kind))) return true;
+    const struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
+    const struct bytes by = details.size > 0 ? ledger_details_str(details, "by") : bytes_of(NULL, 0);
+    if (ask->by.size > 0 && (by.size == 0 || !memmem(by.data, by.size, ask->by.data, ask->by.size))) return true;
+    if (ask->partner.size > 0 && (details.size == 0 || !concerns_partner(reading, details))) return true;
+    struct document_rows fields = {0};
+    struct buf text = {0};
+    if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
+    if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
+    document_map(out, KEY("by", by), KEY("fields", &fields), KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number),
+                 KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
+                 KEY("time_ms", row.time_ms));
+    buf_free(&fields.values);
+    buf_free(&text);
+    return true;
+}
+
+/* Adds the matching rows of the batch below row *before to `rows`, and moves *before past them. */
+static enum err batch_read(struct reading *reading, uint64_t *before, struct document_rows *rows) {
+    reading->from = *before > BATCH_ROWS ? *before - BATCH_ROWS : 1;
+    enum err err = store_disclosures(reading->engine->store, reading->from, *before - 1, row_take, reading);
+    for (; *before > reading->from && rows->count < ROWS_MAX; --*before) {
+        const struct buf *row = &reading->rows[*before - 1 - reading->from];
+        rows->count += row->size > 0;
+        rows->values.failed |= row->failed;
+        buf_put(&rows->values, bytes_of_buf(row));
+    }
+    for (size_t i = 0; i < BATCH_ROWS; i++) buf_free(&reading->rows[i]);
+    return err;
+}
+
+enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_rows *ask = frame->record;
+    struct reading *reading = calloc(1, sizeof *reading);
+    struct document_rows rows = {0};
+    uint8_t hash[HASH_BYTES];
+    uint64_t before = ask->before, last = store_disclosure_last(engine->store, hash);
+    enum err err = OK;
+    if (!reading) return ERR_MEMORY;
+    if (before == 0 || before > last + 1) before = last + 1;
+    reading->engine = engine;
+    reading->ask = ask;
+    if (!engine_agency_of_name(engine, ask->partner, reading->partner)) memset(reading->partner, 0, sizeof reading->partner);
+    for (int i = 0; err == OK && i < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
+        err = batch_read(reading, &before, &rows);
+    ledger_access(engine, client, "ledger");
+    ledger_client_of(client)->look.shown += rows.count;
+    if (err == OK) reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
+    buf_free(&rows.values);
+    free(reading);
+    return err == OK ? OK : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+}
+
+/* --- an export --- */
+
+struct exporting {
+    struct ledger_export export;
+    struct disclosure_head head; /* the signed end */
+    uint64_t next;
+    struct buf text;
+};
+
+static bool head_take(void *context, const struct disclosure_head *head) {
+    *(struct disclosure_head *)context = *head;
+    return false;
+}
+
+static bool line_take(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct exporting *exporting = context;
+    ledger_export_row(&exporting->text, &exporting->export, number, record);
+    exporting->next = number + 1;
+    return exporting->text.size < PART_BYTES;
+}
+
+static enum err first_line(struct engine *engine, struct exporting *exporting) {
+    char path[DIR_PATH_MAX];
+    struct card_file own = {0};
+    enum err err = dir_path(path, engine->settings.dir, DIR_CARD);
+    if (err == OK) err = card_file_read(&own, path);
+    if (err == OK) ledger_export_begin(&exporting->text, &exporting->export, &own.card, engine_wall_ms(engine));
+    card_file_free(&own);
+    return err;
+}
+
+enum err ledger_pages_ask_part(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_ledger_part *ask = frame->record;
+    struct exporting exporting = {.export = {ask->since_ms, ask->until_ms ? ask->until_ms : UINT64_MAX, .rows = ask->rows},
+                                  .next = ask->next ? ask->next : 1};
+    enum err err = store_disclosure_heads(engine->store, ask->end, head_take, &exporting.head);
+    if (err == OK && (ask->end == 0 || exporting.head.number != ask->end || exporting.next > ask->end))
+        return server_refuse(client, ERR_NOT_FOUND, "an export ends with a signed row: ask for 'ledger sign' first");
+    const uint64_t until =
+        ask->end - exporting.next >= BATCH_ROWS * BATCHES_MAX ? exporting.next + BATCH_ROWS * BATCHES_MAX : ask->end;
+    if (err == OK && ask->next == 0) err = first_line(engine, &exporting);
+    if (err == OK) err = store_disclosures(engine->store, exporting.next, until, line_take, &exporting);
+    if (exporting.text.size < PART_BYTES) exporting.next = until + 1;
+    if (exporting.next > ask->end) ledger_export_end(&exporting.text, &exporting.head);
+    if (err == OK) err = buf_result(&exporting.text);
+    ledger_access(engine, client, "ledger export");
+    ledger_client_of(client)->look.shown += exporting.export.told;
+    if (err == OK)
+        reply(client, frame, KEY("next", exporting.next > ask->end ? 0 : exporting.next), KEY("rows", exporting.export.rows),
+              KEY("text", bytes_of_buf(&exporting.text)));
+    buf_free(&exporting.text);
+    return err == OK ? OK : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+}

@@ -1,0 +1,173 @@
+/* Requests about the tokens of the web process. */
+#include "node/access/access_files.h"
+#include "node/access/token_file.h"
+#include "node/access/token_settings.h"
+#include "node/control/requests_login.h"
+#include "node/engine/blocking/verdicts.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/giving.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+#include "node/formats/values/observable.h"
+
+#include <sodium.h>
+
+#define REACH_SPANS 16 /* spans of the store whose indicators one request "token reach" weighs */
+
+static enum err tokens_of(struct engine *engine, struct client *client, struct tokens *out) {
+    char why[TOKEN_FILE_WHY_BYTES];
+    enum err err = token_file_read(out, NULL, engine->settings.dir, why);
+    return err == OK ? OK : server_refuse(client, err, "%s", why);
+}
+
+/* Checks that all tokens of this name lie within the client's own rights. */
+static enum err within(struct engine *engine, struct client *client, const struct tokens *tokens, struct bytes name) {
+    for (size_t i = 0; i < tokens->count; i++) {
+        const char *beyond =
+            bytes_equal(tokens->items[i].name, name) ? giving_token_beyond(engine, &client->principal, &tokens->items[i]) : NULL;
+        if (beyond) return server_refuse(client, ERR_DENIED, "the token has %s", beyond);
+    }
+    return OK;
+}
+
+/* The engine never waits for the lock on the access files: a command that holds it may be suspended. */
+static enum err hold(struct engine *engine, struct client *client, int *lock) {
+    enum err err = access_hold(lock, engine->settings.dir, false);
+    return err == OK ? OK
+                     : server_refuse(client, err == ERR_BUSY ? ERR_TIMEOUT : err, "the access files cannot be locked: try again");
+}
+
+/* --- add, remove --- */
+
+static void added_send(struct client *client, const struct frame *frame, const struct token *token, const char *text) {
+    const struct ask_token *ask = frame->record;
+    const struct token_tool *tool = token_tool_find(ask->tool);
+    struct buf settings = {0}, document = {0};
+    if (tool) token_settings_write(&settings, tool, token, text, ask->address);
+    document_map(&document, KEY("settings", bytes_of_buf(&settings)), KEY("token", text));
+    client->closing |= document.failed;
+    server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
+    if (settings.data) sodium_memzero(settings.data, settings.size);
+    if (document.data) sodium_memzero(document.data, document.size);
+    buf_free(&settings);
+    buf_free(&document);
+}
+
+enum err tokens_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
+    char why[TOKEN_FILE_WHY_BYTES], text[TOKENS_TEXT_BYTES];
+    struct token token;
+    int lock = -1;
+    const char *problem = ask_token_take(&token, frame->record);
+    if (problem) return server_refuse(client, ERR_FORMAT, "%s", problem);
+    if (token.expires_ms != 0 && token.expires_ms <= engine_wall_ms(engine) && client->principal.role != BY_LOGIN)
+        return server_refuse(client, ERR_RANGE, "the token's end lies in the past");
+    problem = giving_token_beyond(engine, &client->principal, &token);
+    if (problem) return server_refuse(client, ERR_DENIED, "the token would have %s", problem);
+    enum err err = hold(engine, client, &lock);
+    if (err != OK) return err;
+    token_issue(&token, text, &engine->random);
+    err = token_file_add(engine->settings.dir, &token, why);
+    access_let_go(&lock);
+    if (err == OK) added_send(client, frame, &token, text);
+    sodium_memzero(text, sizeof text);
+    return err == OK ? watch_tokens(engine, client, frame) : server_refuse(client, err, "%s", why);
+}
+
+enum err tokens_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct bytes name = ((const struct ask_named *)frame->record)->name;
+    char why[TOKEN_FILE_WHY_BYTES];
+    struct tokens tokens = {0};
+    int lock = -1;
+    enum err err = hold(engine, client, &lock);
+    if (err == OK) err = tokens_of(engine, client, &tokens);
+    if (err == OK) err = within(engine, client, &tokens, name);
+    if (err == OK && (err = token_file_remove(engine->settings.dir, name, why)) != OK) server_words(client, "%s", why);
+    access_let_go(&lock);
+    tokens_free(&tokens);
+    return err == OK ? watch_tokens(engine, client, frame) : err;
+}
+
+/* --- list --- */
+
+enum err tokens_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    const uint64_t now_ms = engine_wall_ms(engine);
+    struct document_rows rows = {0};
+    struct tokens tokens;
+    enum err err = tokens_of(engine, client, &tokens);
+    for (size_t i = 0; err == OK && i < tokens.count; i++) {
+        const struct token *token = &tokens.items[i];
+        const bool known = giving_groups_known(engine, &client->principal, token);
+        document_row(&rows, KEY("certificate", token->bound), KEY_IF(known, KEY("collections", token->scope)),
+                     KEY_TIME("expires", token->expires_ms), KEY("label", tlp_name(token->label_max)), KEY("name", token->name),
+                     KEY("publish_to", token->recipients), KEY("read", token->read), KEY("sightings", token->sightings),
+                     KEY_TIME("used", principals_token_used_ms(engine, token)),
+                     KEY("within", (bool)(giving_token_beyond(engine, &client->principal, token) == NULL)),
+                     KEY("write", token->write));
+    }
+    accounts_look(engine, client, "token list");
+    if (err == OK)
+        reply(client, frame, KEY_TIME("started", now_ms - (engine_monotonic_ms(engine) - engine->started_monotonic_ms)),
+              KEY("tokens", &rows));
+    buf_free(&rows.values);
+    tokens_free(&tokens);
+    return err;
+}
+
+/* --- what a token's block lists have, and what they leave out --- */
+
+struct reach_count {
+    struct principal tool;
+    struct verdict_reader asker, reader;
+    struct claims claims;
+    uint64_t unseen;                      /* values that the asker sees and the token does not */
+    uint64_t reasons[VERDICT_REASON_END]; /* the other values, by the reason for their verdict */
+};
+
+static void claim_count(struct engine *engine, struct reach_count *count) {
+    const struct object_view *view = &count->claims.view;
+    uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    if (!claims_stands(&count->claims, engine) || !verdict_weigh(&count->asker, view, &count->claims.claim, reasons)) return;
+    const bool seen = verdict_weigh(&count->reader, view, &count->claims.claim, reasons);
+    for (size_t i = 0; i < view->item.observable_count; i++)
+        if (!observable_doubles(&view->item, i)) ++*(seen ? &count->reasons[reasons[i]] : &count->unseen);
+}
+
+static enum err reach_send(struct engine *engine, struct client *client, const struct frame *frame, const struct token *token) {
+    struct reach_count count = {0};
+    struct document_rows rows = {0};
+    uint64_t at = ((const struct ask_token_reach *)frame->record)->after;
+    enum err err = OK;
+    principal_of_token(engine, &count.tool, token);
+    verdict_reader_of(&count.asker, engine, &client->principal);
+    verdict_reader_of(&count.reader, engine, &count.tool);
+    for (int i = 0; err == OK && i < REACH_SPANS && at < claims_end(engine); i++) {
+        err = claims_after(&count.claims, engine, at);
+        while (err == OK && claims_next(&count.claims)) claim_count(engine, &count);
+        at = count.claims.last;
+    }
+    for (unsigned reason = 0; reason < VERDICT_REASON_END; reason++)
+        if (count.reasons[reason] > 0)
+            document_row(&rows, KEY("count", count.reasons[reason]), KEY("reason", verdict_reason_name(reason)));
+    const bool more = at < claims_end(engine);
+    if (err == OK)
+        reply(client, frame, KEY("after", more ? at : 0), KEY("end", more ? claims_end(engine) : 0), KEY("reasons", &rows),
+              KEY("unseen", count.unseen));
+    claims_free(&count.claims);
+    buf_free(&rows.values);
+    return err;
+}
+
+enum err tokens_ask_reach(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_token_reach *ask = frame->record;
+    struct tokens tokens;
+    enum err err = tokens_of(engine, client, &tokens);
+    const struct token *token = err == OK ? tokens_of_name(&tokens, ask->name) : NULL;
+    if (err == OK && !token) err = server_refuse(client, ERR_NOT_FOUND, "there is no such token");
+    if (err == OK) err = within(engine, client, &tokens, ask->name);
+    accounts_look(engine, client, "token reach");
+    if (err == OK) err = reach_send(engine, client, frame, token);
+    tokens_free(&tokens);
+    return err;
+}

@@ -1,0 +1,39 @@
+#include "node/engine/policy/giving.h"
+
+#include "node/engine/policy/groups.h"
+#include "node/engine/runtime/runtime.h"
+
+/* A name counts by the group that has it now, because that is the group which a new token or user would get. */
+bool giving_groups_known(const struct engine *engine, const struct principal *giver, const struct token *token) {
+    struct group_known *known;
+    struct bytes rest = token->scope, name;
+    while (!giver->scope.any && token_group_next(&rest, &name))
+        if (groups_named(engine, name, &known) != OK || !scope_takes(&giver->scope, bytes_of(known->id, HASH_BYTES))) return false;
+    return true;
+}
+
+static const char *reading_beyond(const struct engine *engine, const struct principal *giver, const struct token *token) {
+    const unsigned labels = token_labels_any(token), group_labels = token_groups_some(token) ? token_labels_group(token) : 0;
+    if (token->label_max > giver->write_max || (labels & ~giver->labels) || (group_labels & ~(giver->labels | giver->group_labels)))
+        return "a stricter label than yours";
+    if (giver->scope.only && token->collections != 0) return "objects outside your groups";
+    const bool within = token_groups_all(token) ? giver->scope.any : giving_groups_known(engine, giver, token);
+    return within ? NULL : "a group that is not yours";
+}
+
+const char *giving_user_beyond(const struct engine *engine, const struct principal *giver, const struct user *user) {
+    static const enum principal_role at_least[USER_ROLE_COUNT] = {BY_USERS, BY_ANALYSTS, BY_OFFICERS, BY_OPERATOR};
+    const struct token token = user_token(user);
+    if (giver->role == BY_LOGIN) return NULL;
+    if (!(giver->role & at_least[user->role])) return "a higher role than yours";
+    if (user->rights & ~giver->rights) return "a right that you lack";
+    return reading_beyond(engine, giver, &token);
+}
+
+const char *giving_token_beyond(const struct engine *engine, const struct principal *giver, const struct token *token) {
+    if (giver->role == BY_LOGIN) return NULL;
+    if ((token->write || token->sightings) && !(giver->rights & RIGHT_SHARE)) return "the right to share, which you lack";
+    /* Else a user could read through a token what the policy keeps from the console. */
+    if (token->label_max > engine->policy.exits[POLICY_CONSOLE].label_max) return "a stricter label than the console may show";
+    return reading_beyond(engine, giver, token);
+}

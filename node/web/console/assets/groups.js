@@ -1,0 +1,175 @@
+// Groups: joint operations of several agencies, with their members.
+import "./groups.words.js";
+import { may, request } from "./act.js";
+import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
+import { button, check, dialog, field, toast } from "./forms.js";
+import { address, badge, card, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
+import { t, t_or } from "./words.js";
+
+const send = async (name, body) => (await explained("groups", request(name, body))).documents[0];
+const partner_names = async () => (await request("partners")).documents.map((each) => each.agency).sort();
+
+const ticks = (legend, names) =>
+  el(
+    "fieldset",
+    { class: "ticks" },
+    el("legend", {}, legend),
+    names.map((name) => check(foreign(name), { name: "agency", value: name })),
+  );
+const ticked = (form) => new FormData(form).getAll("agency");
+
+function state_badge({ state, membership }) {
+  if (state === "over") return badge(t("groups.state.over"));
+  if (membership && membership !== "member") return badge(t("groups.state." + membership), membership === "invited" ? "warn" : "");
+  return badge(t("groups.state." + state), state === "running" ? "good" : "info");
+}
+
+// --- all groups ---
+
+async function create() {
+  const partners = await partner_names();
+  const fields = [
+    field(t("name"), { ...name_props, name: "name", required: true }, t("agency.name.note")),
+    field(t("groups.purpose"), { name: "purpose", maxlength: 200 }),
+    el(
+      "div",
+      { class: "pair" },
+      label_choice(t("label"), "TLP:AMBER"),
+      field(t("groups.last.day"), { name: "until", type: "date" }, t("groups.last.note")),
+    ),
+    partners.length > 0 ? ticks(t("groups.members"), partners) : null,
+    check(t("groups.hidden.choice"), { name: "hidden" }),
+    check(t("groups.history.choice"), { name: "history" }),
+  ];
+  const made = await dialog(t("groups.create"), fields, t("groups.create.go"), async (values, form) => {
+    const { name, purpose, label, until, hidden, history } = values;
+    const body = { name, purpose, ceiling: labels.indexOf(label) + 1, ends_ms: day_end(until), threshold: 1 };
+    const group = await send("group create", { ...body, hidden: Boolean(hidden), history: history ? 1 : 0 });
+    // The group exists by now, so the form must not be sent again, whatever becomes of its members.
+    if (ticked(form).length > 0) await send("group add", { name: group.id, agencies: ticked(form) }).catch(toast);
+    return group;
+  });
+  if (made) location.hash = address("groups", { name: made.id.slice(0, 16) });
+}
+
+async function all_show({ main, signal, user, tell }) {
+  const [{ groups }] = (await request("group list", {}, signal)).documents;
+  const creates = may("groups") && user.collections === "*";
+  const link = (row) => el("a", { href: address("groups", { name: row.id.slice(0, 16) }) }, el("strong", {}, foreign(row.name)));
+  const columns = [
+    { head: t("name"), cell: link, class: "name" },
+    { head: t("state"), cell: state_badge },
+    { head: t("label"), cell: (row) => tlp(row.tlp_max) },
+  ];
+  groups.sort((a, b) => Number(a.state === "over") - Number(b.state === "over") || a.name.localeCompare(b.name));
+  put(
+    main,
+    head(t("page.groups"), el("div", { class: "buttons" }, creates ? button(t("groups.create"), create, "main") : null)),
+    groups.length === 0
+      ? empty(t("groups.empty"), creates ? t("groups.empty.create") : t("groups.empty.ask"))
+      : table(t("page.groups"), columns, groups, { class: "narrow" }),
+  );
+  tell("group", "list");
+}
+
+// --- one group ---
+
+function changes(group, { user, reload }) {
+  const name = group.id,
+    within = labels.includes(group.tlp_max) && labels.indexOf(group.tlp_max) <= labels.indexOf(user.label),
+    open = may("groups") && group.state !== "over";
+  const after = (work) => async () => (await work()) && reload();
+  const sure = (verb, body, shown = group.name) =>
+    after(() =>
+      dialog(
+        t(`groups.${verb}.title`, { name: plain(shown) }),
+        el("p", {}, t(`groups.${verb}.note`)),
+        t("groups." + verb),
+        () => send("group " + verb, body),
+        { kind: "danger" },
+      ),
+    );
+  const add = after(async () => {
+    if (!within) throw new Error(t("groups.add.beyond", { label: group.tlp_max }));
+    const names = (await partner_names()).filter(
+      (each) => !group.members.some((one) => one.agency === each && one.state === "member"),
+    );
+    if (names.length === 0) return toast(t("groups.all.in"));
+    const fields = [ticks(t("page.partners"), names), el("p", { class: "quiet" }, t("groups.add.history." + group.history))];
+    return dialog(t("groups.add"), fields, t("groups.add.go"), (_, form) => {
+      if (ticked(form).length === 0) throw new Error(t("groups.add.none"));
+      return send("group add", { name, agencies: ticked(form) });
+    });
+  });
+  const leads = open && group.admins.includes(user.agency),
+    own = group.members?.find((each) => each.agency === user.agency);
+  const joins = open && (group.membership === "invited" || (!leads && own?.state === "member" && !own.agreed));
+  return {
+    buttons: [
+      joins
+        ? button(
+            t("groups.join"),
+            after(() => send("group join", { name })),
+            "main",
+          )
+        : null,
+      leads ? [button(t("groups.add"), add, "main"), button(t("groups.close"), sure("close", { name }))] : null,
+      open && !leads && (own?.state ?? group.membership) !== "removed" ? button(t("groups.leave"), sure("leave", { name })) : null,
+    ],
+    remove: (row) =>
+      leads && row.state === "member" && row !== own
+        ? button(t("groups.remove"), sure("remove", { name, agencies: [row.agency] }, row.agency), "link")
+        : null,
+  };
+}
+
+function members(group, remove) {
+  if (!group.members) return empty(t("groups.members.hidden"));
+  const name = (row) => [
+    el("strong", {}, foreign(row.agency)),
+    group.admins.includes(row.agency) ? [" ", badge(t("groups.admin"))] : null,
+  ];
+  const state = (row) => [
+    t_or("groups.member." + row.state, row.state),
+    row.unreachable ? el("p", { class: "quiet" }, foreign(row.unreachable)) : null,
+  ];
+  const columns = [
+    { head: t("agency"), cell: name, class: "name" },
+    { head: t("state"), cell: state },
+    { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
+    {
+      head: el("span", { class: "unseen" }, t("agency.actions")),
+      cell: (row) => el("div", { class: "buttons" }, remove(row)),
+      class: "acts",
+    },
+  ];
+  return table(t("groups.members"), columns, group.members);
+}
+
+async function one_show(page) {
+  const [group] = (await explained("groups.one", request("group show", { name: page.fields.name }, page.signal))).documents;
+  const { buttons, remove } = changes(group, page);
+  const about = facts([
+    [t("label"), tlp(group.tlp_max)],
+    [t("groups.starts"), when(group.starts)],
+    [t("groups.ends"), group.ends ? when(group.ends) : t("agency.no.end")],
+    [t("groups.admins"), foreign(group.admins.join(", "))],
+    [t("groups.known"), group.hidden ? t("groups.known.admins") : t("groups.known.all")],
+    [t("groups.history"), group.history && t("groups.history." + group.history)],
+    [t("groups.case"), group.case && foreign(group.case)],
+  ]);
+  put(
+    page.main,
+    head(foreign(group.name), state_badge(group), el("div", { class: "buttons" }, buttons)),
+    card(
+      group.purpose ? el("p", {}, foreign(group.purpose)) : null,
+      about,
+      group.change_waiting ? el("p", {}, badge(t("groups.waiting"), "warn")) : null,
+    ),
+    section(t("groups.members"), members(group, remove)),
+  );
+  page.tell("group", "show", group.name);
+}
+
+/** @param {import("./app.js").Page} page */
+export const show = (page) => (page.fields.name ? one_show(page) : all_show(page));

@@ -1,0 +1,180 @@
+// Partners: each pinned agency with its link, reliability, agreements and groups; the mesh; invitations.
+import "./partners.words.js";
+import { may, request } from "./act.js";
+import "./agency.js";
+import { ask } from "./ask.js";
+import { invitations } from "./invite.js";
+import { address, badge, card, distance, el, empty, facts, foreign, head, picture, put, svg, svg_text, table } from "./show.js";
+import { number, t, t_or } from "./words.js";
+
+async function load(signal) {
+  const [{ documents }, { peers, links }] = await Promise.all([request("partners", {}, signal), ask("mesh", {}, signal)]);
+  const partners = documents.map((partner) => {
+    const own = (rows) => rows.filter((each) => each.agency === partner.agency);
+    const nodes = own(peers.nodes).filter((each) => each.state !== "revoked"),
+      open = own(peers.links).filter((each) => each.state === "open");
+    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : "cut";
+    return {
+      ...partner,
+      key: partner.agency,
+      state,
+      nodes,
+      open,
+      reasons: own(links.unlinked).filter((each) => each.cause !== "revoked"),
+    };
+  });
+  return partners.sort((a, b) => Number(a.state === "linked") - Number(b.state === "linked") || a.agency.localeCompare(b.agency));
+}
+
+// --- one partner ---
+
+const state_badge = (partner) => badge(t("partners.state." + partner.state), partner.state === "linked" ? "good" : "bad");
+
+function contact({ open, nodes, contact: last }) {
+  if (open.length === 0) return last ? distance(last) : t("partners.contact.none");
+  const now = t("partners.contact.now", { delay: number(Math.min(...open.map((each) => each.rtt_ms))) });
+  return nodes.length > 1
+    ? [now, el("p", { class: "quiet" }, t("partners.nodes", { count: open.length, all: nodes.length }))]
+    : now;
+}
+
+function reliability({ trust, confirmed, contradicted, taken_back }) {
+  if (confirmed + contradicted + taken_back === 0) return t("partners.unrated");
+  return [number(trust) + " %", el("p", { class: "quiet" }, t("partners.rated", { confirmed, contradicted, taken_back }))];
+}
+
+const list = (rows, draw) => (rows.length === 0 ? t("partners.nothing") : rows.map((each) => el("p", {}, draw(each))));
+const agreement = ({ title, state }) => [
+  foreign(title, 80),
+  state === "in-force" ? null : [" ", badge(t_or("partners.agreement." + state, state))],
+];
+
+const reason = (each) =>
+  el(
+    "details",
+    {},
+    el("summary", {}, t_or("partners.cause." + each.cause, t("partners.cause.other"))),
+    el("p", { class: "quiet" }, foreign(each.why)),
+  );
+
+function partner_card(partner, user) {
+  const ledger = ["officer", "operator"].includes(user.role)
+    ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger"))
+    : null;
+  const node = card(
+    el(
+      "div",
+      { class: "head" },
+      el("h2", {}, foreign(partner.agency, 80)),
+      partner.title === partner.agency ? null : el("span", { class: "quiet" }, foreign(partner.title, 80)),
+      state_badge(partner),
+      el("div", { class: "buttons" }, ledger),
+    ),
+    facts([
+      [t("partners.contact"), contact(partner)],
+      [t("partners.reliability"), reliability(partner)],
+      partner.agreements ? [t("partners.agreements"), list(partner.agreements, agreement)] : null,
+      [t("agency.groups"), list(partner.groups, (name) => el("a", { href: address("groups", { name }) }, foreign(name)))],
+    ]),
+    partner.state === "linked" ? null : partner.reasons.map(reason),
+    el("small", {}, t("partners.fingerprint"), " ", el("span", { class: "foreign" }, partner.fingerprint)),
+  );
+  node.dataset.key = partner.key;
+  return node;
+}
+
+// --- the mesh: all agencies are equals on a ring ---
+
+const WIDTH = 400,
+  HEIGHT = 330,
+  RADIUS = 122,
+  NAMED_MAX = 14,
+  DRAWN_MAX = 60;
+
+function ring(own, all) {
+  const partners = all.slice(0, DRAWN_MAX),
+    names = partners.map((each) => each.agency),
+    angle = (at) => (2 * Math.PI * at) / (partners.length + 1) - Math.PI / 2;
+  const place = (at) => [WIDTH / 2 + RADIUS * Math.cos(angle(at)), HEIGHT / 2 + RADIUS * Math.sin(angle(at))];
+  const edge = (from, to, kind) =>
+    svg("line", { class: kind, x1: place(from)[0], y1: place(from)[1], x2: place(to)[0], y2: place(to)[1] });
+  const dot = (at, name, kind) => {
+    const [x, y] = place(at),
+      label = {
+        class: kind,
+        x: x + 12 * Math.cos(angle(at)),
+        y: y + (Math.sin(angle(at)) > -0.01 ? 25 : -15),
+        "text-anchor": "middle",
+      };
+    return [
+      svg("circle", { class: kind, cx: x, cy: y, r: 9 }),
+      at === 0 || partners.length <= NAMED_MAX ? svg_text(label, name, 18) : null,
+    ];
+  };
+  const others = partners.flatMap((each, at) =>
+    each.carriers.filter((name) => names.includes(name)).map((name) => edge(at + 1, names.indexOf(name) + 1, "")),
+  );
+  const kind = (each) => (each.state === "linked" ? "linked" : "cut");
+  const text = t("partners.linked", { count: all.filter((each) => each.state === "linked").length, all: all.length });
+  return svg(
+    "svg",
+    { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": text },
+    others,
+    partners.map((each, at) => edge(0, at + 1, kind(each))),
+    partners.map((each, at) => dot(at + 1, each.agency, kind(each))),
+    dot(0, own, "own"),
+  );
+}
+
+function mesh(own, partners) {
+  const sample = (kind) =>
+    svg("svg", { viewBox: "0 0 26 8", "aria-hidden": "true" }, svg("line", { class: kind, x1: 0, y1: 4, x2: 26, y2: 4 }));
+  const legend = el(
+    "div",
+    { class: "legend" },
+    ["linked", "cut", "others"].map((kind) => el("p", {}, sample(kind), t("partners.legend." + kind))),
+    partners.length > DRAWN_MAX ? el("p", {}, t("partners.undrawn", { count: partners.length - DRAWN_MAX })) : null,
+  );
+  const columns = [
+    { head: t("agency"), cell: (row) => foreign(row.agency, 80) },
+    { head: t("state"), cell: state_badge },
+    { head: t("partners.carriers"), cell: (row) => foreign(row.carriers.join(", ") || "–") },
+  ];
+  const node = picture(
+    t("partners.mesh"),
+    el("div", {}, ring(own, partners), legend),
+    table(t("partners.mesh"), columns, partners),
+  );
+  node.classList.add("mesh");
+  return node;
+}
+
+/** @param {import("./app.js").Page} page */
+export async function show(page) {
+  const { main, signal, user } = page;
+  const [partners, invite] = await Promise.all([load(signal), may("pin") ? invitations(page) : null]);
+  const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
+  const cards = el(
+    "div",
+    { class: "partners" },
+    partners.map((each) => partner_card(each, user)),
+  );
+  put(
+    main,
+    head(
+      t("page.partners"),
+      partners.length > 0 ? el("span", { class: "quiet" }, linked) : null,
+      el("div", { class: "buttons" }, invite?.button),
+    ),
+    invite?.cards,
+    partners.length === 0
+      ? empty(t("partners.none"), invite ? t("partners.none.invite") : t("partners.none.ask"))
+      : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
+  );
+  page.tell("peers");
+  const states = (rows) => rows.map((each) => each.agency + each.state).join();
+  const look = async () =>
+    !document.hidden && states(await load(signal)) !== states(partners) && page.pill(t("news.page"), page.reload);
+  const timer = setInterval(() => look().catch(() => {}), 15000);
+  signal.addEventListener("abort", () => clearInterval(timer));
+}

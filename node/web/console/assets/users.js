@@ -1,0 +1,137 @@
+// Users: the people who use the console. Nobody is offered more than they have themselves.
+import "./users.words.js";
+import { factor_badge, rights_text } from "./account.js";
+import { request } from "./act.js";
+import { explained, group_names, groups_of, handover, label_choice, name_props } from "./agency.js";
+import { button, check, choice, dialog, field, toast } from "./forms.js";
+import { badge, el, foreign, head, put, table, tlp } from "./show.js";
+import { t, t_or } from "./words.js";
+
+const roles = ["reader", "analyst", "officer", "operator"];
+const send = (name, body) => explained("users", request(name, body));
+
+function rights_fields(me, account) {
+  // Only the command line gives the right to confirm; here it can be taken away.
+  const offered = me.rights.filter((each) => each !== "confirm" || account.rights.includes(each));
+  return el(
+    "fieldset",
+    { class: "ticks" },
+    el("legend", {}, t("users.rights")),
+    offered.map((each) =>
+      check(t_or("agency.right." + each, each), { name: "may." + each, checked: account.rights.includes(each) }),
+    ),
+  );
+}
+
+function fields_of(me, account) {
+  if (account.factor === "provider") return [el("p", { class: "quiet" }, t("users.provided")), rights_fields(me, account)];
+  const own = roles.slice(0, roles.indexOf(me.role) + 1).map((each) => [each, t("role." + each) + ": " + t("users.role." + each)]);
+  const groups = account.collections === "*" ? "*" : group_names(account.collections).join(", ");
+  return [
+    choice(t("agency.role"), "role", own, account.role),
+    el(
+      "div",
+      { class: "pair" },
+      label_choice(t("sees"), account.label),
+      field(t("agency.groups"), { name: "groups", value: groups, autocomplete: "off" }, t("users.groups.note")),
+    ),
+    rights_fields(me, account),
+  ];
+}
+
+function body_of(name, values) {
+  const rights = Object.keys(values).flatMap((key) => (key.startsWith("may.") ? [key.slice(4)] : []));
+  const body = { name, rights: rights.join(",") || "none" };
+  if (!values.role) return body;
+  const groups = values.groups.split(/[\s,]+/).filter(Boolean);
+  const collections = groups.includes("*") ? "*" : ["all", ...groups.map((each) => "group:" + each)].join(",");
+  return { ...body, role: values.role, label: values.label, collections };
+}
+
+async function link_show({ main, reload }, name, answer) {
+  await reload();
+  const link = location.origin + location.pathname + "#welcome/" + answer.done[0];
+  const note = el(
+    "div",
+    { class: "card new", tabindex: "-1" },
+    handover(t("users.link.of", { name }), link),
+    el("p", {}, t("users.link.note")),
+  );
+  main.querySelector(".head").after(note);
+  note.focus();
+}
+
+async function add(page) {
+  const me = page.user,
+    fresh = { role: "reader", label: "TLP:AMBER", collections: me.collections, rights: [] };
+  const fields = [field(t("name"), { ...name_props, name: "name", required: true }, t("agency.name.note")), fields_of(me, fresh)];
+  const made = await dialog(t("users.add"), fields, t("users.add.go"), async (values) => ({
+    name: values.name,
+    answer: await send("user add", body_of(values.name, values)),
+  }));
+  if (made) await link_show(page, made.name, made.answer);
+}
+
+function actions(page, account) {
+  const { name } = account;
+  const change = async () => {
+    const save = (values) => send("user change", body_of(name, values));
+    if (!(await dialog(t("users.change.title", { name }), fields_of(page.user, account), t("users.save"), save))) return;
+    toast(t("users.changed", { name }));
+    await page.reload();
+  };
+  const access = async () => {
+    const ways = ["link", "reset", "end"].filter((each) => account.factor !== "provider" || each === "end");
+    const options = ways.map((each, at) =>
+      check(t("users.way." + each), { type: "radio", name: "way", value: each, checked: at === 0 }),
+    );
+    const answer = await dialog(t("users.access.title", { name }), options, t("users.access.go"), ({ way }) =>
+      send("user " + way, { name }),
+    );
+    if (typeof answer?.done[0] === "string") await link_show(page, name, answer);
+    else if (answer) await page.reload();
+  };
+  const remove = async () => {
+    const note = el("p", {}, account.factor === "provider" ? t("users.remove.provided") : t("users.remove.note"));
+    const work = () => send("user remove", { name });
+    if (await dialog(t("users.remove.title", { name }), note, t("agency.remove"), work, { kind: "danger" })) await page.reload();
+  };
+  if (!account.within) return el("span", { class: "quiet" }, t("users.beyond"));
+  const own = name === page.user.name;
+  return [
+    button(t("users.change"), change, "link"),
+    own ? null : [button(t("users.access"), access, "link"), button(t("agency.remove"), remove, "link")],
+  ];
+}
+
+const login_of = (row) =>
+  row.passphrase ? factor_badge(row.factor) : row.link_ends ? badge(t("users.invited"), "info") : badge(t("users.locked"), "bad");
+
+/** @param {import("./app.js").Page} page */
+export async function show(page) {
+  const [{ users }] = (await request("user list", {}, page.signal)).documents;
+  const name = (row) => [
+    el("strong", {}, foreign(row.name)),
+    row.sessions > 0 ? el("p", { class: "quiet" }, t("users.online")) : null,
+  ];
+  const columns = [
+    { head: t("name"), cell: name, class: "name" },
+    { head: t("agency.role"), cell: (row) => t("role." + row.role), class: "tight" },
+    { head: t("label"), cell: (row) => tlp(row.label) },
+    { head: t("agency.groups"), cell: (row) => groups_of(row.collections), class: "name" },
+    { head: t("agency.rights"), cell: (row) => rights_text(row.rights) },
+    { head: t("factor.title"), cell: login_of },
+    {
+      head: el("span", { class: "unseen" }, t("agency.actions")),
+      cell: (row) => el("div", { class: "buttons" }, actions(page, row)),
+      class: "acts tight",
+    },
+  ];
+  const buttons = el(
+    "div",
+    { class: "buttons" },
+    button(t("users.add"), () => add(page), "main"),
+  );
+  put(page.main, head(t("page.users"), buttons), table(t("page.users"), columns, users));
+  page.tell("user", "list");
+}

@@ -1,0 +1,269 @@
+#!/usr/bin/python3
+"""The agency's own pages in Chromium: one-time codes, tools, partners, groups, users, the ledger, and single sign-on."""
+import glob
+import os
+import re
+import subprocess
+import sys
+import time
+
+sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+
+import providers
+import web
+from browser import HOSTILE, PASSPHRASE, Browser
+from lib import COMITY, check, check_equal, indicator, main, must, story
+from one_time_codes import Phone
+
+AUDITOR = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "deploy", "audit", "verify_ledger.py")
+MARKUP = HOSTILE.partition("<script")[0]
+
+
+def handed(page):
+    """The texts that the page offers for copying."""
+    must(lambda: page.all(".handover pre"), 20, "the page hands something over", page.text)
+    return [each.text for each in page.all(".handover pre")]
+
+
+def refuses_hostile(page, label, good):
+    page.fill(label, HOSTILE)
+    check_equal(len(page.all("dialog input:invalid")), 1, "'%s' takes no hostile text" % label)
+    page.fill(label, good)
+
+
+def first_login(page, node):
+    """Somebody with rights chooses a passphrase and puts off the codes."""
+    page.driver.get(node("user", "add", "olga", "--role", "operator", "--tlp-max", "amber+strict", "--may",
+                         "act,evidence,groups,pin,accounts", "--json").value["link"])
+    page.sees("Comity", "agency.a", "Welcome, olga")
+    page.fill("Passphrase", PASSPHRASE)
+    page.fill("Repeat", PASSPHRASE)
+    page.click("Set the passphrase")
+    page.click("Cancel")
+    page.ready()
+
+
+def firewall(page, node):
+    """Give a firewall a list: Tools, Connect a tool, its name, Make its token. The first action asks for a second factor."""
+    page.click("Tools")
+    page.sees("No tool reads from this node yet")
+    page.click("Connect a tool")
+    refuses_hostile(page, "Name", "edge")
+    page.fill("Sees objects up to", "TLP:GREEN")
+    page.judge("tools-connect")
+    page.click("Make its token")
+    phone = Phone(handed(page)[0])
+    check_equal(node("token", "list", "--json").value, [], "nothing is done without a second factor")
+    page.fill("Your passphrase", PASSPHRASE)
+    page.fill("One-time code", HOSTILE[:6])
+    page.click("Turn on")
+    page.sees("The code is wrong")
+    page.judge("enrol")
+    page.fill("One-time code", phone.code())
+    page.click("Turn on")
+    page.sees("Enter this in edge", "none since the node's start")
+    page.judge("tools-made")
+    *lists, user, password = handed(page)
+    tool = web.Web(node, user, password)
+    path = re.sub("^https://[^/]*", "", lists[2])
+    check_equal([line for line in tool(path).body.decode().split("\n") if line and line[0] != "#"], ["green.example"],
+                "the firewall gets its list from the address on the page")
+    page.click("What is left out")
+    page.sees("One reported value is to be blocked", "its label or group is beyond the token", "its indicator is not valid yet")
+    check("none since" not in page.text(), "the page knows of the fetch", page.text)
+    page.judge("tools")
+    page.click("Revoke")
+    page.click("Revoke")
+    page.sees("is revoked")
+    check_equal(tool(path).status, 401, "a revoked token is refused")
+    return phone
+
+
+def invitation(page, place, node):
+    """Invite a partner: Partners, Invite a partner, Make the code, Pin this agency."""
+    guest = place.node("agency.d")
+    page.click("Partners")
+    page.click("Invite a partner")
+    refuses_hostile(page, "Your name for the partner", "customs")
+    page.fill("This node's address", HOSTILE)
+    page.click("Make the code")
+    page.sees("Give the address")
+    page.fill("This node's address", "127.0.0.1:%d" % node.port)
+    page.click("Make the code")
+    words = handed(page)[0].split()
+    page.judge("invite")
+    joining = subprocess.Popen([COMITY, *words[1:], "--yes", "--dir", guest.dir], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+    try:
+        page.sees("An agency has used the code", "agency.d", guest.fingerprint())
+        check(b"customs" not in node("trust", "list").out, "nothing is pinned before a person has seen who came")
+        page.judge("invite-came")
+        page.click("Pin this agency")
+        page.sees("customs and this agency have pinned each other")
+        check_equal(joining.wait(30), 0, "the partner has joined", joining.stderr.read)
+    finally:
+        joining.kill()
+    check(re.search(r"partner\s+customs.*user olga", node("grant", "list").text), "the pin is recorded under her name",
+          lambda: node("grant", "list"))
+
+
+def groups(page, node):
+    page.click("Groups")
+    page.click("Create a group")
+    refuses_hostile(page, "Name", "nightfall")
+    page.fill("Purpose", HOSTILE)
+    page.click("agency.b")
+    page.judge("group-create")
+    page.click("Create", "dialog")
+    page.sees(MARKUP, "U+202E", "agency.b")
+    page.click("Add members")
+    page.click("agency.c")
+    page.click("Add")
+    must(lambda: len(page.all("main tbody tr")) == 3, 20, "the group has three members", page.text)
+    page.judge("group")
+    check_equal(sorted(each["agency"] for each in node("group", "show", "nightfall", "--json").value["members"]),
+                ["agency.a", "agency.b", "agency.c"], "as the command line says")
+    page.open(node, "#mesh")
+    page.sees("2 of 3 linked", "nightfall", "no link")
+    check_equal(len(page.all(".mesh svg[role=img] line[class='']")), 2, "the mesh shows that two partners carry each other's data")
+    page.judge("partners")
+
+
+def users(page, node):
+    page.click("Users")
+    page.click("Add a user")
+    refuses_hostile(page, "Name", "bert")
+    page.fill("Role", "analyst")
+    page.fill("Groups", HOSTILE)
+    page.click("share and recall")
+    page.click("Add and make a link")
+    page.sees("only letters, digits")
+    page.fill("Groups", "nightfall")
+    page.judge("user-add")
+    page.click("Add and make a link")
+    check("#welcome/" in handed(page)[0], "the page has the new user's link")
+    page.judge("users")
+    bert, = [each for each in node("user", "list", "--json").value["users"] if each["name"] == "bert"]
+    check_equal([bert[key] for key in ("role", "collections", "rights")], ["analyst", "all,group:nightfall", ["share"]],
+                "and the node has the user")
+
+
+def ledger(page, place, node):
+    page.click("Ledger")
+    page.sees("olga asked to add the user bert")
+    page.click("Verify")
+    page.sees("intact")
+    page.judge("ledger")
+    page.fill("Partner", "agency.c")
+    page.fill("Kind", "sent")
+    page.click("Filter")
+    page.sees("sent one object to agency.c")
+    check(all("agency.c" in each.text for each in page.all("main summary")), "only rows about this partner are left", page.text)
+    page.fill("Person", HOSTILE)
+    page.click("Filter")
+    page.sees("No row matches")
+    page.open(node, "#ledger?by=olga&from=%s" % time.strftime("%Y-%m-%d"))
+    page.sees("olga asked for a token for edge")
+    page.open(node, "#ledger?to=2020-01-01")
+    page.sees("No row matches")
+    page.open(node, "#ledger")
+    page.sees("olga")
+    page.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": place.path("downloads")})
+    page.click("Export")
+    must(lambda: glob.glob(place.path("downloads/*.jsonl")), 20, "the export arrives", page.text)
+    audit = subprocess.run([sys.executable, AUDITOR, *glob.glob(place.path("downloads/*.jsonl")), node.fingerprint()],
+                           capture_output=True, check=False)
+    check_equal(audit.returncode, 0, "and the auditor's own tool accepts it", audit)
+
+
+def log_out(page):
+    page.all("details.who summary")[0].click()
+    page.click("Log out", "details.who")
+    page.sees("Log in with Agency login")
+
+
+def again(page, node, phone):
+    """She changes her passphrase, and logs in with it and a code."""
+    page.open(node, "#account")
+    page.click("Change the passphrase")
+    page.fill("Your passphrase", PASSPHRASE)
+    page.fill("New passphrase", HOSTILE)
+    page.fill("Repeat", HOSTILE)
+    page.click("Set the passphrase")
+    page.sees("The passphrase is changed")
+    page.judge("account")
+    log_out(page)
+    page.fill("Name", "olga")
+    page.fill("Passphrase", HOSTILE)
+    page.click("Log in", "form")
+    page.fill("One-time code", phone.code())
+    page.judge("login")
+    page.click("Log in", "form")
+    page.ready()
+
+
+def german(page, node):
+    page.driver.execute_script("localStorage.setItem('language', 'de')")
+    page.driver.refresh()
+    for name, text in (("partners", "Verlässlichkeit"), ("groups?name=nightfall", "Mitglieder"), ("tools", "Werkzeug anbinden"),
+                       ("users", "Konto anlegen"), ("ledger", "meldete sich mit Einmalcode an"), ("account", "Zweiter Faktor")):
+        page.open(node, "#" + name)
+        page.sees(text)
+        check_equal(re.findall(r"\b(?:agency\.(?![a-d]\b)|(?:tools|users|groups|ledger|partners|factor)\.)[a-z]\S*|\{\w+\}", page.text()),
+                    [], "%s has all its German words" % name)
+        page.picture("de-" + name.partition("?")[0])
+    page.driver.execute_script("localStorage.setItem('language', 'en')")
+    page.driver.refresh()
+    page.ready()
+
+
+def sign_on(page, node, mock):
+    """The provider is another site. An action that needs a fresh second factor visits it in a window of its own."""
+    log_out(page)
+    mock.claims = {"groups": ["chiefs"], "preferred_username": HOSTILE}
+    page.click("Log in with Agency login")
+    page.sees("Your account", "sso._img_src_x", "single sign-on")
+    name, = [each["name"] for each in node("user", "list", "--json").value["users"] if each["factor"] == "provider"]
+    node("user", "change", name, "--may", "accounts")
+    page.driver.refresh()
+    page.click("Tools")
+    page.click("Connect a tool")
+    page.fill("Tool", "Splunk")
+    page.fill("Name", "siem")
+    page.click("Make its token")
+    mock.claims["amr"] = ["mfa"]
+    page.click("Open the window")
+    page.sees("Enter this in siem", "MISP API key")
+
+
+@story
+def agency(place):
+    node, partner, other = place.mesh("agency.a", "agency.b", "agency.c", start=False)
+    mock = providers.Mock(place)
+    web.enable(node)
+    providers.configure(place, node, mock)
+    place.start(node, partner, other)
+    must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
+    partner.publish_good([indicator("green.example"), indicator("later.example", valid_from="2099-01-01T00:00:00Z")],
+                         "TLP:GREEN", [node])
+    partner.publish_good([indicator("amber.example")], "TLP:AMBER", [node])
+    node.publish_good([indicator("own.example")], "TLP:AMBER", [other])
+    node.finds("amber.example")
+    page = Browser()
+    try:
+        first_login(page, node)
+        phone = firewall(page, node)
+        invitation(page, place, node)
+        groups(page, node)
+        users(page, node)
+        ledger(page, place, node)
+        again(page, node, phone)
+        german(page, node)
+        sign_on(page, node, mock)
+        check(page.driver.title.endswith("Comity"), "no text has become a script", page.driver.title)
+        check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
+    finally:
+        page.close()
+
+
+if __name__ == "__main__":
+    main()

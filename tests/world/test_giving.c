@@ -1,0 +1,149 @@
+/* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
+#include "tests/world/askers.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+struct row {
+    const char *request, *body;
+    enum err err;
+};
+
+/* Anna is an analyst who sees up to TLP:AMBER, and the group daylight but not the group nightfall. */
+static struct world *world_with(struct asker *anna, const char *rights) {
+    struct world *world = world_open(2, 1);
+    world_must(world, A, "group create daylight --tlp-max amber");
+    world_must(world, A, "group create nightfall --tlp-max amber");
+    world_must(world, A, "user add anna --role analyst --tlp-max amber --groups daylight --may %s", rights);
+    asker_of_user(anna, world, A, "anna");
+    return world;
+}
+
+static void rows_ask(struct asker *asker, const struct row *rows, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (asker_do(asker, rows[i].request, "%s", rows[i].body) != rows[i].err)
+            fail_msg("%s %s: %s", rows[i].request, rows[i].body, asker_said());
+}
+
+#define USER(name, role, label, collections, rights)                                                                               \
+    "{\"name\":\"" name "\",\"role\":\"" role "\",\"label\":\"" label "\",\"collections\":\"" collections                          \
+    "\",\"rights\":\"" rights "\"}"
+#define NAMED(name) "{\"name\":\"" name "\"}"
+
+static void test_users(void **state) {
+    static const struct row rows[] = {
+        {"user add", USER("bert", "officer", "TLP:AMBER", "all", "none"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER+STRICT", "clear", "none"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "*", "none"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "all,group:nightfall", "none"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "all,group:future", "none"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "all", "pin"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "all", "confirm"), ERR_DENIED},
+        {"user add", USER("bert", "analyst", "TLP:AMBER", "all,group:daylight", "share"), OK},
+        {"user change", USER("bert", "operator", "", "", ""), ERR_DENIED},
+        {"user change", USER("anna", "", "", "*", ""), ERR_DENIED},
+        {"user change", USER("chief", "reader", "TLP:CLEAR", "all", "none"), ERR_DENIED},
+        {"user link", NAMED("chief"), ERR_DENIED},
+        {"user reset", NAMED("night"), ERR_DENIED},
+        {"user end", NAMED("chief"), ERR_DENIED},
+        {"user remove", NAMED("night"), ERR_DENIED},
+        {"user reset", NAMED("bert"), OK},
+        {"user change", USER("bert", "reader", "TLP:GREEN", "", "none"), OK},
+        {"user list", "{}", OK},
+    };
+    struct asker anna;
+    (void)state;
+    struct world *world = world_with(&anna, "accounts,share,confirm");
+    world_must(world, A, "user add chief --role officer --tlp-max clear --groups -");
+    world_must(world, A, "user add night --role reader --groups nightfall");
+    rows_ask(&anna, rows, COUNT(rows));
+    assert_null(strstr(asker_said(), "nightfall"));
+    assert_non_null(strstr(world_must(world, A, "user list --json"),
+                           "\"name\":\"bert\",\"passphrase\":false,\"rights\":[],\"role\":\"reader\""));
+    asker_close(&anna);
+    world_close(world);
+}
+
+#define TOKEN(name, label, collections, more)                                                                                      \
+    "{\"name\":\"" name "\",\"label\":\"" label "\",\"collections\":\"" collections "\",\"read\":true" more "}"
+
+static void test_tokens(void **state) {
+    static const struct row rows[] = {
+        {"token add", TOKEN("edge", "TLP:AMBER+STRICT", "all", ""), ERR_DENIED},
+        {"token add", TOKEN("edge", "TLP:RED", "all", ""), ERR_FORMAT},
+        {"token add", TOKEN("edge", "TLP:AMBER", "*", ""), ERR_DENIED},
+        {"token add", TOKEN("edge", "TLP:AMBER", "group:nightfall", ""), ERR_DENIED},
+        {"token add", TOKEN("edge", "TLP:AMBER", "all", ",\"write\":true,\"recipients\":\"b\""), ERR_DENIED},
+        {"token add", TOKEN("edge", "TLP:AMBER", "all", ",\"sightings\":true"), ERR_DENIED},
+        {"token add", TOKEN("edge", "TLP:AMBER", "all", ",\"write\":true,\"recipients\":\"b\\nother\""), ERR_FORMAT},
+        {"token add", TOKEN("ed\\tge", "TLP:AMBER", "all", ""), ERR_FORMAT},
+        {"token add", TOKEN("edge", "TLP:GREEN", "all,group:daylight", ""), OK},
+        {"token add", TOKEN("edge", "TLP:GREEN", "all", ""), ERR_EXISTS},
+        {"token remove", NAMED("wide"), ERR_DENIED},
+        {"token reach", NAMED("wide"), ERR_DENIED},
+        {"token remove", NAMED("nobody"), ERR_NOT_FOUND},
+        {"token reach", NAMED("edge"), OK},
+    };
+    struct asker anna;
+    (void)state;
+    struct world *world = world_with(&anna, "accounts");
+    world_must(world, A, "token add wide --collections all,group:nightfall");
+    world_publish(world, B, "green.example", "green", "a");
+    world_publish(world, B, "amber.example", "amber", "a");
+    world_publish(world, B, "strict.example", "amber+strict", "a");
+    world_run(world, 5 * SECOND);
+    rows_ask(&anna, rows, COUNT(rows));
+    assert_non_null(strstr(asker_said(), "reasons=[{count=1,reason=reported,},],unseen=1,"));
+    assert_int_equal(asker_do(&anna, "token list", "{}"), OK);
+    assert_null(strstr(asker_said(), "nightfall"));
+    assert_non_null(strstr(world_must(world, A, "grant list --json"), "\"by\":\"user anna\""));
+    asker_close(&anna);
+
+    /* The commands need no running node. */
+    world_stop(world, A);
+    world_must(world, A, "token remove edge");
+    assert_non_null(strstr(world_must(world, A, "token add later --json"), "\"url\":\"https://"));
+    assert_int_equal(world_ask(world, A, "token add later"), 3);
+    assert_null(strstr(world_must(world, A, "token list"), "edge"));
+    world_close(world);
+}
+
+static void test_groups(void **state) {
+    static const struct row limited[] = {
+        {"group show", NAMED("nightfall"), ERR_NOT_FOUND},
+        {"group add", "{\"name\":\"nightfall\",\"agencies\":[\"b\"]}", ERR_NOT_FOUND},
+        {"group create", "{\"name\":\"new\",\"ceiling\":2,\"threshold\":1}", ERR_DENIED},
+        {"group add", "{\"name\":\"daylight\",\"agencies\":[\"b\"]}", OK},
+        {"group list", "{}", OK},
+    };
+    static const struct row green[] = {
+        {"group add", "{\"name\":\"nightfall\",\"agencies\":[\"b\"]}", ERR_DENIED},
+        {"group remove", "{\"name\":\"daylight\",\"agencies\":[\"b\"]}", OK},
+        {"group create", "{\"name\":\"new\",\"ceiling\":3,\"threshold\":1}", ERR_DENIED},
+        {"group create", "{\"name\":\"new\",\"ceiling\":2,\"threshold\":1}", OK},
+        {"invite", "{\"accepted\":true}", ERR_DENIED},
+    };
+    struct asker anna;
+    (void)state;
+    struct world *world = world_with(&anna, "groups,pin");
+    rows_ask(&anna, limited, COUNT(limited));
+    assert_null(strstr(asker_said(), "nightfall"));
+    asker_close(&anna);
+    world_must(world, A, "user change anna --groups '*' --tlp-max green");
+    asker_of_user(&anna, world, A, "anna");
+    rows_ask(&anna, green, COUNT(green));
+    asker_close(&anna);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_users), world_test(test_tokens), world_test(test_groups)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
