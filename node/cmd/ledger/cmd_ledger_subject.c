@@ -251,8 +251,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
         buf_put_format(&out, "%" PRIu64 " stay as evidence, by a court's order: `comity evidence list`\n", kept);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && similar > 0 && !all)
         buf_put_format(&out,
-                       "%" PRIu64
-                       " with a similar name or number stay: read them (`comity ledger subject`); if all are about this person, "
+                       "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
                        "--similar erases them, too\n",
                        similar);
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);

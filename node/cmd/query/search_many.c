@@ -10,6 +10,7 @@
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
 #include "node/control/verdict_told.h"
+#include "node/formats/text/term.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -37,6 +38,7 @@ struct network {
 };
 
 struct many {
+    bool names_told, numbers_told; /* the user knows how names, and telephone numbers without a country, are looked up */
     struct client *client;
     struct buf lookups, texts; /* the struct lookup records of the input lines that are not printed yet, and their texts */
     /* answered: number of lookups that have their answer. waiting: number of requests sent and not yet answered. */
@@ -156,11 +158,48 @@ static enum outcome network_add(struct many *many, struct observable value) {
     return OUTCOME_SUCCESS;
 }
 
+struct meanings {
+    struct observable *list;
+    size_t count;
+    struct arena *arena;
+};
+
+static void term_add(void *context, struct bytes term) {
+    struct meanings *meanings = context;
+    if (meanings->count < OBSERVABLE_CANDIDATES_MAX)
+        meanings->list[meanings->count++] = (struct observable){OBSERVABLE_TEXT, arena_copy(meanings->arena, term)};
+}
+
+static void note_once(struct many *many, bool *told, const char *text) {
+    if (!*told) command_fail(many->client->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", many->line, text);
+    *told = true;
+}
+
+/* No texts are read for a line, so a person or a number without its country is found only by its terms in the index. */
+static void terms_add(struct many *many, struct meanings *meanings, struct bytes text) {
+    struct identifier identifiers[IDENTIFIER_GUESSES_MAX];
+    char room[IDENTIFIER_TERM_BYTES];
+    struct name name;
+    struct bytes words;
+    uint32_t born;
+    if (name_split_birth(text, &words, &born) && name_read(&name, words) && name.count > 1) {
+        if (born % 10000 != 0) term_persons(&name, born, term_add, meanings);
+        note_once(
+            many, &many->names_told,
+            "here a person is found only with the full date of birth, by the name's consonants; `comity search NAME` finds more");
+    } else if (identifier_guess(identifiers, text) > 0 && identifier_national(identifiers) && identifiers->value[0] == '0') {
+        term_add(meanings, identifier_national_term(identifiers, room));
+        note_once(many, &many->numbers_told, "a telephone number without its country code counts the same number in all countries");
+    }
+}
+
 static enum outcome lookup_ask(struct many *many, struct bytes text, size_t parts) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct link *link = &many->client->link;
     arena_reset(&many->arena);
-    const size_t count = observable_guess(candidates, text, &many->arena);
+    struct meanings meanings = {candidates, observable_guess(candidates, text, &many->arena), &many->arena};
+    if (meanings.count > 0 && candidates[0].kind == OBSERVABLE_TEXT && parts == 0) terms_add(many, &meanings, text);
+    const size_t count = meanings.count;
     const struct lookup lookup = {many->texts.size, text.size, parts, .asked = count > 0};
     if (count == 0 && parts == 0 && text.size > ITEM_VALUE_BYTES_MAX)
         return command_usage(many->client->invocation, "line %" PRIu64 " is longer than %d bytes", many->line,

@@ -5,28 +5,38 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#define TERMS_MAX 2048 /* of one object, whose names and dates of birth multiply */
+
 /* --- terms --- */
 
 struct visiting {
     term_visit *visit;
     void *context;
+    size_t count;
 };
 
+static void term_count(void *context, struct bytes term) {
+    struct visiting *visiting = context;
+    visiting->count++;
+    visiting->visit(visiting->context, term);
+}
+
 static void terms_visit(void *context, const struct particular *particular) {
-    const struct visiting *visiting = context;
+    struct visiting *visiting = context;
     char room[IDENTIFIER_TERM_BYTES];
     struct name name;
+    if (visiting->count >= TERMS_MAX) return;
     if (particular->kind == PARTICULAR_IDENTIFIER) {
-        visiting->visit(visiting->context, identifier_term(&particular->identifier, room));
+        term_count(visiting, identifier_term(&particular->identifier, room));
         const struct bytes national = identifier_national_term(&particular->identifier, room);
-        if (national.size > 0) visiting->visit(visiting->context, national);
+        if (national.size > 0) term_count(visiting, national);
     } else if (particular->kind == PARTICULAR_PERSON && particular->born % 10000 != 0 && name_read(&name, particular->name)) {
-        term_persons(&name, particular->born, visiting->visit, visiting->context);
+        term_persons(&name, particular->born, term_count, visiting);
     }
 }
 
 bool particular_terms(const struct item *item, term_visit *visit, void *context) {
-    return particulars_of_item(item, terms_visit, &(struct visiting){visit, context});
+    return particulars_of_item(item, terms_visit, &(struct visiting){visit, context, 0});
 }
 
 struct seeking {
@@ -43,7 +53,7 @@ static void term_compare(void *context, struct bytes term) {
 static void particular_seek(void *context, const struct particular *particular) {
     struct seeking *seeking = context;
     if (seeking->found) return;
-    terms_visit(&(struct visiting){term_compare, seeking}, particular);
+    terms_visit(&(struct visiting){term_compare, seeking, 0}, particular);
     if (seeking->found && seeking->text) particular_text(seeking->text, particular);
 }
 

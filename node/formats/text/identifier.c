@@ -90,7 +90,7 @@ static const char *phone_read(char out[static IDENTIFIER_BYTES], struct bytes te
     if (strlen(digits) < PHONE_DIGITS_MIN) return "a telephone number has at least 7 digits";
     if (international && digits[0] == '0') return "no country code begins with 0";
     const size_t country = international ? country_digits(digits) : 0;
-    if (international && digits[country] == '0' && !keeps_zero(digits, country))
+    while (international && digits[country] == '0' && !keeps_zero(digits, country))
         memmove(digits + country, digits + country + 1, strlen(digits + country));
     if (strlen(digits) > PHONE_DIGITS_MAX || strlen(digits) < PHONE_DIGITS_MIN) return "a telephone number has 7 to 15 digits";
     snprintf(out, IDENTIFIER_BYTES, "%s%.15s", international ? "+" : "", digits);

@@ -142,3 +142,47 @@ void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit,
         at = group.end;
     }
 }
+
+/* --- endings --- */
+
+/* An ending is the last six letters and digits, a byte each; of a shorter value, the last four. */
+#define ENDING_LONG  0xffffffffffffull
+#define ENDING_SHORT 0xffffffffull
+
+static size_t ending_bit(uint64_t ending, size_t words) { return (ending * 0x9e3779b97f4a7c15ull >> 32) & (64 * words - 1); }
+
+static bool ending_known(const uint64_t *bits, size_t words, uint64_t last) {
+    const size_t a = ending_bit(last & ENDING_LONG, words), b = ending_bit(last & ENDING_SHORT, words);
+    return (bits[a / 64] >> a % 64 | bits[b / 64] >> b % 64) & 1;
+}
+
+void identifier_endings_add(uint64_t *bits, size_t words, struct bytes normal_form) {
+    uint64_t last = 0;
+    for (size_t i = 0; i < normal_form.size; i++) last = last << 8 | normal_form.data[i] | 0x20;
+    const size_t bit = ending_bit(last & (normal_form.size >= 6 ? ENDING_LONG : ENDING_SHORT), words);
+    bits[bit / 64] |= 1ull << bit % 64;
+}
+
+static bool ascii_alphanumeric(uint8_t byte) { return (uint8_t)(byte - '0') < 10 || (uint8_t)((byte | 0x20) - 'a') < 26; }
+
+bool identifier_endings_in(const uint64_t *bits, size_t words, struct bytes text) {
+    if (text.size == 0) return false;
+    const struct scan scan = {.begin = text.data, .end = text.data + text.size};
+    uint64_t last = 0;
+    for (const uint8_t *at = scan.begin; at < scan.end;) {
+        const uint8_t *const first = at;
+        for (; at < scan.end && ascii_alphanumeric(*at); at++) last = last << 8 | *at | 0x20;
+        if (at > first && ending_known(bits, words, last)) return true;
+        if (at == scan.end || (*at < 0x80 && *at != '\\')) {
+            at += at < scan.end;
+            continue;
+        }
+        struct bytes rest = bytes_of(at, (size_t)(scan.end - at));
+        if (sign_next(&scan, &at) > SIGN_LETTER) continue;
+        const struct latin latin = latin_of(latin_next(&rest));
+        if (latin.script != LATIN_PLAIN) return true; /* only a scan knows which Latin letter it looks like */
+        for (const char *letter = latin.text; *letter; letter++) last = last << 8 | (uint8_t)*letter;
+        if (ending_known(bits, words, last)) return true;
+    }
+    return false;
+}

@@ -20,4 +20,9 @@ typedef void identifier_visit(void *context, const struct identifier_found *foun
 /* `kinds`: an IDENTIFIER_BIT for each kind that is wanted. */
 void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit, void *context);
 
+/* A scan is slow, and most texts have none of the identifiers that the caller knows. A bitmap of their last characters rules these
+   texts out. It has `words` words, a power of two, and begins with zeros. */
+void identifier_endings_add(uint64_t *bits, size_t words, struct bytes normal_form);
+bool identifier_endings_in(const uint64_t *bits, size_t words, struct bytes text);
+
 #endif

@@ -9,7 +9,34 @@
 #define CHOICES_MAX  3 /* letters of one word that are read in two ways independently; later ones follow the last of these */
 
 static bool begins(const char *text, const char *front) { return strncmp(text, front, strlen(front)) == 0; }
-static bool vowel(char letter) { return letter != 0 && strchr("aeiouy", letter); }
+static bool vowel(char letter) {
+    return letter == 'a' || letter == 'e' || letter == 'i' || letter == 'o' || letter == 'u' || letter == 'y';
+}
+
+/* A quick test whether a row of the tables below can fit: each has one of these letters first, or one of those second. */
+static bool row_possible(const char *text, size_t size) {
+    switch (text[0]) {
+    case 'c':
+    case 'g':
+    case 'j':
+    case 'q':
+    case 'w':
+    case 'x':
+    case 'y': return true;
+    default: break;
+    }
+    if (size < 2) return false;
+    switch (text[1]) {
+    case 'e':
+    case 'u': return text[0] == 'a' || text[0] == 'o' || text[0] == 'u';
+    case 'c':
+    case 'h':
+    case 'j':
+    case 's':
+    case 'z': return !vowel(text[0]);
+    default: return false;
+    }
+}
 
 /* --- spelling --- */
 
@@ -24,7 +51,7 @@ size_t name_spelling(char out[static NAME_WORD_BYTES], const char *latin, size_t
     for (size_t at = 0; at < size && length + 2 < NAME_WORD_BYTES;) {
         const char single[2] = {latin[at], 0}, *to = single;
         size_t taken = 1;
-        for (size_t i = 0; i < COUNT(alike); i++) {
+        for (size_t i = row_possible(latin + at, size - at) ? 0 : COUNT(alike); i < COUNT(alike); i++) {
             if (alike[i].from[0] != latin[at]) continue;
             const size_t from = strlen(alike[i].from);
             if (from > size - at || memcmp(latin + at, alike[i].from, from) != 0) continue;
@@ -116,7 +143,7 @@ static struct sound sound_at(const struct name_word *word, size_t at, size_t *ta
     if (article && word->size >= at + 5 && (at > 0 || (strchr("ae", text[0]) && (!vowel(text[2]) || word->script == LATIN_ABJAD))))
         return (struct sound){.first = "L", .second = ""};
     if (at == 0 && begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"}; /* Oualid, Walid */
-    for (size_t i = 0; i < COUNT(sounds); i++) {
+    for (size_t i = row_possible(text, word->size - at) ? 0 : COUNT(sounds); i < COUNT(sounds); i++) {
         if (sounds[i].from[0] != text[0] || !begins(text, sounds[i].from)) continue;
         if (sounds[i].script != 0 && sounds[i].script != word->script) continue;
         *taken = strlen(sounds[i].from);

@@ -114,6 +114,9 @@ void person_wanted_of(struct person_wanted *out, struct bytes value) {
     if (!out->named) out->born = 0;
     out->evident = identifier_evident(out->identifiers, value);
     out->identifier_count = identifier_guess(out->identifiers, value);
+    memset(out->endings, 0, sizeof out->endings);
+    for (size_t i = 0; i < out->identifier_count; i++)
+        identifier_endings_add(out->endings, PERSON_ENDING_WORDS, bytes_of_text(out->identifiers[i].value));
 }
 
 bool person_record_type(struct bytes type) {
@@ -133,7 +136,9 @@ struct person_match person_find(const struct person_wanted *wanted, struct bytes
     if (wanted->named && (wanted->born == 0 || record || year_in(text, wanted->born)))
         match = person_name_find(wanted, text, record);
     const struct comparing comparing = {wanted->identifiers, wanted->identifier_count, wanted->evident, match};
-    match = identifier_find(comparing, text);
+    if (wanted->identifier_count > 0 && identifier_endings_in(wanted->endings, PERSON_ENDING_WORDS, text))
+        match = identifier_find(comparing, text);
+    if (wanted->named && wanted->by_words && match.closeness == PERSON_ABSENT) return match;
     const uint8_t *literal = literal_find(text, wanted->value);
     return literal ? (struct person_match){PERSON_EXACT, literal} : match;
 }

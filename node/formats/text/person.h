@@ -6,6 +6,8 @@
 #include "node/formats/text/identifier.h"
 #include "node/formats/text/name.h"
 
+#define PERSON_ENDING_WORDS 128
+
 /* From the weakest match to the strongest. */
 enum person_closeness {
     PERSON_ABSENT,
@@ -40,9 +42,14 @@ struct person_wanted {
     size_t name_words;
     struct person_word words[2 * NAME_WORDS_MAX]; /* the name's words, then the pairs of neighbours */
     size_t word_count;
+    /* for ruling texts out: the word with the most consonants, the classes that all its readings have, and all classes of the name */
+    size_t anchor;
+    unsigned anchor_classes, classes;
+    bool by_words; /* wherever the value itself stands, its longer words are found too */
     struct identifier identifiers[IDENTIFIER_GUESSES_MAX];
     size_t identifier_count;
-    bool evident; /* the value shows that it is the first of `identifiers` */
+    uint64_t endings[PERSON_ENDING_WORDS]; /* of the identifiers (identifier_scan.h) */
+    bool evident;                          /* the value shows that it is the first of `identifiers` */
 };
 
 void person_wanted_of(struct person_wanted *out, struct bytes value);

@@ -1,7 +1,8 @@
 /* Finds a name in a text. Implements the last part of person.h. */
 #include "node/formats/text/person.h"
 
-#define SLACK_WORDS 2 /* other words that may stand among those of a name, such as middle names */
+#define NEAR_BYTES  32 /* for each word of a name, how far from one of them the others may stand in prose */
+#define SLACK_WORDS 2  /* other words that may stand among those of a name, such as middle names */
 
 /* True if the words differ by at most one inserted, deleted or replaced letter, or one transposition. */
 static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
@@ -107,10 +108,11 @@ static enum person_closeness words_compare(const struct person_word *wanted, con
 
 /* --- the longer words, anywhere in the text --- */
 
-/* A quick test whether a word with this set of `letters` can match. One typing error takes at most one wanted letter away. */
-static bool may_be(uint32_t wanted, uint32_t letters) {
-    const uint32_t missing = wanted & ~letters;
-    return (missing & (missing - 1)) == 0;
+/* A quick test whether a word with this set of `letters` can be spelled like the wanted one. One typing error takes at most one wanted
+   letter away, and "x" is the only letter whose spelling is longer. */
+static bool may_be(const struct person_word *wanted, uint32_t wanted_letters, uint32_t letters, size_t size) {
+    const uint32_t missing = wanted_letters & ~letters;
+    return (missing & (missing - 1)) == 0 && size + 2 >= wanted->size && __builtin_popcount(letters & ~wanted_letters) <= 5;
 }
 
 static struct person_match word_anywhere(const struct person_word *wanted, struct bytes text) {
@@ -123,7 +125,8 @@ static struct person_match word_anywhere(const struct person_word *wanted, struc
         const uint8_t *const first = at;
         uint32_t letters = 0, bits = 0;
         for (; at < end && (bits = gives(*at)) != 0 && bits != SPECIAL; at++) letters |= bits;
-        if ((at == end || bits != SPECIAL) && (at - first < 3 || !may_be(wanted_letters, letters))) {
+        const size_t size = (size_t)(at - first);
+        if ((at == end || bits != SPECIAL) && (size < 3 || !may_be(wanted, wanted_letters, letters, size))) {
             at += at < end;
             continue;
         }
@@ -139,15 +142,13 @@ static struct person_match word_anywhere(const struct person_word *wanted, struc
 
 static struct person_match scattered_find(const struct person_wanted *wanted, struct bytes text) {
     struct person_match match = {PERSON_ABSENT, NULL};
-    size_t long_words = 0;
-    for (size_t i = 0; i < wanted->name_words; i++) long_words += wanted->words[i].long_word;
-    if (long_words < 2 && long_words < wanted->name_words) return match;
-    for (size_t i = wanted->name_words; i-- > 0;) {
+    for (size_t turn = 0; wanted->by_words && turn < wanted->name_words; turn++) {
+        const size_t i = (wanted->anchor + turn) % wanted->name_words;
         if (!wanted->words[i].long_word) continue;
         match = word_anywhere(&wanted->words[i], text);
         if (match.closeness == PERSON_ABSENT) return match;
     }
-    if (wanted->name_words > 1) match.closeness = PERSON_SCATTERED;
+    if (wanted->by_words && wanted->name_words > 1) match.closeness = PERSON_SCATTERED;
     return match;
 }
 
@@ -245,6 +246,60 @@ static struct bytes small_words_skip(struct bytes text) {
     return bytes_of(at, (size_t)(end - at));
 }
 
+/* --- ruling prose out quickly --- */
+
+/* The classes of name_sounds that a letter may give, and in the upper half those that it always gives. */
+#define MAY(class)  LETTER((class) | 0x20)
+#define SURE(class) ((uint64_t)MAY(class) << 32 | MAY(class))
+static const uint64_t CLASSES[26] = {['b' - 'a'] = MAY('P') | MAY('F'),
+                                     ['c' - 'a'] = MAY('K') | MAY('S'),
+                                     ['d' - 'a'] = MAY('T') | MAY('S'),
+                                     ['f' - 'a'] = SURE('F'),
+                                     ['g' - 'a'] = MAY('K'),
+                                     ['j' - 'a'] = MAY('S') | MAY('K'),
+                                     ['k' - 'a'] = MAY('K'),
+                                     ['l' - 'a'] = MAY('L'),
+                                     ['m' - 'a'] = SURE('M'),
+                                     ['n' - 'a'] = SURE('N'),
+                                     ['p' - 'a'] = MAY('P') | MAY('F'),
+                                     ['q' - 'a'] = SURE('K'),
+                                     ['r' - 'a'] = SURE('R'),
+                                     ['s' - 'a'] = SURE('S'),
+                                     ['t' - 'a'] = MAY('T') | MAY('S'),
+                                     ['u' - 'a'] = MAY('F'),
+                                     ['v' - 'a'] = SURE('F'),
+                                     ['w' - 'a'] = MAY('F'),
+                                     ['x' - 'a'] = MAY('K') | SURE('S'),
+                                     ['z' - 'a'] = SURE('S')};
+
+/* Finds the first word that may match the name's anchor, alone or with the one before it; null: there is none. Any word with a letter
+   beyond ASCII may. */
+static const uint8_t *anchor_find(const struct person_wanted *wanted, struct bytes text) {
+    const struct person_word *anchor = &wanted->words[wanted->anchor];
+    const uint32_t anchor_letters = letters_of(anchor->spelling);
+    const uint8_t *at = text.data, *const end = text.data + text.size, *last_end = at;
+    uint32_t before = 0; /* the classes of the last word, if it may be a part of the name */
+    for (; (at = small_words_skip(bytes_of(at, (size_t)(end - at))).data) < end; last_end = at) {
+        uint64_t classes = 0;
+        uint32_t letters = 0;
+        const uint8_t *const first = at;
+        if (first - last_end > 6) before = 0; /* more than " al-" lies between them */
+        for (; at < end && *at < 0x80 && *at != '\\' && (gives(*at) != 0 || (*at == '-' && at > first)); at++) {
+            letters |= gives(*at);
+            if (*at > '9') classes |= CLASSES[(*at | 0x20) - 'a'];
+        }
+        const bool fits = !(classes >> 32 & ~wanted->classes), hyphenated = memchr(first, '-', (size_t)(at - first)) != NULL;
+        if ((fits || hyphenated) && !(wanted->anchor_classes & ~(classes | before))) return first;
+        if (at > first && may_be(anchor, anchor_letters, letters & ~SPECIAL, (size_t)(at - first))) return first;
+        before = fits ? (uint32_t)classes : 0;
+        if (at == end || (*at < 0x80 && *at != '\\')) continue;
+        struct bytes rest = bytes_of(at, (size_t)(end - at));
+        if (latin_of(latin_next(&rest)).script > LATIN_MARK) return first;
+        at = rest.data;
+    }
+    return NULL;
+}
+
 /* Names begin with capitals, or are in a script that has none. In a person's record, any two words may be the name. */
 static struct person_match together_find(const struct person_wanted *wanted, struct bytes text, bool record) {
     struct run run = {.wanted = wanted, .record = record};
@@ -267,11 +322,48 @@ static struct person_match together_find(const struct person_wanted *wanted, str
     return run.best;
 }
 
+/* Compares only the surroundings of the words that may be the anchor. They end at ASCII signs, so that no word or escape is cut. */
+static struct person_match prose_find(const struct person_wanted *wanted, struct bytes text) {
+    const size_t reach = NEAR_BYTES * wanted->name_words;
+    const uint8_t *const end = text.data + text.size;
+    struct person_match best = {PERSON_ABSENT, NULL};
+    for (const uint8_t *at = text.data; best.closeness < PERSON_SAME_WORDS && at < end;) {
+        const uint8_t *anchor = anchor_find(wanted, bytes_of(at, (size_t)(end - at)));
+        if (!anchor) break;
+        const uint8_t *from = (size_t)(anchor - text.data) > reach ? anchor - reach : text.data;
+        while (from > at && gives(from[-1]) != 0) from--;
+        while (from < anchor && from > text.data && gives(from[-1]) != 0) from++;
+        for (at = (size_t)(end - anchor) > reach ? anchor + reach : end; at < end && gives(*at) != 0;) at++;
+        const uint8_t *until = (size_t)(end - at) > reach ? at + reach : end;
+        while (until > at && until < end && gives(*until) != 0) until--;
+        const struct person_match match = together_find(wanted, bytes_of(from, (size_t)(until - from)), false);
+        if (match.closeness > best.closeness) best = match;
+    }
+    return best;
+}
+
 /* --- both --- */
 
 void person_name_prepare(struct person_wanted *out, const struct name *name) {
+    size_t long_words = 0;
     out->name_words = out->word_count = name->count;
-    for (size_t i = 0; i < name->count; i++) word_prepare(&out->words[i], &name->words[i], 1u << i);
+    out->anchor = out->anchor_classes = out->classes = 0;
+    for (size_t i = 0; i < name->count; i++) {
+        const struct person_word *word = &out->words[i];
+        unsigned always = ~(MAY('H') | MAY('A'));
+        word_prepare(&out->words[i], &name->words[i], 1u << i);
+        long_words += word->long_word;
+        for (size_t k = 0; k < word->sounds.count; k++) {
+            unsigned classes = 0;
+            for (const char *at = word->sounds.list[k]; word->script != LATIN_NONE && *at >= 'A'; at++) classes |= MAY(*at);
+            always &= classes;
+            out->classes |= classes;
+        }
+        if (__builtin_popcount(always) <= __builtin_popcount(out->anchor_classes)) continue;
+        out->anchor = i;
+        out->anchor_classes = always;
+    }
+    out->by_words = long_words > 1 || long_words == name->count;
     for (size_t i = 1; i < name->count; i++) {
         const struct name_word both = name_word_joined(&name->words[i - 1], &name->words[i]);
         word_prepare(&out->words[out->word_count++], &both, 3u << (i - 1));
@@ -279,7 +371,8 @@ void person_name_prepare(struct person_wanted *out, const struct name *name) {
 }
 
 struct person_match person_name_find(const struct person_wanted *wanted, struct bytes text, bool record) {
-    const struct person_match together = together_find(wanted, text, record);
+    if (text.size == 0) return (struct person_match){PERSON_ABSENT, NULL};
+    const struct person_match together = record ? together_find(wanted, text, true) : prose_find(wanted, text);
     if (together.closeness == PERSON_SAME_WORDS) return together;
     const struct person_match scattered = scattered_find(wanted, text);
     return scattered.closeness > together.closeness ? scattered : together;

@@ -87,6 +87,17 @@ static const uint8_t *date_end(const uint8_t *at, const uint8_t *end) {
     return at;
 }
 
+/* Does a number of four or eight digits begin with the year in which a stored person was born? */
+static bool year_held(const struct logline *line) {
+    const uint8_t *const end = line->text.data + line->text.size;
+    for (const uint8_t *at = line->text.data; at < end; at += at < end) {
+        const uint8_t *const first = at;
+        while (at < end && *at >= '0' && *at <= '9') at++;
+        if ((at - first == 4 || at - first == 8) && valueset_has(line->scan->set, VALUESET_BORN, bytes_of(first, 4))) return true;
+    }
+    return false;
+}
+
 /* Dates come first, because few lines have one that is stored. */
 static void persons_look(const struct logline *line) {
     const uint8_t *const end = line->text.data + line->text.size;
@@ -109,6 +120,7 @@ static void persons_look(const struct logline *line) {
 
 void logpersons_look(struct logline *line) {
     const unsigned terms = line->scan->set->terms, identifiers = terms & (IDENTIFIER_BIT(IDENTIFIER_KIND_COUNT) - 1);
-    if (identifiers != 0) identifier_scan(line->text, identifiers, on_identifier, line);
-    if (terms >> TERM_PERSON & 1) persons_look(line);
+    if (identifiers != 0 && identifier_endings_in(line->scan->set->endings, VALUESET_ENDING_WORDS, line->text))
+        identifier_scan(line->text, identifiers, on_identifier, line);
+    if ((terms >> TERM_PERSON & 1) && year_held(line)) persons_look(line);
 }

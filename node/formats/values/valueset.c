@@ -4,6 +4,7 @@
 #include "node/base/huge_pages.h"
 #include "node/formats/values/search_key.h"
 #include "node/formats/text/term.h"
+#include "node/formats/text/identifier_scan.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -41,6 +42,7 @@ static void tables_free(struct valueset *set) {
 }
 
 void valueset_free(struct valueset *set) {
+    free(set->endings);
     tables_free(set);
     urlindex_free(&set->urls);
 }
@@ -120,9 +122,13 @@ size_t valueset_urls(const struct valueset *set, enum valueset_beginning which, 
 }
 
 static bool term_add(struct valueset *set, enum term_kind kind, struct bytes term) {
-    const size_t date = sizeof "YYYYMMDD" - 1;
+    const uint8_t *value = (const uint8_t *)memrchr(term.data, ':', term.size) + 1;
+    const size_t size = (size_t)(term.data + term.size - value);
+    if (!set->endings && !(set->endings = calloc(VALUESET_ENDING_WORDS, sizeof *set->endings))) return false;
     set->terms |= 1u << kind;
-    if (kind == TERM_PERSON && term.size > date && !put(set, VALUESET_BORN, bytes_of(term.data + term.size - date, date)))
+    if (kind != TERM_PERSON) identifier_endings_add(set->endings, VALUESET_ENDING_WORDS, bytes_of(value, size));
+    if (kind == TERM_PERSON && size > 4 &&
+        !(put(set, VALUESET_BORN, bytes_of(value, size)) && put(set, VALUESET_BORN, bytes_of(value, 4))))
         return false;
     return put(set, OBSERVABLE_TEXT, term);
 }

@@ -93,6 +93,18 @@ static void test_closeness(void **state) {
     }
 }
 
+/* The quick filters of prose lose no name, wherever it stands in a long text. */
+static void test_anywhere_in_prose(void **state) {
+    static const char filler[] = "The Mostly Harmless report \\u2019s Mahomet-Dam part, in Köln and Москва, says Nothing. ";
+    static const char *const names[] = {"Mohamed El Hakeem", "HAKIM, Muhamad", "محمد الحكيم", "Mehmet Alhakim"};
+    char text[1024];
+    (void)state;
+    for (int cut = 0; cut < (int)sizeof filler; cut++) {
+        snprintf(text, sizeof text, "%s%.*s %s %s%s", filler, cut, filler, names[cut % 4], filler + cut, filler);
+        if (closeness("Muhammad al-Hakim", text, "note") < PERSON_CONSONANTS) fail_msg("not found in %s", text);
+    }
+}
+
 /* Where other spellings cannot be found, the user is told. */
 static void test_caveats(void **state) {
     static const char *const limited[] = {"សុខ ដារា", "山田太郎", "0660 5550123", "Anna Example 03/04/1980"};
@@ -197,9 +209,11 @@ static void test_excerpt(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_found),     cmocka_unit_test(test_not_found), cmocka_unit_test(test_said),
-        cmocka_unit_test(test_any_bytes), cmocka_unit_test(test_told),      cmocka_unit_test(test_excerpt),
-        cmocka_unit_test(test_spellings), cmocka_unit_test(test_closeness), cmocka_unit_test(test_caveats),
+        cmocka_unit_test(test_found),     cmocka_unit_test(test_not_found),
+        cmocka_unit_test(test_said),      cmocka_unit_test(test_any_bytes),
+        cmocka_unit_test(test_told),      cmocka_unit_test(test_excerpt),
+        cmocka_unit_test(test_spellings), cmocka_unit_test(test_closeness),
+        cmocka_unit_test(test_caveats),   cmocka_unit_test(test_anywhere_in_prose),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 #include "node/process/sandbox.h"
 #include "node/process/program_mark.h"
 #include "node/process/sandbox_program.h"
+#include "node/formats/text/latin.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -371,6 +372,15 @@ static void test_mark(void **state) {
     for (int i = 0; i < 2; i++) close(ready[i]), close(over[i]);
 }
 
+static bool try_names(void) { return strcmp(latin_of(0x416).text, "zh") == 0 && strcmp(latin_of(0x738b).text, "wang") == 0; }
+
+/* ICU loads its rules when the first such letter is met, which is inside the sandbox. */
+static void test_names_are_converted(void **state) {
+    (void)state;
+    assert_int_equal(outcome(ROLE_ENGINE, try_names), EXIT_DONE);
+    assert_int_equal(outcome(ROLE_WEB, try_names), EXIT_DONE);
+}
+
 int main(void) {
     if (sodium_init() < 0) return 1;
     snprintf(dir, sizeof dir, "/tmp/test_sandbox.XXXXXX");
@@ -379,8 +389,13 @@ int main(void) {
     if (kept < 0) return 1;
     close(kept);
     made_before = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_table),    cmocka_unit_test(test_hook), cmocka_unit_test(test_sso),
-                                       cmocka_unit_test(test_program),  cmocka_unit_test(test_mark), cmocka_unit_test(test_resolve),
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_names_are_converted),
+                                       cmocka_unit_test(test_table),
+                                       cmocka_unit_test(test_hook),
+                                       cmocka_unit_test(test_sso),
+                                       cmocka_unit_test(test_program),
+                                       cmocka_unit_test(test_mark),
+                                       cmocka_unit_test(test_resolve),
                                        cmocka_unit_test(test_no_folder)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
     unlink(inside("kept"));
