@@ -163,10 +163,33 @@ static void test_without_permissions(void **state) {
     world_close(world);
 }
 
+/* The own record from which the object was published is corrected too, but not one that says more. */
+static void test_own_records(void **state) {
+    (void)state;
+    struct world *world = story_begin(3, 6, "");
+    world_must(world, A, "case open same " GROUNDS);
+    world_must(world, A, "case open more " GROUNDS);
+    world_must(world, A, "case add same %s --personal --tlp red",
+               police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"Old Street 7\""));
+    world_must(world, A, "case add more %s --personal",
+               police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"An informant\""));
+    assert_true(police_says(world, A, CORRECT " --json", "{\"case\":\"more\",\"corrected\":false}"));
+    world_must(world, A, "correct " ANNA " --set name=Hanna --reason 'the name too'");
+    world_crash(world, A);
+    world_start(world, A);
+    const char *path = world_file(world, "records.json", "");
+    world_must(world, A, "case export same %s", path);
+    assert_true(strstr(police_read(path), "New Street") && strstr(police_read(path), "Hanna"));
+    assert_true(police_says(world, A, "case find Hanna --json", "TLP:RED"));
+    world_must(world, A, "case export more %s", path);
+    assert_non_null(strstr(police_read(path), "An informant"));
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_follows_the_object), world_test(test_taken_back),
-                                       world_test(test_new_version), world_test(test_recalled_instead),
-                                       world_test(test_without_permissions)};
+    const struct CMUnitTest tests[] = {world_test(test_follows_the_object),  world_test(test_taken_back),
+                                       world_test(test_new_version),         world_test(test_recalled_instead),
+                                       world_test(test_without_permissions), world_test(test_own_records)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

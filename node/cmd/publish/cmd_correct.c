@@ -12,6 +12,9 @@ static enum err made_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "No partner has the object.\n");
     if (print_table(out, document, "onward", "may have got it: agency, through", NULL) > 0)
         buf_put_text(out, "Whoever passed it on does the same with the correction, or recalls the wrong version.\n");
+    if (print_table(out, document, "own_records", "own record: case, corrected", NULL) > 0)
+        buf_put_text(out,
+                     "An own record that differed from the published object is left as it was: `comity case add` replaces it.\n");
     if (document_flag(document, "recalled"))
         buf_put_text(out, "The wrong version is recalled as well: `comity recall status` shows who has removed it.\n");
     return buf_result(out);

@@ -2,6 +2,7 @@
 #include "gossip/records/features.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/cases/case_correct.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/exclusion.h"
@@ -34,6 +35,7 @@ void correcting_left(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
     publisher_drop(engine, &correcting->publication);
     buf_free(&correcting->item);
+    buf_free(&correcting->before);
     buf_free(&correcting->wrong);
     buf_free(&correcting->others);
     buf_free(&correcting->readers.values);
@@ -202,7 +204,7 @@ static enum err permissions_renew(struct engine *engine, const struct item *item
 
 static enum err finish(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
-    struct document_rows onward = {0};
+    struct document_rows onward = {0}, records = {0};
     struct buf document = {0};
     struct item item;
     const bool recalled = correcting->recalls || correcting->others.size > 0;
@@ -210,12 +212,14 @@ static enum err finish(struct engine *engine, struct client *client) {
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
     orders_give_noted(engine, &correcting->others, RECALL_BY_AUTHOR, bytes_of_text("it was corrected"));
     if (err == OK) err = permissions_renew(engine, &item, &onward);
+    if (err == OK) err = own_records_correct(engine, client, bytes_of_buf(&correcting->before), &item, &records);
     if (err == OK)
         document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
-                     KEY("recalled", recalled), KEY("recipients", &correcting->readers));
+                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers));
     buf_free(&onward.values);
+    buf_free(&records.values);
     if (err == OK) return server_document(client, client->tag, &document);
-    return server_refuse(client, err, "the correction is published, but the permissions to pass it on were not renewed: %s",
+    return server_refuse(client, err, "the correction is published, but its permissions or own records were not renewed: %s",
                          err_text(err));
 }
 
@@ -310,6 +314,7 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     enum err err = before_find(engine, client, ask->id, &encoded, &before);
     if (err == OK) err = sender_set(client, &publication->user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
+    if (err == OK) buf_put(&correcting->before, before.text);
     if (err == OK) versions_note(engine, correcting, ask->id);
     if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->item));
     if (err == OK) err = readers_add(engine, correcting, &before);

@@ -44,6 +44,7 @@ MODULE_STATE(corrections);
 struct correcting {
     struct publication publication;
     struct buf item;   /* the corrected object, encoded */
+    struct buf before; /* the text of the version that is corrected */
     struct buf wrong;  /* cursors of this node's earlier versions, 8 bytes each */
     struct buf others; /* earlier versions that the agency's other nodes published (orders.h) */
     struct document_rows readers;

@@ -1,0 +1,44 @@
+#include "node/engine/cases/case_correct.h"
+
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/restated.h"
+
+static enum err row_correct(struct engine *engine, struct store_batch *batch, struct case_row row, struct item right) {
+    struct buf body = {0};
+    struct item held;
+    enum err err = item_decode(&held, row.body);
+    if (err != OK) return err;
+    if (held.tlp > right.tlp) right.tlp = held.tlp;
+    right.marks = held.marks;
+    err = item_encode(&body, &right);
+    row.body = bytes_of_buf(&body);
+    if (err == OK) err = case_row_put(engine, batch, &row);
+    buf_free(&body);
+    return err;
+}
+
+enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
+                             struct document_rows *rows) {
+    struct store_batch *batch = NULL;
+    struct own_record record;
+    struct case_row row;
+    struct buf ids = {0};
+    uint8_t key[CASE_KEY_BYTES];
+    own_record_key(key, right->id);
+    for (uint32_t at = 0; case_row_of_cases(engine, &at, &row);) buf_put_raw(&ids, row.case_id, CASE_ID_BYTES);
+    enum err err = buf_result(&ids);
+    for (size_t at = 0; at < ids.size && err == OK; at += CASE_ID_BYTES) {
+        if (!case_row_find(engine, ids.data + at, CASE_ROW_RECORD, key, &row) || !own_record_of(engine, &row, &record)) continue;
+        const bool same = restated_same(record.item.text, wrong, true);
+        const struct secrecy secrecy = own_record_secrecy(engine, &record);
+        if (secrecy_shown(engine, &client->principal, &secrecy))
+            document_row(rows, KEY("case", record.file.name), KEY("corrected", same));
+        if (same && !batch) batch = store_batch_new(engine->store);
+        if (same) err = batch ? row_correct(engine, batch, row, *right) : ERR_MEMORY;
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+    engine_settle(engine);
+    buf_free(&ids);
+    return err;
+}

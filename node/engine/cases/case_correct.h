@@ -1,0 +1,13 @@
+/* case_correct: brings the correction of a published object to the own records from which it was published. */
+#ifndef NODE_CASE_CORRECT_H
+#define NODE_CASE_CORRECT_H
+
+#include "node/engine/cases/cases.h"
+#include "node/formats/json/document_map.h"
+
+/* Corrects each own record with the object's id that says the same as the text `wrong`. One that says something else may hold more
+   than was published, and stays. Adds a row for each record that the client may see. */
+enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
+                             struct document_rows *rows) MUST_USE;
+
+#endif
