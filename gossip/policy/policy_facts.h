@@ -66,6 +66,13 @@ struct policy_accreditation {
     char level[POLICY_NAME_BYTES]; /* the highest */
 };
 
+/* Hit/no-hit with one partner. */
+#define POLICY_HIT_KINDS 16
+struct policy_hits {
+    bool said, allowed;                 /* the file has the setting; this node may ask the partner, and answer it */
+    unsigned budgets[POLICY_HIT_KINDS]; /* by kind of value: the points that the partner may have answered in a day */
+};
+
 /* What the operator declared about an agency (its own one included), by its local name. Zero-initialised: nothing. */
 struct policy_agency {
     char name[POLICY_NAME_BYTES];
@@ -83,6 +90,7 @@ struct policy_agency {
         preshared_said; /* objects go to it only in epochs whose slots all have a pre-shared key; the file says so or not */
     bool counts_said;   /* the file says as how many sources of a value it counts: */
     unsigned counts_as; /* for min_sources; not said: 1, of the own agency enough */
+    struct policy_hits hits;
 };
 
 /* What holds for one label. */

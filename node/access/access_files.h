@@ -35,7 +35,8 @@ enum access_file {
     ACCESS_SUSPENDED = 136, /* grants of access that are suspended (node/engine/sharing/suspensions.c) */
     /* not a file: the record of which of the agency's nodes has reviewed the grants that a stolen node made */
     ACCESS_STOLEN = 137,
-    ACCESS_FACTOR = 138, /* the secrets of users' one-time codes (node/engine/admin/factors.h) */
+    ACCESS_FACTOR = 138,   /* the secrets of users' one-time codes (node/engine/admin/factors.h) */
+    ACCESS_ANSWERER = 139, /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
     ACCESS_PLAIN_END
 };
 

@@ -26,6 +26,7 @@
     X(HELD, "held")               /* objects kept out of block lists until a person decides */                                     \
     X(SEEN, "seen")               /* a value seen in own logs before its indicator came */                                         \
     X(CASE, "case")               /* a partner's object that meets an own record */                                                \
+    X(HIT, "hit")                 /* a partner lists a subject of a case */                                                        \
     X(CORRECTION, "correction")   /* a correction of personal data */                                                              \
     X(DELIVERY, "delivery")       /* objects that do not reach a partner or this node */                                           \
     X(PROBLEM, "problem")         /* a problem of this node */

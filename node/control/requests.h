@@ -25,6 +25,7 @@
 #include "node/control/requests_console.h"
 #include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
+#include "node/control/requests_hits.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/requests_login.h"
 #include "node/control/requests_misp.h"

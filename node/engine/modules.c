@@ -7,6 +7,14 @@
 #include "node/engine/admin/root_keys.h"
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/meetings.h"
+#include "node/engine/hits/answerer.h"
+#include "node/engine/hits/answering.h"
+#include "node/engine/hits/asking.h"
+#include "node/engine/hits/deconflict.h"
+#include "node/engine/hits/filters.h"
+#include "node/engine/hits/finds.h"
+#include "node/engine/hits/hit_ask.h"
+#include "node/engine/hits/hit_lists.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -223,6 +231,20 @@ static const struct module list[] = {
      .busy = meetings_busy,
      .withdrawn = meetings_withdrawn,
      .matters = meetings_matters},
+    {.name = "node that answers hit/no-hit", STATE(answerer), .load = answerer_load, .work = answerer_work},
+    {.name = "listed cases", STATE(listings), .free = listings_free, .work = listings_work},
+    {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work, .busy = hit_lists_busy},
+    {.name = "answers of hit/no-hit", STATE(answering), .load = answering_load, .free = answering_free, .work = answering_work},
+    {.name = "partners' filters", STATE(filters), .free = filters_free, .work = filters_work},
+    {.name = "blind questions",
+     STATE(asking),
+     .free = asking_free,
+     .work = asking_work,
+     .due_ms = hit_ask_due_ms,
+     CLIENT(hit_waiting),
+     .left = hit_ask_left},
+    {.name = "deconfliction", STATE(deconflict), .free = deconflict_free, .work = deconflict_work},
+    {.name = "hits", STATE(finds), .free = finds_free, .work = finds_work, .matters = finds_matters},
     {.name = "publications", CLIENT(publishing), .left = publish_left},
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
@@ -316,6 +338,11 @@ static const struct message_type messages[] = {
     {HEIR_TYPE, successors_take, true},
     {LOST_ASK_TYPE, lost_epochs_asked, true},
     {LOST_GIVEN_TYPE, lost_epochs_given, true},
+    {HIT_QUESTION_TYPE, answering_question, true},
+    {HIT_ANSWER_TYPE, asking_answer, true},
+    {HIT_FETCH_TYPE, answering_fetch, true},
+    {HIT_TAGS_TYPE, filters_part, true},
+    {HIT_NEWS_TYPE, deconflict_news, true},
     {QUESTION_TYPE, node_question_take, true},
     {CASE_SUMS_TYPE, case_sums_take, true},
     {CASE_ROWS_TYPE, case_part_take, true},

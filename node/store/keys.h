@@ -259,6 +259,15 @@
 #define META_ALERT             "secret/alert/"
 #define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* followed by a serial number; stores the receipt for an alert */
 
+/* --- Hit/no-hit (hits/) --- */
+/* which node answers for this agency, and the day on which this node last took over */
+#define META_HIT_ANSWERER      "hit-answerer"
+#define META_HIT_SPENT         "secret/~spent/"           /* per agency id: the points that were answered on its last day */
+/* per agency id and question id: the blinded points that were answered */
+#define META_HIT_HEARD         "secret/~heard/"
+/* per question id: the case that this node asked it for, and a hash of its points */
+#define META_HIT_ASKED         "secret/~asked/"
+
 /* --- Cases (cases/) --- */
 /* followed by a serial number; stores a case, an own record or a note that lies with a case. The name sorts just before
    META_LINK_STATEMENT, so that one short range of files is rewritten when a row is erased from both */

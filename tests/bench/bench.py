@@ -2,7 +2,7 @@
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles publish latency bytes store search million export hooks recall
-                                           expiry taxii subscriptions busy match logs related names console patterns observed sinks
+                                           expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
                                            released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
@@ -20,6 +20,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import busy
 import campaigns
 import exports
+import hits
 import hookfiles
 import make_stix
 import matches
@@ -423,6 +424,11 @@ def figure_busy(bench):
     busy.figure(bench, [int(number) for number in numbers.split(",")], RUNS, say)
 
 
+def figure_hits(bench):
+    hits.figure(bench, int(os.environ.get("BENCH_HIT_PARTNERS", 4 if QUICK else 40)),
+                int(os.environ.get("BENCH_HIT_KEYS", 10000 if QUICK else 100000)), RUNS, say)
+
+
 def figure_released(bench):
     released.figure(bench, lambda comity, name: Pair(comity, bench.path(name)), PUBLISH_ITEMS, 2 if QUICK else 15, publish_timed, say)
 
@@ -433,7 +439,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
            "console": figure_console,
-           "patterns": figure_patterns, "observed": figure_observed,
+           "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "released": figure_released}
 

@@ -20,6 +20,7 @@ ASKED = {
     "quarantine": "held list",
     "fix wrong": "correct OBJECT-ID",
     "suspect": "case add",
+    "deconfliction": "hit deconflict",
     "no record": "request answer ID --none",
     "police": "case open",
     "campaign": "related",
@@ -154,11 +155,28 @@ class Scene:
         if command == "matter":  # the examples of `request` have answered the first one
             self.police("request", "send", "--to", "cert.example", "--kind", "context", "--about", "two.example")
             must(lambda: "request-3" in self.own("matter").text, 20, "another request arrives", self.own("matter"))
+        if command == "hit":
+            self.hits_allow()
         if command == "policy":
             self.place.path("cert.example/policy.yaml", "version: 1\n")
         if command == "rebuild":
             self.own.stop()
         return self.own.dir
+
+    def hits_allow(self):
+        """police.example lists the suspect whom the examples of `case` have given to cert.example."""
+        for node, other in (self.own, "police.example"), (self.police, "cert.example"):
+            with open(os.path.join(node.dir, "policy.yaml"), "w", encoding="utf-8") as file:
+                file.write("version: 1\nagencies: {%s: {hit_no_hit: yes}}\n" % other)
+            node("reload")
+        text = ("agreement: Hits\nparties: [self, police.example]\nclauses: [{from: any, to: any, label_max: TLP:RED}]\n"
+                "hit_no_hit: {kinds: [person]}\n")
+        made = self.own("agreement", "propose", self.place.path("hits.yaml", text), "--json").value["id"]
+        must(lambda: self.police("agreement", "sign", made).code == 0, 20, "the partner signs")
+        must(lambda: "in-force" in self.own("agreement", "list").text, 20, "the agreement is in force")
+        self.police(*"case open P-3 --purpose investigation --legal-basis order --retain-until 365d".split())
+        self.police("case", "add", "P-3", "--value", "Anna Example 1980-03-04")
+        self.police("hit", "offer", "P-3", "--to", "cert.example")
 
     def run(self, line, folder):
         for word, text in self.words.items():

@@ -45,9 +45,9 @@ static const struct {
     enum user_right right;
     const char *names;
 } opened[] = {
-    {RIGHT_RECORDS, ",case list,case show,case records,"},
+    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,"},
     {RIGHT_SHARE, ",correct,"},
-    {RIGHT_REQUESTS, ","},
+    {RIGHT_REQUESTS, ",hit ask,"},
     {RIGHT_DECIDE, ","},
     {RIGHT_EVIDENCE, ",ledger sign,ledger part,"},
     {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,"},

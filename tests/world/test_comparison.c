@@ -387,6 +387,8 @@ static bool administers(const struct request *request) {
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
+    /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
+    if (is(request, "hit ask") || is(request, "hit show")) return true;
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
            is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||

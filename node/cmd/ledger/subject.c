@@ -377,6 +377,7 @@ bool subject_not_searched(char out[static SUBJECT_PLACE_BYTES], const struct sub
         "the outbox",
         "titles of cases, groups and agreements",
         "reasons of permissions and recalls",
+        "values typed into blind questions (`comity hit audit` lists them, and an erasure removes them)",
         "files that were exported, and backups",
         "what partners hold",
         "objects that are gone, if they were sent before version 0.3.0 or named the person only in prose"};

@@ -6,6 +6,7 @@
 #include "node/client/link.h"
 #include "node/control/requests_node.h"
 #include "node/formats/json/document.h"
+#include "node/engine/policy/hit_terms.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
 #include "node/cmd/cli/settings_source.h"
@@ -124,6 +125,7 @@ static void check_print(const struct invocation *invocation, const char *path, c
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
             buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
         if (node) still_two_text(&out, "", &still);
+        hit_yields_text(&out, settings);
     }
     command_print_buf(&out);
     buf_free(&out);

@@ -6,11 +6,21 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/control/requests_processes.h"
+#include "node/engine/policy/hit_terms.h"
+#include "node/engine/policy/policy_file.h"
 #include "node/process/proc_reload.h"
 
 #include <stdlib.h>
 
 #define PATIENCE_MS 60000
+
+static void yields_put(struct buf *out, const char *dir) {
+    static struct policy_settings settings;
+    char message[POLICY_FILE_ERROR_MAX];
+    bool found;
+    if (policy_file_read_dir(&settings, dir, &found, message) == OK) hit_yields_text(out, &settings);
+    policy_file_free(&settings);
+}
 
 static void reloaded_print(const struct invocation *invocation, const uint64_t told[static RELOADED_COUNT]) {
     struct buf out = {0};
@@ -22,6 +32,7 @@ static void reloaded_print(const struct invocation *invocation, const uint64_t t
         json_out_line(&json);
     } else {
         buf_put_text(&out, told[RELOADED_POLICY_CHANGED] ? "The new policy is in force.\n" : "The policy is unchanged.\n");
+        if (told[RELOADED_POLICY_CHANGED]) yields_put(&out, invocation->dir);
         if (told[RELOADED_TWO_PERSONS_KEPT])
             buf_put_text(&out, "Acts that were deleted from two_persons still need two persons: see `comity matter`.\n");
         buf_put_format(&out, "The hooks %s: %llu active.\n", told[RELOADED_HOOKS_CHANGED] ? "have changed" : "are unchanged",

@@ -27,7 +27,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
 }
 
 static enum err agreement_words(struct buf *out, struct bytes document) {
-    print_facts(out, document, "agreement: title, id, state, from, until, ended, ended by: ended_by");
+    print_facts(out, document, "agreement: title, id, state, from, until, ended, ended by: ended_by, hit/no-hit: hit_no_hit");
     buf_put_u8(out, '\n');
     print_table(out, document, "parties", "party: agency, signed (UTC): signed 16, cannot be reached: unreachable", NULL);
     buf_put_u8(out, '\n');

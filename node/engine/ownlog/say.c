@@ -141,6 +141,15 @@ static enum err record_move(struct engine *engine, const char *name, struct byte
     return ERR_NOT_FOUND;
 }
 
+/* Deletes a queued message that is damaged or too old. Returns ERR_NOT_FOUND, as record_move does. */
+static enum err record_drop(struct engine *engine, const char *name) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_NO_PREKEY;
+    store_batch_meta_delete(batch, name);
+    store_commit(engine->store, batch, 0);
+    return ERR_NOT_FOUND;
+}
+
 /* Encrypts and sends message `number` of the queue for direct delivery to one node. OK: sent. ERR_BUSY: the message is still being
    written to the store, or the session key is not ready. ERR_NO_PREKEY: try later. Any other error: the stored message is missing,
    damaged or too old. */
@@ -152,7 +161,7 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     char name[STORE_META_KEY_BYTES_MAX + 1];
     name_of(name, queue->node_id, number);
     enum err err = store_meta_settled(engine->store, name, &record);
-    if (err == OK && !statement_record_item(engine, bytes_of_buf(&record), &item, &needs)) err = ERR_CORRUPT;
+    if (err == OK && !statement_record_item(engine, bytes_of_buf(&record), &item, &needs)) err = record_drop(engine, name);
     if (err == OK) {
         err = say_seal(engine, queue->node_id, number, item, needs, &sealed);
         if (err == ERR_DENIED)

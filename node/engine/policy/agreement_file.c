@@ -1,6 +1,7 @@
 #include "node/engine/policy/agreement_file.h"
 
 #include "node/engine/policy/ended_agreements.h"
+#include "node/engine/policy/hit_terms.h"
 #include "node/base/moment.h"
 #include "node/formats/yaml/yaml_table.h"
 
@@ -15,6 +16,8 @@ struct work {
     struct agreement agreement;
     const char *names[LIMIT_AGREEMENT_PARTIES]; /* the parties' names as written in the file, in the order of agreement.parties */
     bool policy_after;                          /* once the agreement expires, the policy file alone decides what is shared */
+    struct hit_terms hits;
+    char hit_rows[HIT_TERMS_ROWS_MAX][AGREEMENT_LEVEL_BYTES + 1];
     agreement_file_name *resolve;
     void *context;
     struct buf *out;
@@ -95,6 +98,19 @@ static YAML_TABLE(level_table, agreement_level, "line in an equivalence", NULL,
                       TEXT("counts_as_level", other_level, .needed = "SECRET", .most = AGREEMENT_LEVEL_BYTES),
                   });
 
+static bool hits_add(struct yaml_tree *tree, const struct yaml_node *map, struct work *work) {
+    struct agreement *agreement = &work->agreement;
+    const size_t count = hit_terms_rows(work->hit_rows, work->hits);
+    if (agreement->level_count + count > LIMIT_AGREEMENT_LEVELS)
+        return yaml_tree_refuse(tree, yaml_tree_find(map, "hit_no_hit"), "this uses %zu of the %d equivalence slots: remove some",
+                                count, LIMIT_AGREEMENT_LEVELS);
+    for (size_t i = 0; i < count; i++) {
+        const struct bytes name = bytes_of_text(AGREEMENT_HIT_NO_HIT), words = bytes_of_text(work->hit_rows[i]);
+        agreement->levels[agreement->level_count++] = (struct agreement_level){name, words, name, words};
+    }
+    return true;
+}
+
 static bool agreement_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
     struct work *work = record;
     struct agreement *agreement = &work->agreement;
@@ -108,6 +124,7 @@ static bool agreement_whole(struct yaml_tree *tree, const struct yaml_node *map,
                                 "policy uses one equivalence slot: at most %d more are allowed", LIMIT_AGREEMENT_LEVELS - 1);
     const struct bytes name = bytes_of_text(AGREEMENT_ON_END), policy = bytes_of_text(AGREEMENT_ON_END_POLICY);
     if (work->policy_after) agreement->levels[agreement->level_count++] = (struct agreement_level){name, policy, name, policy};
+    if (!hits_add(tree, map, work)) return false;
     work->err = agreement_encode(work->out, agreement);
     return work->err == OK || yaml_tree_refuse(tree, map, "this agreement is refused: %s", err_text(work->err));
 }
@@ -121,6 +138,7 @@ static YAML_TABLE(agreement_table, work, "line in an agreement", agreement_whole
                       OWN("until", agreement.until_ms, .read = time_read),
                       WORDS("on_end", policy_after, "closed", AGREEMENT_ON_END_POLICY),
                       TABLES("clauses", agreement.clauses, agreement.clause_count, clause_table),
+                      TABLE("hit_no_hit", hits, hit_terms_table),
                       TABLES("equivalences", agreement.levels, agreement.level_count, level_table),
                   });
 

@@ -1,5 +1,6 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
+#include "node/engine/policy/hit_terms.h"
 #include "node/engine/policy/policy_section.h"
 #include "node/identity/trust_files.h"
 
@@ -172,6 +173,7 @@ static YAML_TABLE(agency_table, policy_agency, "setting of an agency", NULL,
                       LABEL("label_max", label_max),
                       FLAG("ml_kem", ml_kem, "no", "yes"),
                       FLAG("pre_shared_key", preshared, "no", "yes", .said_at = offsetof(record, preshared_said)),
+                      OWN("hit_no_hit", hits, .read = hit_budgets_read, .write = hit_budgets_write, .any = true),
                   });
 
 bool policy_agency_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {

@@ -1,6 +1,7 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 
+#include "gossip/records/features.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_section.h"
 #include "node/assess/score.h"
@@ -341,6 +342,16 @@ enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const
     policy_file_free(out);
     policy_settings_default(out);
     return err;
+}
+
+const char *policy_file_beyond(const struct policy_settings *settings, uint32_t features) {
+    for (size_t i = 0; i < settings->agency_count; i++) {
+        if (settings->agencies[i].preshared_said && !(features & FEATURE_STRENGTH)) return "pre_shared_key";
+        if (settings->agencies[i].hits.said && !(features & FEATURE_HITS)) return "hit_no_hit";
+    }
+    for (size_t exit = 0; exit < POLICY_EXIT_END; exit++)
+        if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
+    return NULL;
 }
 
 void policy_file_free(struct policy_settings *settings) {

@@ -18,6 +18,9 @@ void policy_file_free(struct policy_settings *settings);
 /* The table that describes the file. It also writes settings, as JSON or as a policy file that parses to the same settings. */
 const struct yaml_table *policy_table(void); /* node/formats/yaml/yaml_table.h */
 
+/* Names a setting of the file that a node with these features (gossip/records/features.h) would refuse; null: there is none. */
+const char *policy_file_beyond(const struct policy_settings *settings, uint32_t features);
+
 /* The limits for sources with false reports: from the file, or the defaults. */
 const struct policy_errors *policy_errors_of(const struct policy_settings *settings);
 

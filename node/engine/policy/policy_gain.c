@@ -133,6 +133,12 @@ static void accreditations_back(const struct policy_settings *settings, struct p
     now->accreditation_count = kept;
 }
 
+static void hits_back(struct policy_hits *now, const struct policy_hits *before, const struct policy_hits *after) {
+    BACK(permission, allowed);
+    for (size_t i = 0; i < POLICY_HIT_KINDS; i++)
+        if (after->budgets[i] > before->budgets[i] && now->budgets[i] > before->budgets[i]) now->budgets[i] = before->budgets[i];
+}
+
 static unsigned counts_as(const struct policy_agency *agency) { return agency->counts_said ? agency->counts_as : 1; }
 
 static void agency_back(const struct policy_settings *settings, struct policy_agency *now, const struct policy_agency *before,
@@ -145,6 +151,7 @@ static void agency_back(const struct policy_settings *settings, struct policy_ag
     BACK(choices, purposes);
     BACK(requirement, ml_kem);
     BACK(requirement, preshared);
+    BACK(hits_back, hits);
     now->preshared_said |= now->preshared;
     if (after->nation[0]) RESTORE(nation);
     accreditations_back(settings, now, before, after);

@@ -99,12 +99,6 @@ bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AG
     return required && !is_own(engine, agency_id) && !(sealing_agency(engine, agency_id) & STRENGTH_ML_KEM);
 }
 
-bool sealing_policy_is_new(const struct policy_settings *settings) {
-    for (size_t i = 0; i < settings->agency_count; i++)
-        if (settings->agencies[i].preshared_said) return true;
-    return false;
-}
-
 static bool any_partner_key(const struct engine *engine) {
     for (size_t i = 0; i < preshared_of(engine)->count; i++) {
         const uint8_t *agency_id = preshared_of(engine)->keys[i].agency_id;

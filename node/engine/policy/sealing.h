@@ -15,7 +15,6 @@
 #define SEALING_RULE_PRESHARED "keys.pre-shared"
 
 struct engine;
-struct policy_settings;
 
 /* Identifies a node's short-lived key (prekey) for which that node has also published an ML-KEM key. */
 struct pair_key {
@@ -50,8 +49,6 @@ bool sealing_awaits_key(struct engine *engine, const uint8_t agency_id[static AG
 /* True while the policy file requires ML-KEM for this partner, or for one of these labels (bits of enum tlp), and a node of the
    partner has no ML-KEM key. */
 bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned labels);
-/* Does the policy file mention `pre_shared_key`? Earlier releases refuse such a file. */
-bool sealing_policy_is_new(const struct policy_settings *settings);
 /* Returns the kinds of keys (STRENGTH_ bits) that every node of the given agency is expected to use: always ML-KEM, and also a
    pre-shared key once one of that agency's nodes has proved that it holds the key. The secret that this agency's own nodes share
    counts as such a key only if this agency has a pre-shared key with some partner. */

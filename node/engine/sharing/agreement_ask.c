@@ -2,6 +2,7 @@
 
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/hit_terms.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/id_choice.h"
@@ -55,22 +56,27 @@ static enum err known_send(struct engine *engine, struct client *client, const s
     const struct agreement *agreement = &known->agreement;
     const struct agreement_state *state = &known->state;
     struct document_rows clauses = {0}, levels = {0}, parties = {0};
+    struct buf hits = {0};
     for (size_t i = 0; i < agreement->clause_count; i++) clause_put(engine, &clauses, agreement);
     for (const struct agreement_level *level = agreement->levels; level < agreement->levels + agreement->level_count; level++)
-        document_row(&levels, KEY("authority", level->authority), KEY("counts_as_authority", level->other_authority),
-                     KEY("counts_as_level", level->other_level), KEY("level", level->level));
+        if (!bytes_equal_text(level->authority, AGREEMENT_HIT_NO_HIT))
+            document_row(&levels, KEY("authority", level->authority), KEY("counts_as_authority", level->other_authority),
+                         KEY("counts_as_level", level->other_level), KEY("level", level->level));
     for (size_t i = 0; i < agreement->party_count; i++) {
         const char *unreachable = recipients_unreachable(engine, agreement->parties[i]);
         document_row(&parties, PARTY("agency", (uint8_t)i), KEY_TIME("signed", state->signed_ms[i]),
                      KEY("unreachable", unreachable ? unreachable : ""));
     }
+    hit_terms_text(&hits, hit_terms_of(agreement));
     reply(client, frame, KEY("clauses", &clauses), KEY_TIME("ended", state->ended_ms),
           state->ended_ms ? PARTY("ended_by", state->ended_by) : KEY("ended_by", ""), KEY("equivalences", &levels),
-          KEY_TIME("from", agreement->from_ms), KEY_HEX("id", known->id, HASH_BYTES), KEY("parties", &parties),
-          KEY("state", state_of(engine, known)), KEY("title", agreement->title), KEY_TIME("until", agreement->until_ms));
+          KEY_TIME("from", agreement->from_ms), KEY("hit_no_hit", bytes_of_buf(&hits)), KEY_HEX("id", known->id, HASH_BYTES),
+          KEY("parties", &parties), KEY("state", state_of(engine, known)), KEY("title", agreement->title),
+          KEY_TIME("until", agreement->until_ms));
     buf_free(&clauses.values);
     buf_free(&levels.values);
     buf_free(&parties.values);
+    buf_free(&hits);
     return OK;
 }
 

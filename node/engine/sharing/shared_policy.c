@@ -11,7 +11,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/policy/agreements.h"
-#include "node/engine/policy/sealing.h"
 #include "node/store/keys.h"
 #include "node/engine/sharing/two_persons.h"
 
@@ -121,8 +120,7 @@ static bool has_new_settings(struct bytes file) {
     static struct policy_settings settings; /* static because it is large; only one thread runs this */
     char message[POLICY_FILE_ERROR_MAX];
     if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return false;
-    bool found = sealing_policy_is_new(&settings);
-    for (size_t exit = 0; exit < POLICY_EXIT_END; exit++) found |= settings.exits[exit].own_records_said;
+    const bool found = policy_file_beyond(&settings, 0) != NULL;
     policy_file_free(&settings);
     return found;
 }

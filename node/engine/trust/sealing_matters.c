@@ -4,6 +4,7 @@
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/policy/sealing.h"
+#include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/agency_secret.h"
 
@@ -64,17 +65,18 @@ static void own_nodes_look(struct engine *engine, const struct matter_visitor *v
 
 static void policy_look(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    for (size_t i = 0; sealing_policy_is_new(&engine->policy) && i < own->node_count; i++) {
+    for (size_t i = 0; i < own->node_count; i++) {
         uint32_t features;
         char hex[9];
         if (own->nodes[i].revoked || !announced_find(announced_of(engine), own->nodes[i].id, &features)) continue;
-        if (features & FEATURE_STRENGTH) continue;
+        const char *setting = policy_file_beyond(&engine->policy, features);
+        if (!setting) continue;
         struct matter matter = matter_about(own->id, "policy-keys");
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_cause(&matter,
-                     "node %s of this agency runs an earlier release, which does not know `pre_shared_key`: it does not get this "
+                     "node %s of this agency runs an earlier release, which does not know `%s`: it does not get this "
                      "policy file, and publishes under its old one until it is upgraded",
-                     hex);
+                     hex, setting);
         matter_command(&matter, "comity node list");
         visitor->visit(visitor->context, &matter);
         return;

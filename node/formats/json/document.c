@@ -315,6 +315,11 @@ size_t document_each(struct bytes document, const char *key, document_visit *vis
     return seen;
 }
 
+struct bytes document_value(struct bytes values) {
+    struct pack_reader reader = pack_reader_of(values);
+    return bytes_of(values.data, value_skip(&reader) ? values.size - reader.cursor.left : 0);
+}
+
 size_t document_count(struct bytes document, const char *key) {
     struct pack_reader reader;
     return key_find(document, key, &reader) && kind_next(&reader) == KIND_ARRAY ? pack_read_array(&reader) : 0;

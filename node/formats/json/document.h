@@ -29,6 +29,8 @@ struct bytes document_bin(struct bytes document, const char *key);
    Returns how many there are; 0 when it is missing or something else. */
 typedef void document_visit(void *context, struct bytes value);
 size_t document_each(struct bytes document, const char *key, document_visit *visit, void *context);
+/* The first value of `values`, without what follows it; empty if it cannot be read. */
+struct bytes document_value(struct bytes values);
 /* A key's value as people read it: times to the second, what an array holds with commas between. Nothing for one that is missing, null, no time, or a map.
    Foreign text is as it came. */
 void document_cell(struct buf *out, struct bytes document, const char *key);

@@ -48,6 +48,7 @@ words({
   "matter.agreement": ["agreement", "Vereinbarung"],
   "matter.held": ["held back", "zurückgehalten"],
   "matter.case": ["meets a case", "betrifft einen Fall"],
+  "matter.hit": ["hit", "Treffer"],
   "matter.correction": ["correction", "Berichtigung"],
   "matter.seen": ["seen here", "hier gesehen"],
   "matter.delivery": ["delivery", "Zustellung"],

@@ -6,7 +6,7 @@ import { matter } from "./matter.js";
 import { t } from "./words.js";
 
 // null: all others
-const kinds = [["request", "permission", "alert", "seen", "case", "correction"], ["signature", "agreement", "held"], null];
+const kinds = [["request", "permission", "alert", "seen", "case", "hit", "correction"], ["signature", "agreement", "held"], null];
 
 // Blocks that were recalled together are one recall.
 function together(rows) {

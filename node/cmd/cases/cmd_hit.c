@@ -1,0 +1,233 @@
+/* comity hit: hit/no-hit and deconfliction with partners. deploy/manual/POLICE.md */
+#include "node/base/fields.h"
+#include "node/cmd/cases/hit_audit.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_hits.h"
+
+#define WAIT_SECONDS 20 /* longer than a partner takes to make a list of 100,000 keys anew */
+
+/* --- for people --- */
+
+static void more_put(struct buf *out, struct bytes document) {
+    const uint64_t more = document_number(document, "more");
+    if (more > 0) buf_put_format(out, "%llu more are not shown.\n", (unsigned long long)more);
+}
+
+static void draft_put(void *context, struct bytes hit) {
+    buf_put_text(context, "  ");
+    buf_put(context, document_string(hit, "command"));
+    buf_put_u8(context, '\n');
+}
+
+static void hits_put(struct buf *out, struct bytes document, const char *columns) {
+    print_table(out, document, "hits", columns, NULL);
+    more_put(out, document);
+    buf_put_text(out, "\nThe partner does not know of a hit. These requests would tell it the subject; none was sent:\n");
+    document_each(document, "hits", draft_put, out);
+}
+
+static void result_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes result = document_string(row, "result");
+    (void)document;
+    if (bytes_equal_text(result, "hit"))
+        buf_put_text(out, document_flag(row, "complete") ? "HIT" : "HIT; in part not answered");
+    else
+        buf_put_text(out, bytes_equal_text(result, "no-hit")    ? "no hit"
+                          : bytes_equal_text(result, "waiting") ? "waiting"
+                                                                : "not answered");
+}
+
+static enum err question_words(struct buf *out, struct bytes document) {
+    static const struct print_own cells[] = {{"result", result_cell}, {0}};
+    const struct bytes id = document_string(document, "id");
+    const size_t count = document_count(document, "values");
+    print_facts(out, document, "question: id, case, asked (UTC): asked, by");
+    print_line(out, "values", "%zu%s", count, count == 0 ? ": they were erased" : "");
+    buf_put_u8(out, '\n');
+    print_table(out, document, "partners", "partner: agency, result", cells);
+    if (document_count(document, "unanswered") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "unanswered", "not answered by: agency, kind, values, why", NULL);
+    if (document_count(document, "skipped") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "skipped", "not asked: value, why", NULL);
+    if (document_flag(document, "waiting"))
+        buf_put_format(out, "`comity hit show %.*s` has the answers that arrive within a minute.\n", (int)id.size,
+                       (const char *)id.data);
+    if (document_count(document, "hits") == 0) return buf_result(out);
+    buf_put_u8(out, '\n');
+    hits_put(out, document, "hit at: agency, value, match: grade");
+    return buf_result(out);
+}
+
+static enum err found_words(struct buf *out, struct bytes document) {
+    if (document_count(document, "hits") == 0)
+        buf_put_text(out, "There is no hit. `comity hit status` shows whether the partners have answered.\n");
+    else
+        hits_put(out, document, "case, hit at: agency, value, match: grade, found (UTC): found 16");
+    return buf_result(out);
+}
+
+static void left_out_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const uint64_t count = document_number(row, "left_out");
+    (void)document;
+    if (count > 0) buf_put_format(out, "%llu for their label or markings", (unsigned long long)count);
+}
+
+static enum err cases_words(struct buf *out, struct bytes document) {
+    static const struct print_own cells[] = {{"records left out", left_out_cell}, {0}};
+    enum err err = print_list(out, document, "cases", "case, partner: agency, mode, state, records left out: left_out", cells,
+                              "Nothing is listed or asked regularly.\n");
+    more_put(out, document);
+    return err;
+}
+
+static enum err status_words(struct buf *out, struct bytes document) {
+    const struct bytes node = document_string(document, "answering_node");
+    if (document_flag(document, "answers_here"))
+        buf_put_text(out, "This node answers for the agency.\n");
+    else
+        buf_put_format(out, "Node %.*s answers for the agency, and has the budgets. `comity hit answer-here` changes that.\n",
+                       (int)node.size, (const char *)node.data);
+    if (document_flag(document, "took_over_today"))
+        buf_put_text(out, "It took over today, so all budgets count as spent until 00:00 UTC.\n");
+    if (document_flag(document, "building")) buf_put_text(out, "The lists are being made; questions wait for them.\n");
+    buf_put_u8(out, '\n');
+    enum err err = cases_words(out, document);
+    if (document_count(document, "budgets") > 0) buf_put_u8(out, '\n');
+    print_table(
+        out, document, "budgets",
+        "partner: agency, kind, budget a day: budget, left today: left, listed keys: listed, found a day by guessing: yield, "
+        "guessing in: range",
+        NULL);
+    return err == OK ? buf_result(out) : err;
+}
+
+/* --- asking --- */
+
+struct verdicts {
+    bool hit, unanswered;
+};
+
+static void partner_count(void *context, struct bytes row) {
+    struct verdicts *verdicts = context;
+    verdicts->hit |= bytes_equal_text(document_string(row, "result"), "hit");
+    verdicts->unanswered |= !document_flag(row, "complete");
+}
+
+/* Prints a question's results. "Not found" needs every partner's answer about every value. */
+static enum outcome question_print(const struct invocation *invocation, const struct link_question *question) {
+    struct verdicts verdicts = {0};
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(invocation, question, &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), question_words);
+    if (outcome == OUTCOME_SUCCESS) {
+        verdicts.unanswered = document_count(bytes_of_buf(&document), "skipped") > 0;
+        if (document_each(bytes_of_buf(&document), "partners", partner_count, &verdicts) == 0) verdicts.unanswered = true;
+        outcome = verdicts.hit ? OUTCOME_SUCCESS : verdicts.unanswered ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND;
+    }
+    buf_free(&document);
+    return outcome;
+}
+
+static enum outcome ask_run(const struct invocation *invocation) {
+    const char *wait = command_value(invocation, "wait");
+    struct ask_hit ask = {.case_name = asked_text(invocation->arguments[1])};
+    struct buf values = {0}, partners = {0};
+    uint64_t seconds = WAIT_SECONDS;
+    if (wait && !fields_number(&seconds, bytes_of_text(wait), HIT_WAIT_MS_MAX / 1000))
+        return command_usage(invocation, "--wait takes 0 to %d seconds", HIT_WAIT_MS_MAX / 1000);
+    for (size_t i = 2; i < invocation->argument_count; i++) pack_write_str(&values, asked_text(invocation->arguments[i]));
+    enum outcome outcome = dealing_names(invocation, "to", command_value(invocation, "to"), &partners);
+    if (outcome == OUTCOME_SUCCESS) {
+        ask.values = (struct schema_list){(uint32_t)invocation->argument_count - 2, bytes_of_buf(&values)};
+        ask.partners = dealing_list(&partners);
+        ask.wait_ms = seconds * 1000;
+        outcome = question_print(invocation, QUESTION_OF(HIT, ask_hit, &ask));
+    }
+    buf_free(&values);
+    buf_free(&partners);
+    return outcome;
+}
+
+static enum outcome show_run(const struct invocation *invocation) {
+    return question_print(invocation, QUESTION(HIT, ask_named, asked_text("show"), asked_text(invocation->arguments[1])));
+}
+
+static enum outcome found_run(const struct invocation *invocation) {
+    const char *name = invocation->argument_count > 1 ? invocation->arguments[1] : "";
+    return client_print(invocation, QUESTION(HIT, ask_named, asked_text("found"), asked_text(name)), found_words);
+}
+
+/* --- listing --- */
+
+static enum outcome listing_run(const struct invocation *invocation, enum listing_mode mode) {
+    struct buf partners = {0};
+    if (mode != LISTING_NONE && !command_has(invocation, "to"))
+        return command_usage(invocation, "name the partners: --to NAME,NAME");
+    enum outcome outcome = dealing_names(invocation, "to", command_value(invocation, "to"), &partners);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_print(invocation,
+                               QUESTION(HIT, ask_hit_list, asked_text(invocation->arguments[1]), mode, dealing_list(&partners)),
+                               cases_words);
+    buf_free(&partners);
+    return outcome;
+}
+
+static enum outcome offer_run(const struct invocation *invocation) { return listing_run(invocation, LISTING_OFFERED); }
+static enum outcome withdraw_run(const struct invocation *invocation) { return listing_run(invocation, LISTING_NONE); }
+
+static enum outcome deconflict_run(const struct invocation *invocation) {
+    return listing_run(invocation, command_has(invocation, "covert") ? LISTING_COVERT : LISTING_DECONFLICT);
+}
+
+static enum outcome status_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(HIT, ask_verb, asked_text(invocation->arguments[0])), status_words);
+}
+
+/* --- the command --- */
+
+static const struct command_verb verbs[] = {{"ask", "CASE [VALUE...]", ask_run},
+                                            {"show", "QUESTION", show_run},
+                                            {"found", "[CASE]", found_run},
+                                            {"offer", "CASE", offer_run},
+                                            {"deconflict", "CASE", deconflict_run},
+                                            {"withdraw", "CASE", withdraw_run},
+                                            {"status", "", status_run},
+                                            {"answer-here", "", status_run},
+                                            {"heard", "AGENCY", hit_heard_run},
+                                            {"audit", "[FILE]", hit_audit_run},
+                                            {0}};
+
+static const struct command_option options[] = {
+    {"to", "NAME[,NAME...]", "ask, offer, deconflict, withdraw: the partners; by default `ask` and `withdraw` mean all"},
+    {"covert", NULL, "deconflict: ask regularly without listing the case, so that the partner's questions cannot hit it"},
+    {"wait", "SECONDS", "ask: how long to wait for the answers: 20 by default, 60 at most"},
+    {"reason", "TEXT", "ask, show, found, status, audit: the reason, which the ledger records"},
+    {0},
+};
+
+const struct command cmd_hit = {
+    .name = "hit",
+    .synopsis = "ask CASE [VALUE...] [--to NAME] | show QUESTION | found [CASE] | offer CASE --to NAME |\n"
+                "       deconflict CASE --to NAME [--covert] | withdraw CASE | status | answer-here | heard AGENCY | audit [FILE]",
+    .summary = "learn whether a partner knows a person, phone or account, without telling it which",
+    .details =
+        "`ask` asks blindly about the VALUEs, or about all values of the case (`comity case`): 'Anna Example 1980-03-04',\n"
+        "'+43 660 555 0123', an IBAN, a wallet, 'plate:W 12345 X'. Each partner gives a hit, no hit or no answer, and learns only\n"
+        "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: an answer is missing.\n"
+        "`offer` lists a case, so that these partners' questions can hit its values. `deconflict` also asks them regularly: if\n"
+        "both sides do so, both get an open matter when their cases share a subject. `found` shows the hits.\n"
+        "Both sides must allow it, in policy.yaml (then `comity reload`) and in an agreement (`comity agreement`):\n"
+        "  policy:     agencies: {NAME: {hit_no_hit: yes}}, or with budgets for a day: hit_no_hit: {person: 2048, phone: 64}\n"
+        "  agreement:  hit_no_hit: {kinds: [person, phone, iban], uses: [questions, deconfliction, covert]}\n"
+        "Kinds: person phone iban wallet vehicle document email domain url address hash. Phones and addresses can be guessed, so\n"
+        "they are answered only with a budget of their own. `status` shows lists, budgets and what guessing would find.\n"
+        "`heard` prints the blinded questions of a partner. With that file, the partner's supervisor runs `audit` to check that\n"
+        "every question belonged to a case. One node answers for the agency; `answer-here` makes it this one, from tomorrow.",
+    .prints_json = true,
+    .looks = "ask show found status audit",
+    .options = options,
+    .verbs = verbs,
+    .options_of_verbs = true,
+};

@@ -1,0 +1,8 @@
+/* The field tables (schemas) by which the request bodies of requests_hits.h are encoded and decoded. */
+#include "node/control/requests_hits.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_hit, WORD("ask"), STR(case_name), STRS(values), STRS(partners), UINT(wait_ms, 0, HIT_WAIT_MS_MAX));
+SCHEMA(ask_hit_list, WORD("list"), STR(case_name), UINT(mode, LISTING_NONE, LISTING_COVERT), STRS(partners));
+SCHEMA(ask_hit_check, WORD("check"), FIXED(id), FIXED(node_id), BIN(points, 0, HIT_POINTS_MAX *VOPRF_POINT_BYTES));

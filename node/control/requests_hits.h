@@ -1,0 +1,66 @@
+/* requests_hits: hit/no-hit, deconfliction, and the audit of blind questions (node/engine/hits/). Each is answered with a document.
+   node/control/requests.h explains the notation. */
+#ifdef REQUEST
+
+VERBS(173, ASK_HIT)
+/* Asks partners blindly. Replies as "show" does, with `skipped`: [{value, why}], when all have answered or the wait is over. */
+VERB(ASK_HIT, "ask", "hit ask", TABLE(ask_hit), BY_LOGIN | BY_USERS, SHOWS | NEEDS(REQUESTS) | OWN_ROW, hit_ask)
+/* Reply: {asked, by, case, id, waiting, values: [{kind, value}], partners: [{agency, complete, result}], unanswered: [{agency,
+   kind, values, why}], hits: as for "found"}. */
+VERB(ASK_HIT, "show", "hit show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_show)
+/* The hits of one case, or (an empty name) of all. Reply: {hits: [{agency, case, value, kind, grade, found, question, and the
+   drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more}. */
+VERB(ASK_HIT, "found", "hit found", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_found)
+/* Sets what a case does towards partners. Reply: {cases: as for "status"}. */
+VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN, 0, hit_ask_list)
+/* Reply: {answering_node, answers_here, building, took_over_today, cases: [{agency, case, left_out, mode, state}], budgets:
+   [{agency, kind, budget, left, listed, yield, range}]}. */
+VERB(ASK_HIT, "status", "hit status", TABLE(ask_verb), BY_LOGIN, SHOWS, hit_ask_status)
+/* Makes this node the one that answers. Reply: as for "status". */
+VERB(ASK_HIT, "answer-here", "hit answer-here", TABLE(ask_verb), BY_LOGIN, CHANGES, hit_ask_answer_here)
+/* The answered questions of the agency `name` whose ids follow `note`. Reply: {questions: [{heard, id, kind, node, points}]}, a
+   few at a time; none at the end. */
+VERB(ASK_HIT, "heard", "hit heard", TABLE(ask_noted), BY_LOGIN, 0, hit_ask_heard)
+/* Checks this agency's questions after the row `number`. Reply: {next, questions: [...]}, a few at a time; none at the end. */
+VERB(ASK_HIT, "audit", "hit audit", TABLE(ask_verb_number), BY_LOGIN, SHOWS, hit_ask_audit)
+/* Checks one question as a partner received it. Reply: {questions: [one row, as for "audit"]}. */
+VERB(ASK_HIT, "check", "hit check", TABLE(ask_hit_check), BY_LOGIN, SHOWS, hit_ask_check)
+
+#elif !defined NODE_REQUESTS_HITS_H
+#define NODE_REQUESTS_HITS_H
+
+#include "gossip/statements/hit.h"
+#include "node/control/bodies.h"
+
+#define HIT_WAIT_MS_MAX 60000
+struct ask_hit {
+    struct bytes case_name;
+    struct schema_list values;   /* as typed; none: all values of the case's records */
+    struct schema_list partners; /* names; none: all that the policy allows */
+    uint64_t wait_ms;
+};
+SCHEMA_FOR(ask_hit);
+
+/* What a case does towards one partner. */
+enum listing_mode {
+    LISTING_NONE,
+    LISTING_OFFERED,    /* the partner's questions can hit its values */
+    LISTING_DECONFLICT, /* likewise, and this agency regularly asks the partner about them */
+    LISTING_COVERT,     /* this agency asks regularly, and the partner's questions cannot hit */
+};
+
+struct ask_hit_list {
+    struct bytes case_name;
+    enum listing_mode mode;
+    struct schema_list partners; /* names; none, with LISTING_NONE: all */
+};
+SCHEMA_FOR(ask_hit_list);
+
+struct ask_hit_check {
+    uint8_t id[HIT_ID_BYTES];
+    uint8_t node_id[NODE_ID_BYTES]; /* of the node that asked */
+    struct bytes points;
+};
+SCHEMA_FOR(ask_hit_check);
+
+#endif

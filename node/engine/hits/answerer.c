@@ -1,0 +1,79 @@
+#include "node/engine/hits/answerer.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/access/access_files.h"
+#include "node/engine/hits/hit_link.h"
+#include "node/engine/policy/agreements.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
+#include "node/store/keys.h"
+
+#define LOOK_MS 1000
+#define SETTING bytes_of_text("node")
+
+SCHEMA(answerer_seen, IS(1), FIXED(node_id), UINT(generation), UINT(spent_day));
+
+enum err answerer_load(struct engine *engine) {
+    struct buf value = {0};
+    enum err err = store_meta(engine->store, META_HIT_ANSWERER, &value);
+    if (err == OK && !answerer_seen_read(&answerer_of(engine)->seen, bytes_of_buf(&value))) err = ERR_CORRUPT;
+    answerer_of(engine)->stored = err == OK;
+    buf_free(&value);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
+static const struct agency_node *node_chosen(const struct engine *engine, const struct agency *own, uint64_t *generation) {
+    struct access_line line;
+    const bool said = access_said(engine, ACCESS_ANSWERER, SETTING, &line) && line.text.size == NODE_ID_BYTES;
+    const struct agency_node *node = said ? agency_node_find(own, line.text.data) : NULL;
+    *generation = said ? line.generation : 0;
+    if (node && !node->revoked) return node;
+    for (size_t i = 0; i < own->node_count; i++)
+        if (!own->nodes[i].revoked) return &own->nodes[i];
+    return NULL;
+}
+
+void answerer_look(struct engine *engine) {
+    struct answerer *answerer = answerer_of(engine);
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct answerer_seen now = {.spent_day = answerer->seen.spent_day};
+    const struct agency_node *node = node_chosen(engine, own, &now.generation);
+    /* A new node does not know the operator's choice until it has its agency's records. */
+    if (node && !agreements_of(engine)->awaited) memcpy(now.node_id, node->id, NODE_ID_BYTES);
+    answerer->due_ms = engine_monotonic_ms(engine) + LOOK_MS;
+    if (answerer->stored && memcmp(&now, &answerer->seen, sizeof now) == 0) return;
+    const bool first_ever = !answerer->stored && node == own->nodes && now.generation == 0 && !engine->replaying;
+    if (memcmp(now.node_id, engine->node_id, NODE_ID_BYTES) == 0 && !first_ever)
+        now.spent_day = engine_wall_ms(engine) / HIT_DAY_MS;
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct buf value = {0};
+    if (batch && answerer_seen_write(&value, &now) == OK) {
+        store_batch_meta(batch, META_HIT_ANSWERER, bytes_of_buf(&value));
+        store_commit(engine->store, batch, 0);
+    } else {
+        if (batch) store_batch_free(batch);
+        engine_fail(engine, "out of memory for the state of hit/no-hit");
+    }
+    buf_free(&value);
+    answerer->seen = now;
+    answerer->stored = true;
+}
+
+void answerer_work(struct engine *engine) {
+    if (engine_monotonic_ms(engine) >= answerer_of(engine)->due_ms) answerer_look(engine);
+}
+
+bool answerer_is_here(const struct engine *engine) {
+    return memcmp(answerer_of(engine)->seen.node_id, engine->node_id, NODE_ID_BYTES) == 0;
+}
+
+bool answerer_took_over_today(const struct engine *engine) {
+    return answerer_of(engine)->seen.spent_day >= engine_wall_ms(engine) / HIT_DAY_MS;
+}
+
+void answerer_take(struct engine *engine) {
+    answerer_look(engine);
+    if (answerer_is_here(engine)) return;
+    access_say(engine, ACCESS_ANSWERER, SETTING, bytes_of(engine->node_id, NODE_ID_BYTES), false);
+    answerer_look(engine);
+}

@@ -1,0 +1,87 @@
+/* asking: the asker's side of hit/no-hit. A question has up to 64 blinded keys of one kind, and the same points go to each partner.
+   It is stored with its case before it leaves, and its results when every partner has answered or the time is over. */
+#ifndef NODE_ASKING_H
+#define NODE_ASKING_H
+
+#include "node/engine/hits/hit_link.h"
+#include "node/engine/hits/hit_values.h"
+
+#define FLIGHTS_MAX 512
+
+struct flight_partner {
+    struct hit_result result;
+    uint8_t node_id[NODE_ID_BYTES]; /* the node whose answer came first */
+    uint8_t list_count;             /* 0: no answer has come */
+    uint32_t lists_heard, lists_done;
+};
+
+/* An answer that is verified, and waits for its filter. */
+struct flight_answer {
+    size_t partner;
+    uint8_t list;
+    struct hit_filter filter;
+    uint8_t tags[HIT_POINTS_MAX * HIT_TAG_BYTES];
+};
+
+/* A question that is under way. */
+struct flight {
+    uint8_t id[HIT_ID_BYTES], case_id[CASE_ID_BYTES];
+    enum comparison_kind kind;
+    bool regular;
+    uint64_t until_ms; /* monotonic */
+    size_t count, real;
+    uint8_t points[HIT_POINTS_MAX * VOPRF_POINT_BYTES], blinds[HIT_POINTS_MAX][VOPRF_SCALAR_BYTES];
+    struct flight_answer *answers;
+    size_t answer_count, answer_capacity;
+    size_t partner_count;
+    struct flight_partner partners[];
+};
+
+/* What a partner last said about this agency's budget for one kind. */
+struct budget_told {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    enum comparison_kind kind;
+    uint32_t budget, left;
+    uint64_t day;
+};
+
+struct asking {
+    struct flight *flights[FLIGHTS_MAX];
+    size_t flight_count;
+    struct hit_inbox answers;
+    struct budget_told *budgets;
+    size_t budget_count, budget_capacity;
+};
+MODULE_STATE(asking);
+
+/* A question to send. The caller sets id, use, partners, begins and until of `asked`. */
+struct question_plan {
+    const uint8_t *case_id;
+    struct hit_asked asked;
+    const struct client *client;    /* null: the node asks by itself */
+    const struct hit_value *values; /* of one kind, with at most HIT_POINTS_MAX keys together */
+    size_t value_count;
+};
+/* Stores the question and sends it to those of its partners that may be asked. Commit the batch also after an error, because the
+   rows of cases change at once. ERR_FULL, ERR_LIMIT (too many questions are under way), ERR_MEMORY. */
+enum err asking_send(struct engine *engine, struct store_batch *batch, struct question_plan *plan) MUST_USE;
+const struct flight *asking_flight(const struct engine *engine, const uint8_t id[static HIT_ID_BYTES]);
+/* Null if the partner has said nothing yet. */
+const struct budget_told *asking_budget(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                                        enum comparison_kind kind);
+
+/* What stays of a question at the node that asked it, when its case is erased. It holds no value. */
+struct hit_trace {
+    uint8_t case_id[CASE_ID_BYTES];
+    uint8_t digest[HASH_BYTES]; /* of the points */
+    uint64_t asked_ms;
+    struct bytes by;
+};
+SCHEMA_FOR(hit_trace);
+void asking_trace_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t id[static HIT_ID_BYTES]);
+
+statement_handler asking_answer;
+void asking_work(struct engine *engine);
+void asking_free(struct engine *engine);
+
+#endif

@@ -1,0 +1,31 @@
+/* filters: the asker's copies of partners' filters. They are in memory only. Of a filter that has grown, only the end is fetched. */
+#ifndef NODE_FILTERS_H
+#define NODE_FILTERS_H
+
+#include "node/engine/hits/hit_link.h"
+
+struct filter_copy {
+    struct hit_address holder;
+    uint8_t public_key[VOPRF_POINT_BYTES];
+    struct buf tags;
+    uint32_t asked_until;       /* the tags before this number were asked for */
+    uint64_t asked_ms, used_ms; /* monotonic */
+    bool withdrawn;
+};
+
+struct filters {
+    struct filter_copy *copies;
+    size_t count, capacity;
+};
+MODULE_STATE(filters);
+
+/* Looks up the `wanted` tags in the filter that `head` describes, as hit_filter_find does. Returns HIT_ANSWERED; HIT_WAITING while
+   the filter is being fetched, so call again in each round; HIT_LIST_CHANGED or HIT_INVALID. */
+enum hit_outcome filters_find(struct engine *engine, const struct hit_address *holder, const struct hit_filter *head,
+                              struct bytes wanted, uint64_t *found);
+statement_handler filters_part;
+/* Drops the copies that were not used for a week. */
+void filters_work(struct engine *engine);
+void filters_free(struct engine *engine);
+
+#endif

@@ -1,0 +1,171 @@
+/* A person's blind question: the values become one question for each kind and 64 keys. */
+#include "node/engine/hits/hit_ask.h"
+
+#include "node/engine/hits/asking.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <stdlib.h>
+#include <sys/param.h>
+
+/* These keep one command below a fifth of a second. */
+#define KEYS_MAX      1024
+#define RECORDS_READ  2048
+#define QUESTIONS_MAX (2 * KEYS_MAX / HIT_POINTS_MAX + COMPARISON_KIND_COUNT)
+#define SKIPPED_MAX   64
+
+enum err hit_partners_named(const struct engine *engine, struct client *client, const struct schema_list *names, struct buf *ids) {
+    struct pack_reader each = pack_reader_of(names->values);
+    for (uint32_t i = 0; i < names->count; i++) {
+        const struct bytes name = pack_read_str(&each);
+        uint8_t id[AGENCY_ID_BYTES];
+        bool known = false;
+        if (!engine_agency_of_name(engine, name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+            return server_refuse(client, ERR_DENIED, "no partner is pinned as '%.*s': `comity trust list` shows who is",
+                                 (int)MIN(name.size, TRUST_NAME_BYTES_MAX), (const char *)name.data);
+        for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES) known |= memcmp(ids->data + at, id, AGENCY_ID_BYTES) == 0;
+        if (!known) buf_put_raw(ids, id, sizeof id);
+    }
+    return buf_result(ids);
+}
+
+static enum err partners_choose(const struct engine *engine, struct client *client, const struct ask_hit *ask, struct buf *ids) {
+    uint8_t id[AGENCY_ID_BYTES];
+    if (ask->partners.count > 0) return hit_partners_named(engine, client, &ask->partners, ids);
+    for (size_t at = 0; hit_partner_next(engine, &at, id);) buf_put_raw(ids, id, sizeof id);
+    if (ids->size > 0 || ids->failed) return buf_result(ids);
+    return server_refuse(client, ERR_DENIED, "the policy allows hit/no-hit with no partner: `comity help hit` shows the set-up");
+}
+
+/* --- the values --- */
+
+static enum err typed_read(struct engine *engine, struct client *client, const struct ask_hit *ask, struct hit_values *values) {
+    struct pack_reader each = pack_reader_of(ask->values.values);
+    if (ask->values.count > KEYS_MAX) return server_refuse(client, ERR_LIMIT, "one command asks at most %d values", KEYS_MAX);
+    for (uint32_t i = 0; i < ask->values.count && values->key_count <= KEYS_MAX; i++) {
+        const char *why = hit_values_typed(values, pack_read_str(&each), &engine->random);
+        if (why) return server_refuse(client, ERR_DENIED, "value %u cannot be asked, so nothing was: %s", i + 1, why);
+    }
+    return OK;
+}
+
+static void skipped_note(void *context, struct bytes text, const char *why) {
+    struct document_rows *skipped = context;
+    if (skipped->count < SKIPPED_MAX) document_row(skipped, KEY("value", text), KEY("why", why));
+}
+
+static enum err records_read(struct engine *engine, struct client *client, const struct case_file *file,
+                             struct hit_values *values) {
+    struct hit_record_walk walk = {.kinds = UINT32_MAX, .keyless = skipped_note, .context = &hit_waiting_of(client)->skipped};
+    struct case_row row;
+    size_t count = 0;
+    for (uint64_t after = 0; values->key_count <= KEYS_MAX && case_row_next(engine, file->id, CASE_ROW_RECORD, &after, &row);) {
+        struct own_record record;
+        if (!own_record_of(engine, &row, &record)) continue;
+        const struct secrecy secrecy = own_record_secrecy(engine, &record);
+        if (!secrecy_shown(engine, &client->principal, &secrecy)) continue;
+        if (++count > RECORDS_READ)
+            return server_refuse(client, ERR_LIMIT,
+                                 "the case has more than %d records: name the values, or use `comity hit deconflict`",
+                                 RECORDS_READ);
+        walk.row = &row;
+        walk.item = &record.item;
+        hit_values_of_record(values, &walk);
+    }
+    if (values->count > 0 || values->failed) return OK;
+    return server_refuse(client, ERR_DENIED,
+                         "the case has no value that can be asked (a name needs a date of birth, a telephone number its country): "
+                         "name the values, or add records with `comity case add`");
+}
+
+static enum err values_read(struct engine *engine, struct client *client, const struct ask_hit *ask, const struct case_file *file,
+                            struct hit_values *values) {
+    enum err err = ask->values.count > 0 ? typed_read(engine, client, ask, values) : records_read(engine, client, file, values);
+    if (err != OK || values->failed) return err != OK ? err : ERR_MEMORY;
+    if (values->key_count <= KEYS_MAX) return OK;
+    return server_refuse(client, ERR_LIMIT,
+                         "these values have more than %d keys: ask fewer at a time, or use `comity hit deconflict`", KEYS_MAX);
+}
+
+/* --- the questions --- */
+
+static int value_compare(const void *one, const void *other) {
+    const struct hit_value *first = one, *second = other;
+    if (first->kind != second->kind) return first->kind < second->kind ? -1 : 1;
+    return bytes_compare(bytes_of_buf(&first->text), bytes_of_buf(&second->text));
+}
+
+static enum err questions_send(struct engine *engine, struct client *client, struct hit_values *values, struct bytes partners) {
+    const struct hit_waiting *waiting = hit_waiting_of(client);
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = OK;
+    if (!batch) return ERR_MEMORY;
+    qsort(values->list, values->count, sizeof *values->list, value_compare);
+    for (size_t at = 0, number = 0; err == OK && at < values->count; number++) {
+        struct question_plan plan = {waiting->case_id, {.use = HIT_QUESTIONS, .partners = partners}, client, &values->list[at], 0};
+        memcpy(plan.asked.id, waiting->id, HIT_ID_BYTES);
+        plan.asked.id[HIT_ID_BYTES - 1] = (uint8_t)number;
+        for (size_t keys = 0; at < values->count && values->list[at].kind == plan.values->kind; at++, plan.value_count++)
+            if ((keys += values->list[at].key_count) > HIT_POINTS_MAX) break;
+        err = asking_send(engine, batch, &plan);
+    }
+    store_commit(engine->store, batch, 0);
+    return err == OK ? OK : server_refuse(client, err, "not all values were asked: %s", err_text(err));
+}
+
+static bool under_way(const struct engine *engine, const uint8_t *id) {
+    for (size_t i = 0; i < asking_of(engine)->flight_count; i++)
+        if (memcmp(asking_of(engine)->flights[i]->id, id, HIT_GROUP_BYTES) == 0) return true;
+    return false;
+}
+
+static enum err answers_await(struct engine *engine, struct client *client) {
+    struct hit_waiting *waiting = hit_waiting_of(client);
+    if (under_way(engine, waiting->id) && engine_monotonic_ms(engine) < waiting->until_ms) return OK;
+    enum err err = hit_show(engine, client, client->tag, waiting->case_id, waiting->id, &waiting->skipped);
+    hit_ask_left(engine, client);
+    return err;
+}
+
+enum err hit_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_hit *ask = frame->record;
+    struct hit_waiting *waiting = hit_waiting_of(client);
+    struct hit_values values = {0};
+    struct buf partners = {0};
+    struct case_file file;
+    enum err err = case_asked(engine, client, ask->case_name, &file);
+    if (err != OK) return err;
+    if (file.state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: only an open case may ask");
+    if (asking_of(engine)->flight_count + QUESTIONS_MAX > FLIGHTS_MAX)
+        return server_refuse(client, ERR_BUSY, "too many questions are under way: try again in a minute");
+    memcpy(waiting->case_id, file.id, CASE_ID_BYTES);
+    random_bytes(&engine->random, waiting->id, HIT_GROUP_BYTES);
+    err = partners_choose(engine, client, ask, &partners);
+    if (err == OK) err = values_read(engine, client, ask, &file, &values);
+    if (err == OK) err = questions_send(engine, client, &values, bytes_of_buf(&partners));
+    hit_values_cut(&values, 0);
+    buf_free(&partners);
+    if (err != OK) {
+        hit_ask_left(engine, client);
+        return err;
+    }
+    waiting->until_ms = engine_monotonic_ms(engine) + ask->wait_ms;
+    server_later(client, frame->tag, answers_await);
+    return answers_await(engine, client);
+}
+
+uint64_t hit_ask_due_ms(const struct engine *engine) {
+    uint64_t due_ms = UINT64_MAX;
+    for (size_t i = 0; asking_of(engine)->flight_count > 0 && i < CONTROL_CLIENTS_MAX; i++) {
+        const struct client *client = &engine->clients[i];
+        if (client->used && client->go_on == answers_await) due_ms = MIN(due_ms, hit_waiting_of(client)->until_ms);
+    }
+    return due_ms;
+}
+
+void hit_ask_left(struct engine *engine, struct client *client) {
+    (void)engine;
+    buf_free(&hit_waiting_of(client)->skipped.values);
+    *hit_waiting_of(client) = (struct hit_waiting){0};
+}

@@ -1,0 +1,174 @@
+/* The results of blind questions, and the hits, as documents. */
+#include "node/engine/hits/asking.h"
+#include "node/engine/hits/finds.h"
+#include "node/engine/hits/hit_ask.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/id_choice.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+
+#include <stdlib.h>
+
+#define HITS_BYTES_MAX (FRAME_BODY_BYTES_MAX / 2) /* of the hits in one reply: about 1,000 with their drafts */
+
+/* What one partner's results add up to. */
+struct tally {
+    bool hit, waits, unanswered;
+};
+
+struct showing {
+    struct engine *engine;
+    const struct principal *principal;
+    struct case_file file;
+    struct tally *tallies;
+    size_t partner_count;
+    struct document_rows values, unanswered, hits;
+    uint64_t more; /* hits that did not fit */
+};
+
+/* The result of the partner at `index`; the flight and the stored results have the question's order of partners. */
+static struct hit_result result_of(const struct showing *showing, const struct hit_asked *asked, size_t index) {
+    const struct flight *flight = asking_flight(showing->engine, asked->id);
+    struct hit_result result = {.outcome = HIT_INTERRUPTED}, stored;
+    struct hit_results results;
+    struct case_row row;
+    if (flight && index < flight->partner_count) return flight->partners[index].result;
+    if (!case_row_find(showing->engine, showing->file.id, NOTE_RESULTS, asked->id, &row) || !hit_results_read(&results, row.body))
+        return result;
+    struct pack_reader each = pack_reader_of(results.results.values);
+    for (size_t i = 0; i <= index && schema_next(&stored, hit_result_schema(), &each); i++)
+        if (i == index) result = stored;
+    return result;
+}
+
+/* Adds the values that are still there and may be shown. Returns the set of their first points. */
+static uint64_t values_put(struct showing *showing, const struct hit_asked *asked, const struct hit_points *points) {
+    uint64_t shown = 0;
+    for (size_t i = 0; i < points->real; i++) {
+        if (!hit_point_leads(points, i)) continue;
+        const struct secrecy secrecy = find_secrecy(showing->engine, &showing->file, points->points[i].record);
+        if (!secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
+        shown |= 1ull << i;
+        document_row(&showing->values, KEY("kind", comparison_kind_name(asked->kind)), KEY("value", points->points[i].text));
+    }
+    return shown;
+}
+
+static void hit_put(struct showing *showing, const struct hit_asked *asked, const struct hit_point *point, const uint8_t *agency_id,
+                    enum comparison_grade grade) {
+    struct find find = {showing->file, {.kind = asked->kind, .grade = grade, .found_ms = asked->asked_ms}, point->text, {0}, {0}};
+    memcpy(find.found.agency_id, agency_id, AGENCY_ID_BYTES);
+    memcpy(find.found.question, asked->id, HIT_ID_BYTES);
+    find.secrecy = find_secrecy(showing->engine, &showing->file, point->record);
+    if (showing->hits.values.size < HITS_BYTES_MAX)
+        find_put(showing->engine, &showing->hits, &find);
+    else
+        showing->more++;
+}
+
+static void question_put(struct showing *showing, const struct hit_asked *asked) {
+    struct hit_points points;
+    hit_points_read(&points, showing->engine, showing->file.id, asked);
+    const uint64_t shown = values_put(showing, asked, &points);
+    for (size_t k = 0; shown != 0 && k < showing->partner_count && k < asked->partners.size / AGENCY_ID_BYTES; k++) {
+        const uint8_t *agency_id = asked->partners.data + k * AGENCY_ID_BYTES;
+        const struct hit_result result = result_of(showing, asked, k);
+        struct tally *tally = &showing->tallies[k];
+        for (size_t i = 0; i < points.real; i++) {
+            const uint64_t hits = shown >> i & 1 ? result.hits & points.points[i].of_subject : 0;
+            if (hits) hit_put(showing, asked, &points.points[i], agency_id, hit_points_grade(&points, hits));
+            tally->hit |= hits != 0;
+        }
+        if (result.outcome == HIT_ANSWERED) continue;
+        tally->unanswered = true;
+        tally->waits |= result.outcome == HIT_WAITING;
+        document_row(&showing->unanswered, KEY("agency", AGENCY(showing->engine, agency_id)),
+                     KEY("kind", comparison_kind_name(asked->kind)), KEY("values", (unsigned)__builtin_popcountll(shown)),
+                     KEY("why", hit_outcome_text(result.outcome)));
+    }
+}
+
+/* Returns whether some partner's answer is still awaited. Without a value to show, there is nothing to say of any partner. */
+static bool partners_put(const struct showing *showing, struct bytes ids, struct document_rows *rows) {
+    bool waiting = false;
+    for (size_t k = 0; showing->values.count > 0 && k < showing->partner_count; k++) {
+        const struct tally *tally = &showing->tallies[k];
+        const char *result = tally->hit ? "hit" : tally->waits ? "waiting" : tally->unanswered ? "not-answered" : "no-hit";
+        document_row(rows, KEY("agency", AGENCY(showing->engine, ids.data + k * AGENCY_ID_BYTES)),
+                     KEY("complete", (bool)!tally->unanswered), KEY("result", result));
+        waiting |= tally->waits;
+    }
+    return waiting;
+}
+
+static bool question_read(const struct showing *showing, const uint8_t *id, struct hit_asked *out) {
+    struct case_row row;
+    return case_row_find(showing->engine, showing->file.id, NOTE_QUESTION, id, &row) && hit_asked_read(out, row.body);
+}
+
+enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, const uint8_t case_id[static CASE_ID_BYTES],
+                  const uint8_t id[static HIT_ID_BYTES], struct document_rows *skipped) {
+    struct showing showing = {.engine = engine, .principal = &client->principal};
+    struct document_rows partners = {0}, none = {0};
+    struct buf document = {0};
+    struct hit_asked first, asked;
+    uint8_t next[HIT_ID_BYTES];
+    if (!case_of_id(engine, case_id, &showing.file) || !question_read(&showing, id, &first))
+        return server_refuse(client, ERR_NOT_FOUND, "the question was erased with its case");
+    showing.partner_count = first.partners.size / AGENCY_ID_BYTES;
+    showing.tallies = calloc(showing.partner_count + 1, sizeof *showing.tallies);
+    if (!showing.tallies) return ERR_MEMORY;
+    memcpy(next, id, sizeof next);
+    for (; next[HIT_ID_BYTES - 1] < UINT8_MAX && question_read(&showing, next, &asked); next[HIT_ID_BYTES - 1]++)
+        question_put(&showing, &asked);
+    const bool waiting = partners_put(&showing, first.partners, &partners);
+    document_map(&document, KEY_TIME("asked", first.asked_ms), KEY("by", first.by), KEY("case", showing.file.name),
+                 KEY("hits", &showing.hits), KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more),
+                 KEY("partners", &partners), KEY("skipped", skipped ? skipped : &none), KEY("unanswered", &showing.unanswered),
+                 KEY("values", &showing.values), KEY("waiting", waiting));
+    free(showing.tallies);
+    buf_free(&showing.values.values);
+    buf_free(&showing.unanswered.values);
+    buf_free(&showing.hits.values);
+    buf_free(&partners.values);
+    return server_document(client, tag, &document);
+}
+
+enum err hit_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct id_choice choice = {.typed = ((const struct ask_named *)frame->record)->name};
+    struct case_row row, chosen = {0};
+    for (uint64_t after = 0; case_row_next(engine, NULL, NOTE_QUESTION, &after, &row);) {
+        struct case_file file;
+        if (row.key[HIT_ID_BYTES - 1] != 0 || !case_of_id(engine, row.case_id, &file)) continue;
+        const struct secrecy secrecy = case_secrecy(&file);
+        if (secrecy_shown(engine, &client->principal, &secrecy) && id_choice_offer(&choice, bytes_of(row.key, HIT_GROUP_BYTES)))
+            chosen = row;
+    }
+    if (choice.count == 1) return hit_show(engine, client, frame->tag, chosen.case_id, chosen.key, NULL);
+    if (choice.count > 1) return id_choice_refuse(&choice, client, "questions");
+    return server_refuse(client, ERR_NOT_FOUND,
+                         "no question's id begins with these (8 to 16) digits: `comity hit audit` lists them");
+}
+
+enum err hit_ask_found(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct bytes name = ((const struct ask_named *)frame->record)->name;
+    struct document_rows hits = {0};
+    struct case_file file;
+    uint64_t more = 0;
+    enum err err = name.size > 0 ? case_asked(engine, client, name, &file) : OK;
+    if (err != OK) return err;
+    finds_work(engine);
+    for (size_t i = 0; i < finds_of(engine)->count; i++) {
+        struct find find;
+        if (name.size > 0 && memcmp(finds_of(engine)->places[i].case_id, file.id, CASE_ID_BYTES) != 0) continue;
+        if (!finds_at(engine, i, &find) || !secrecy_shown(engine, &client->principal, &find.secrecy)) continue;
+        if (hits.values.size < HITS_BYTES_MAX)
+            find_put(engine, &hits, &find);
+        else
+            more++;
+    }
+    err = reply(client, frame, KEY("hits", &hits), KEY("more", more));
+    buf_free(&hits.values);
+    return err;
+}

@@ -1,0 +1,97 @@
+#include "node/engine/hits/hit_values.h"
+
+#include "crypto/hash.h"
+
+#include <stdlib.h>
+
+struct collecting {
+    struct hit_values *values;
+    const struct hit_record_walk *walk; /* null: the value was typed */
+    struct random *random;
+    uint32_t place; /* counts the record's particulars */
+    const char *why;
+};
+
+static void value_free(struct hit_value *value) {
+    buf_free(&value->text);
+    buf_free(&value->keys);
+}
+
+void hit_values_cut(struct hit_values *values, size_t count) {
+    while (values->count > count) {
+        values->key_count -= values->list[--values->count].key_count;
+        value_free(&values->list[values->count]);
+    }
+    if (count > 0) return;
+    free(values->list);
+    *values = (struct hit_values){0};
+}
+
+static void key_add(void *context, const struct comparison_key *key) {
+    struct hit_value *value = context;
+    value->kind = key->kind;
+    value->key_count++;
+    hit_key_write(&value->keys, &(struct hit_key){key->grade, key->key});
+}
+
+static bool known(const struct hit_values *values, const struct hit_value *value) {
+    for (size_t i = 0; i < values->count; i++)
+        if (bytes_equal(bytes_of_buf(&values->list[i].text), bytes_of_buf(&value->text))) return true;
+    return false;
+}
+
+/* Asking about the same version of a record again finds the same subject. Its key says nothing about the value. */
+static void subject_name(struct hit_value *value, const struct collecting *collecting) {
+    const struct case_row *row = collecting->walk->row;
+    uint8_t version[8 + 4 + 1], hash[HASH_BYTES];
+    put_be64(version, row->changed_ms);
+    put_be32(version + 8, collecting->place);
+    version[12] = COMPARISON_VERSION;
+    hash_of(hash, "comity-hit-subject", bytes_of(row->key, CASE_KEY_BYTES), bytes_of(version, sizeof version));
+    memcpy(value->subject, hash, CASE_KEY_BYTES);
+    memcpy(value->record, row->key, CASE_KEY_BYTES);
+}
+
+void hit_values_move(struct hit_values *values, struct hit_value *value) {
+    struct hit_value *grown = array_room(values->list, values->count, &values->capacity, sizeof *grown);
+    if (grown) values->list = grown;
+    values->failed |= !grown || value->text.failed || value->keys.failed;
+    if (!grown || values->failed) return;
+    grown[values->count++] = *value;
+    values->key_count += value->key_count;
+    value->text = value->keys = (struct buf){0};
+}
+
+static void particular_add(void *context, const struct particular *particular) {
+    struct collecting *collecting = context;
+    const struct hit_record_walk *walk = collecting->walk;
+    struct hit_value value = {.typed = !walk};
+    struct identifier evident;
+    collecting->place++;
+    /* The keys of a name are the costly ones. */
+    if (walk && particular->kind == PARTICULAR_PERSON && !(walk->kinds >> COMPARISON_PERSON & 1)) return;
+    particular_text(&value.text, particular);
+    collecting->why = comparison_keys(particular, key_add, &value);
+    /* A record of one identifier has that as its name, and is asked by the identifier. */
+    const bool missed =
+        collecting->why && !(particular->kind == PARTICULAR_PERSON && identifier_evident(&evident, particular->name));
+    if (missed && walk && walk->keyless) walk->keyless(walk->context, bytes_of_buf(&value.text), collecting->why);
+    if (walk)
+        subject_name(&value, collecting);
+    else
+        random_bytes(collecting->random, value.subject, sizeof value.subject);
+    const bool wanted = value.key_count > 0 && (!walk || (walk->kinds >> value.kind & 1));
+    if (wanted && !known(collecting->values, &value)) hit_values_move(collecting->values, &value);
+    value_free(&value);
+}
+
+const char *hit_values_typed(struct hit_values *values, struct bytes text, struct random *random) {
+    struct collecting collecting = {.values = values, .random = random};
+    const char *why = particulars_of_text(text, particular_add, &collecting);
+    return why ? why : collecting.why;
+}
+
+void hit_values_of_record(struct hit_values *values, const struct hit_record_walk *walk) {
+    struct collecting collecting = {.values = values, .walk = walk};
+    if (!particulars_of_item(walk->item, particular_add, &collecting)) values->failed = true;
+}

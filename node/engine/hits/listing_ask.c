@@ -1,0 +1,205 @@
+/* Requests that list a case for partners or withdraw it, and the state of lists and budgets. */
+#include "gossip/records/features.h"
+#include "node/engine/hits/answerer.h"
+#include "node/engine/hits/answering.h"
+#include "node/engine/hits/deconflict.h"
+#include "node/engine/hits/hit_ask.h"
+#include "node/engine/hits/hit_lists.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+
+#include <stdlib.h>
+
+#define PAIRS_SHOWN_MAX 2000
+
+/* --- the state --- */
+
+static void pair_put(struct engine *engine, struct document_rows *rows, const struct listed_partner *partner) {
+    const struct list_member *member = listing_offers(partner->mode) ? hit_lists_member(engine, partner->case_id) : NULL;
+    struct case_file file;
+    struct buf state = {0};
+    enum hit_outcome why;
+    if (!case_of_id(engine, partner->case_id, &file)) return;
+    if (hit_kinds_agreed(engine, partner->agency_id, listing_mode_uses(partner->mode), &why) == 0)
+        buf_put_format(&state, "not in effect: %s", hit_outcome_text(why));
+    else if (!answerer_is_here(engine))
+        buf_put_text(&state, "see the node that answers");
+    else if (partner->mode == LISTING_OFFERED)
+        buf_put_text(&state, hit_lists_of(engine)->building ? "being listed" : "listed");
+    else
+        deconflict_state(engine, &state, partner->case_id, partner->agency_id);
+    document_row(rows, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("case", file.name),
+                 KEY("left_out", member ? member->left_out : 0), KEY("mode", listing_mode_name(partner->mode)),
+                 KEY("state", bytes_of_buf(&state)));
+    buf_free(&state);
+}
+
+/* Adds what one case, or (null) every case, does towards each partner. Returns the number of rows that did not fit. */
+static uint64_t pairs_put(struct engine *engine, struct document_rows *rows, const uint8_t *case_id) {
+    const struct listings *listings = listings_of(engine);
+    uint64_t more = 0;
+    for (size_t i = 0; i < listings->partner_count; i++) {
+        if (case_id && memcmp(listings->partners[i].case_id, case_id, CASE_ID_BYTES) != 0) continue;
+        if (rows->count < PAIRS_SHOWN_MAX)
+            pair_put(engine, rows, &listings->partners[i]);
+        else
+            more++;
+    }
+    return more;
+}
+
+static void budgets_put(struct engine *engine, struct document_rows *rows, const uint8_t *agency_id) {
+    const struct hit_lists *lists = hit_lists_of(engine);
+    for (enum comparison_kind kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
+        const uint32_t budget = hit_budget(engine, agency_id, kind);
+        const char *range = hit_guessed_range(kind);
+        char yield[HIT_YIELD_BYTES];
+        uint64_t listed = 0;
+        if (!(hit_kinds_agreed(engine, agency_id, HIT_ANY_USE, NULL) >> kind & 1)) continue;
+        for (size_t i = 0; i < lists->count; i++)
+            if (hit_list_offered_to(lists->lists[i], agency_id)) listed += lists->lists[i]->filters[kind].key_count;
+        hit_yield(yield, kind, budget, listed);
+        document_row(rows, KEY("agency", AGENCY(engine, agency_id)), KEY("budget", budget), KEY("kind", comparison_kind_name(kind)),
+                     KEY("left", answering_left(engine, agency_id, kind)), KEY("listed", listed), KEY("range", range ? range : ""),
+                     KEY("yield", yield));
+    }
+}
+
+/* A request may follow a change within one round of the loop. */
+static void modules_catch_up(struct engine *engine) {
+    answerer_look(engine);
+    listings_work(engine);
+    hit_lists_work(engine);
+    deconflict_work(engine);
+}
+
+enum err hit_ask_status(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows cases = {0}, budgets = {0};
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    modules_catch_up(engine);
+    const uint64_t more = pairs_put(engine, &cases, NULL);
+    const bool here = answerer_is_here(engine);
+    for (size_t at = 0; here && hit_partner_next(engine, &at, agency_id);) budgets_put(engine, &budgets, agency_id);
+    enum err err =
+        reply(client, frame, KEY_HEX("answering_node", answerer_of(engine)->seen.node_id, NODE_ID_BYTES), KEY("answers_here", here),
+              KEY("budgets", &budgets), KEY("building", hit_lists_of(engine)->building), KEY("cases", &cases), KEY("more", more),
+              KEY("took_over_today", (bool)(here && answerer_took_over_today(engine))));
+    buf_free(&cases.values);
+    buf_free(&budgets.values);
+    return err;
+}
+
+enum err hit_ask_answer_here(struct engine *engine, struct client *client, const struct frame *frame) {
+    answerer_take(engine);
+    return hit_ask_status(engine, client, frame);
+}
+
+/* --- listing --- */
+
+static bool has_id(const struct buf *ids, const uint8_t *agency_id) {
+    for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES)
+        if (memcmp(ids->data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
+static int id_compare(const void *one, const void *other) { return memcmp(one, other, AGENCY_ID_BYTES); }
+
+static bool has_room(const struct engine *engine, const struct case_file *file, enum listing_mode mode, const struct buf *named) {
+    const struct listings *listings = listings_of(engine);
+    struct buf audience = {0};
+    if (listing_offers(mode)) buf_put(&audience, bytes_of_buf(named));
+    for (const struct listed_partner *partner = listings->partners; partner < listings->partners + listings->partner_count;
+         partner++)
+        if (memcmp(partner->case_id, file->id, CASE_ID_BYTES) == 0 && listing_offers(partner->mode) &&
+            !has_id(named, partner->agency_id))
+            buf_put_raw(&audience, partner->agency_id, AGENCY_ID_BYTES);
+    if (audience.size > 0) qsort(audience.data, audience.size / AGENCY_ID_BYTES, AGENCY_ID_BYTES, id_compare);
+    const bool room = audience.size == 0 || hit_lists_have_room(engine, file->id, bytes_of_buf(&audience));
+    buf_free(&audience);
+    return room;
+}
+
+static enum err listing_check(struct engine *engine, struct client *client, const struct case_file *file, enum listing_mode mode,
+                              const struct buf *named) {
+    uint32_t features = FEATURE_HITS;
+    if (file->state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: only an open case can be listed");
+    if (named->size == 0) return server_refuse(client, ERR_DENIED, "name the partners");
+    for (const uint8_t *id = named->data; id < named->data + named->size; id += AGENCY_ID_BYTES) {
+        enum hit_outcome why;
+        if (hit_kinds_agreed(engine, id, listing_mode_uses(mode), &why) == 0)
+            return server_refuse(client, ERR_DENIED, "refused for %s, so nothing was changed: %s", engine_agency_name(engine, id),
+                                 hit_outcome_text(why));
+        if (listing_offers(mode) && file->tlp > listing_label_max(engine, id))
+            return server_refuse(client, ERR_DENIED, "the case is %s, and the policy gives %s at most %s: nothing was changed",
+                                 tlp_name(file->tlp), engine_agency_name(engine, id), tlp_name(listing_label_max(engine, id)));
+    }
+    if (!answerer_is_here(engine) && announced_find(announced_of(engine), answerer_of(engine)->seen.node_id, &features) &&
+        !(features & FEATURE_HITS))
+        return server_refuse(client, ERR_DENIED,
+                             "the node that would answer for this agency runs a release without hit/no-hit: upgrade it, or run "
+                             "`comity hit answer-here`");
+    if (has_room(engine, file, mode, named)) return OK;
+    return server_refuse(client, ERR_LIMIT,
+                         "cases are listed for too many different sets of partners (%d for one partner, %d in all): name a set "
+                         "that another case has, see `comity hit status`",
+                         HIT_LISTS_MAX, HIT_LISTS_ALL_MAX);
+}
+
+/* The partners of a case's rows, also of a closed case, and those that are no longer pinned. */
+static void partners_of_case(const struct engine *engine, const uint8_t *case_id, struct buf *ids) {
+    struct hit_listing listing;
+    struct case_row row;
+    for (uint64_t after = 0; case_row_next(engine, case_id, NOTE_LISTING, &after, &row);)
+        if (hit_listing_read(&listing, row.body)) buf_put_raw(ids, listing.agency_id, AGENCY_ID_BYTES);
+}
+
+static enum err listing_set(struct engine *engine, struct client *client, const uint8_t *case_id, enum listing_mode mode,
+                            const struct buf *named) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    char by[PRINCIPAL_TEXT_BYTES], hex[2 * CASE_ID_BYTES + 1];
+    struct buf about = {0};
+    enum err err = OK;
+    if (!batch) return ERR_MEMORY;
+    principal_text(by, &client->principal);
+    hex_encode(hex, bytes_of(case_id, CASE_ID_BYTES));
+    buf_put_format(&about, "case %s, %s:", hex, listing_mode_name(mode));
+    for (size_t at = 0; err == OK && at < named->size; at += AGENCY_ID_BYTES) {
+        struct hit_listing listing = {.mode = mode, .by = bytes_of_text(by)};
+        const uint8_t *id = memcpy(listing.agency_id, named->data + at, AGENCY_ID_BYTES);
+        err = mode == LISTING_NONE
+                  ? case_row_remove(engine, batch, case_id, NOTE_LISTING, id)
+                  : hit_note_put(engine, batch, &(struct hit_note){case_id, id, NOTE_LISTING, {0}, hit_listing_schema(), &listing});
+        if (err == OK) buf_put_format(&about, " %s", AGENCY(engine, id));
+        if (err == ERR_NOT_FOUND && mode == LISTING_NONE) err = OK;
+    }
+    buf_put_u8(&about, 0);
+    ledger_act(engine, batch, client, "hit list", about.failed ? "" : (const char *)about.data);
+    store_commit(engine->store, batch, 0);
+    engine_settle(engine);
+    buf_free(&about);
+    return err;
+}
+
+enum err hit_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_hit_list *ask = frame->record;
+    struct document_rows cases = {0};
+    struct buf named = {0};
+    struct case_file file;
+    modules_catch_up(engine);
+    enum err err = case_asked(engine, client, ask->case_name, &file);
+    if (err == OK) err = hit_partners_named(engine, client, &ask->partners, &named);
+    if (err == OK && ask->mode != LISTING_NONE) err = listing_check(engine, client, &file, ask->mode, &named);
+    if (err == OK && named.size == 0) partners_of_case(engine, file.id, &named);
+    if (err == OK) err = named.failed ? ERR_MEMORY : listing_set(engine, client, file.id, ask->mode, &named);
+    if (err == OK) {
+        modules_catch_up(engine);
+        (void)pairs_put(engine, &cases, file.id);
+        err = reply(client, frame, KEY("cases", &cases));
+    }
+    buf_free(&named);
+    buf_free(&cases.values);
+    return err;
+}
