@@ -357,6 +357,7 @@ BENCH_HELPERS  = $(call objects,$(filter-out $(wildcard tests/bench/bench_*.c),$
 $(B)/tests/bench/bench_%: $(B)/tests/bench/bench_%.o $(BENCH_HELPERS) $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) $(if $(findstring nats,$@),-lnats) -o $@
 bench: all sink
+	@tests/run.py --provide clusters/test_jetstream
 	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(E2E_TOOLS)
 	@/usr/bin/python3 -B tests/bench/bench.py --build $(B)
 	@$(MAKE) --no-print-directory figures year
@@ -396,7 +397,7 @@ SINK_PAGE = $(B)/man/comity-sink.8
 install: all
 	install -D -m 0755 $(B)/comity $(DESTDIR)$(PREFIX)/bin/comity
 	install -D -m 0755 deploy/package/comity-setup $(DESTDIR)$(PREFIX)/sbin/comity-setup
-	for page in $(B)/man/*.[0-9]; do [ $$page = $(SINK_PAGE) ] || \
+	for page in $(B)/man/*.[0-9]; do [ $$page != $(SINK_PAGE) ] || continue; \
 	    $(call put,$$page,$(SHARE)/man/man$${page##*.}/$${page##*/},) || exit 1; done
 	install -D -m 0644 deploy/package/completion/comity.bash $(SHARE)/bash-completion/completions/comity
 	install -D -m 0644 deploy/package/completion/comity.zsh $(DESTDIR)$(ZSHDIR)/_comity

@@ -114,6 +114,7 @@ def contents(place):
                  "usr/share/bash-completion/completions/comity", doc + "examples/comity.yaml.example", doc + "policies/POLICY.md",
                  "usr/share/man/man8/comity.8.gz"):
         check(path in files, "it holds " + path)
+    check_equal([path for path in files if "comity-sink" in path], [], "and no file of the sink's package")
     bill_of_materials(os.path.join(place.path("files"), doc, "comity.cdx.json"), field("Depends"))
     cryptography(os.path.join(place.path("files"), doc, "SECURITY.md"))
 

@@ -30,6 +30,7 @@ INSTALLED = {
     "python3-jsonschema": imported("jsonschema"),
     "python3-selenium fontconfig-config fonts-dejavu-core": imported("selenium"),
     "curl": r"\bcurl\b",
+    "openssl": r'\["openssl",',
     "jq": r"\bjq\b|demo\.sh",
     "zstd": r"\bzstd -|\.tar\.zst",
     "zsh": r"\bzsh\b",
