@@ -1,7 +1,7 @@
-/* user_rights: what a console user may do besides reading objects, and who set up the account. Pure.
-   Both are kept in DIR/web.rights rather than in DIR/web.users, because a node of release 0.2.0 drops further fields when it
-   rewrites that file. A line has these tab-separated fields: the user's name; the user's salt, so that a later user of the same name
-   inherits nothing; the rights; the persons who set up the account. The lists have commas between their parts; "-" is none. */
+/* user_rights: what a console user may do besides reading objects, and who set up the account. Pure. Both are kept in
+   DIR/web.rights rather than in DIR/web.users, because a node of release 0.2.0 drops further fields when it rewrites that file.
+   A line has these tab-separated fields: the user's name; the user's salt, so that a later user of the same name inherits
+   nothing; the rights; the persons who set up the account. The lists have commas between their parts; "-" is none. */
 #ifndef NODE_USER_RIGHTS_H
 #define NODE_USER_RIGHTS_H
 

@@ -14,8 +14,8 @@
    body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the
              function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
-   NEEDS(X)  among the flags: a console user needs RIGHT_X (node/access/user_rights.h) and a second factor. NEEDS_TO_READ(X): only the
-             right. The server checks both; the function only has to keep to the user's label and groups.
+   NEEDS(X)  among the flags: a console user needs RIGHT_X (node/access/user_rights.h) and a second factor. NEEDS_TO_READ(X): only
+             the right. The server checks both; the function only has to keep to the user's label and groups.
 
    The comment on a row gives its reply. Frames named ANSWER_... come first; an array [...] or a struct is the body of the
    ANSWER_DONE frame that ends every reply. An ANSWER_ERROR (told_error) may end it at any point. "A document" means one
@@ -34,4 +34,5 @@
 #include "node/control/requests_observed.h"
 #include "node/control/requests_processes.h"
 #include "node/control/requests_publish.h"
+#include "node/control/requests_reach.h"
 #include "node/control/requests_sharing.h"

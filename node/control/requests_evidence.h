@@ -6,7 +6,8 @@ VERBS(109, ASK_EVIDENCE)
 /* Exports every stored version of an object, in a form that others can check. Reply: a document {agency, chain} before each
    author's versions; for each version a document {agency, author, consents: [{proof, to}...], item (only without a proof), problem:
    why there is no proof, proof (gossip/records/proof.h), received_ms, via, withdrawn_because, withdrawn_ms}; then [count]. */
-VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN, SHOWS, evidence_export_ask)
+VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(EVIDENCE),
+     evidence_export_ask)
 /* Places a legal hold, which keeps a copy even if the object is withdrawn. Reply: [1]. */
 VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_hold_ask)
 VERB(ASK_EVIDENCE, "release", "evidence release", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_lift_ask)

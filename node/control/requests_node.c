@@ -3,6 +3,7 @@
 
 #include "gossip/codec/schema_table.h"
 
+SCHEMA(ask_held_values, WORD("values"), UINT(number), UINT(after));
 SCHEMA(told_quarantine, UINT(number), BOOL(more));
 SCHEMA(ask_chain, BIN(chain), BIN(prekeys));
 SCHEMA(ask_entry, BIN(node_id), BOOL(last), UINT(seq));

@@ -19,9 +19,21 @@ REQUEST(89, ASK_VERIFY, "verify", TABLE(ask_name), BY_LOGIN, 0, consistency_ask)
 REQUEST(127, ASK_FIGURES, "figures", TABLE(ask_nothing), BY_LOGIN | BY_WEB, 0, metrics_tell)
 /* Copies the store to DIR/backup/store. Reply: empty, once the copy is complete. The client has to remove the copy. */
 REQUEST(129, ASK_BACKUP, "backup", TABLE(ask_nothing), BY_LOGIN, CHANGES, backup_ask)
-/* Lists or decides on quarantined values. Reply when listing: a document for each entry after `number`, then a told_quarantine.
-   Reply to other verbs: one document. */
-REQUEST(125, ASK_QUARANTINE, "quarantine", TABLE(ask_verb_number), BY_LOGIN, 0, quarantine_ask)
+/* The quarantine. A console user is told only of entries that hold an object within the user's label and groups. */
+VERBS(125, ASK_QUARANTINE)
+/* Reply: a document for each entry after `number`, then a told_quarantine. */
+VERB(ASK_QUARANTINE, "list", "held list", TABLE(ask_verb_number), BY_LOGIN | BY_ANALYSTS, 0, quarantine_ask_list)
+/* The entry's objects from the store position `after` on. Reply: a document {cursor: the next `after`, or 0 at the end; objects:
+   [{id, tlp, values}...]}. */
+VERB(ASK_QUARANTINE, "values", "held values", TABLE(ask_held_values), BY_LOGIN | BY_ANALYSTS, SHOWS, quarantine_ask_values)
+/* Decisions on the entry `number`; each replies with the entry's document. A console user must be able to see all its objects.
+   "always" also covers future objects of any label. */
+VERB(ASK_QUARANTINE, "release", "held release", TABLE(ask_verb_number), BY_LOGIN | BY_ANALYSTS, NEEDS(DECIDE) | OWN_ROW,
+     quarantine_ask)
+VERB(ASK_QUARANTINE, "refuse", "held refuse", TABLE(ask_verb_number), BY_LOGIN | BY_ANALYSTS, NEEDS(DECIDE) | OWN_ROW,
+     quarantine_ask)
+VERB(ASK_QUARANTINE, "undo", "held undo", TABLE(ask_verb_number), BY_LOGIN | BY_ANALYSTS, NEEDS(DECIDE) | OWN_ROW, quarantine_ask)
+VERB(ASK_QUARANTINE, "always", "held release always", TABLE(ask_verb_number), BY_LOGIN, 0, quarantine_ask)
 /* Adopts a longer version of this agency's chain (its signed records of keys and nodes), with the nodes' PREKEY entries. Reply:
    [number of records]. */
 REQUEST(92, ASK_CHAIN, "chain", TABLE(ask_chain), BY_LOGIN, 0, own_chain_ask)
@@ -77,7 +89,8 @@ VERBS(133, ASK_MATTER)
 VERB(ASK_MATTER, "list", "matter list", TABLE(ask_matters), BY_LOGIN | BY_TOKEN | BY_HOOK | BY_USERS, 0, matters_ask_list)
 /* "show" describes one open matter, and "acknowledge" records that a person has noted it. Each replies with a document. */
 VERB(ASK_MATTER, "show", "matter show", TABLE(ask_named), BY_LOGIN | BY_TOKEN | BY_HOOK, 0, matters_ask_show)
-VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, matters_ask_acknowledge)
+VERB(ASK_MATTER, "acknowledge", "matter acknowledge", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
+     matters_ask_acknowledge)
 /* Shows an action that waits for a second person's approval (node/engine/admin/second_person.h). Reply: a document {about, at_ms,
    by, name}, plus reason and value for an erasure, or text for an agreement. */
 VERB(ASK_MATTER, "act", "matter act", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS_TO_READ(CONFIRM), second_person_ask)
@@ -99,6 +112,11 @@ struct told_quarantine {
     bool more;
 };
 SCHEMA_FOR(told_quarantine);
+
+struct ask_held_values {
+    uint64_t number, after;
+};
+SCHEMA_FOR(ask_held_values);
 
 struct ask_chain {
     struct bytes chain;

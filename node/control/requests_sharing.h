@@ -30,12 +30,15 @@ VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOG
 
 VERBS(120, ASK_PERMISSION)
 VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_ask)
-VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN, CHANGES | NAME, permission_grant)
-VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_refuse)
-VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN, 0, topic_list)
-VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_refuse)
+VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
+     permission_grant)
+VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
+     permission_refuse)
+VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
+VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
+     permission_refuse)
 REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME, reshare_ask)
-REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN, 0, sighting_ask)
+REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(SHARE), sighting_ask)
 
 VERBS(162, ASK_CORRECT)
 /* Corrects an object of this agency (node/engine/sharing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
@@ -45,14 +48,15 @@ VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CH
 VERB(ASK_CORRECT, "show", "correct show", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS, correction_ask_show)
 
 VERBS(123, ASK_REQUEST)
-VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN, CHANGES, inquiry_send)
-VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN, 0, topic_list)
-VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_asker)
-VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN, CHANGES, inquiry_tell)
+VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS), inquiry_send)
+VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
+VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(REQUESTS), inquiry_asker)
+VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS), inquiry_tell)
 /* Shows one request for information in full. The requesting agency learns that a person has seen it. */
-VERB(ASK_REQUEST, "5", "request show", TABLE(ask_numbered), BY_LOGIN, 0, inquiry_show)
-VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN, CHANGES, inquiry_extend)
-VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN, SHOWS, alert_seen)
+VERB(ASK_REQUEST, "5", "request show", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(REQUESTS), inquiry_show)
+VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS),
+     inquiry_extend)
+VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(REQUESTS), alert_seen)
 VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_list)
 
 #elif !defined NODE_REQUESTS_SHARING_H
@@ -160,8 +164,8 @@ SCHEMA_FOR(ask_numbered);
 
 struct ask_request_send {
     struct bytes asked;
-    /* the request for information to send; its id, the agency's id and the time are left out. The schema of struct inquiry limits
-       the lengths of its texts */
+    /* the request for information to send; its id, the agency's id and the time are left out, and a deadline of 0 follows from
+       the urgency. The schema of struct inquiry limits the lengths of its texts */
     struct inquiry inquiry;
     struct bytes marks; /* the request's handling markings, encoded; empty: none */
     enum tlp tlp;       /* the request's label; TLP_NONE means TLP:AMBER */

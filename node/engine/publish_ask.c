@@ -121,13 +121,16 @@ static void item_counted(struct engine *engine, struct client *client, const str
         snprintf(publication->refused_rule, sizeof publication->refused_rule, "%s", verdict->rule ? verdict->rule : "");
 }
 
-/* Refuses an item that the token's owner may not publish, even if the web process let it through. */
+/* Refuses an item that the user or the token's owner may not publish, even if the web process let it through. */
 static bool item_barred(const struct engine *engine, const struct client *client, struct bytes encoded,
                         struct item_verdict *verdict) {
     struct item item;
     if (client->principal.role == BY_LOGIN || item_decode(&item, encoded) != OK) return false;
     const char *why = principal_sends(engine, client, false, NULL, 0, item.tlp);
-    if (why) *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = "token", .reason = why};
+    const bool user = (client->principal.role & BY_USERS) != 0;
+    if (!why && user && item.tlp != TLP_NONE && !principal_sees(&client->principal, &item))
+        why = "it is outside this user's labels and groups";
+    if (why) *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = user ? "user" : "token", .reason = why};
     return why != NULL;
 }
 
@@ -171,6 +174,10 @@ static const char *outdated(const struct engine *engine, const struct publicatio
 static enum err publication_open(struct engine *engine, struct client *client) {
     const struct publishing *publishing = publishing_of(client);
     const char *why = outdated(engine, &publishing->publication);
+    char by[PRINCIPAL_TEXT_BYTES];
+    principal_text(by, &client->principal);
+    /* The web process shares its connections among users, and nobody continues another one's publication. */
+    if (!why && publishing->publication.open && strcmp(by, publishing->publication.user.by) != 0) why = STOPPED;
     if (why) stop(engine, client, why);
     if (publishing->publication.open) return OK;
     return server_refuse(client, publishing->over ? ERR_CLOSED : ERR_FORMAT, "%s",

@@ -1,5 +1,6 @@
 #include "tests/world/askers.h"
 
+#include "gossip/records/proof.h"
 #include "node/base/dir.h"
 #include "node/control/page_record.h"
 #include "node/control/request_json.h"
@@ -135,8 +136,11 @@ static void value_put(const struct world *world, struct buf *out, struct pack_re
         const struct bytes text = pack_read_str(in);
         text_put(out, among(key, numbered) ? without_number(text) : text);
     } else if (first >= 0xc4 && first <= 0xc6) {
-        const struct bytes bytes = pack_read_bin(in);
+        struct bytes bytes = pack_read_bin(in);
+        struct proof proof;
         struct item item;
+        /* A proof has the number of its log entry. */
+        if (bytes_equal_text(key, "proof") && proof_decode(&proof, bytes) == OK) bytes = proof.item;
         const bool decoded = item_decode(&item, bytes) == OK, id = bytes.size == HASH_BYTES;
         if (decoded) item_put(world, out, &item);
         for (size_t i = 0; !decoded && !id && i < bytes.size; i++) buf_put_format(out, "%02x", bytes.data[i]);

@@ -23,6 +23,8 @@
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define ID(digit)    "indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
+#define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
+
 #define EVERY_RIGHT "act,records,evidence,groups,pin,accounts,confirm"
 
 /* Roles that no TLP label limits: a local login, another node of the agency, and the web and hook processes, which serve all their
@@ -85,6 +87,24 @@ static void report_publish(struct world *world, size_t node, char digit, const c
     text_publish(world, node, &text, how);
 }
 
+static void alert_send(struct world *world, const char *id, const char *label) {
+    struct buf text = {0};
+    buf_put_format(&text,
+                   "{\"type\":\"x-comity-alert\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2020-01-01T00:00:00.000Z\","
+                   "\"modified\":\"2020-01-01T00:00:00.000Z\",\"alert_kind\":\"warning\",\"description\":\"At dawn\"}",
+                   id);
+    text_publish(world, B, &text, label);
+}
+
+/* The ids of a request for information that the tested users may see, and of a secret one. */
+static char open_request[33], secret_request[33];
+
+static void request_send(struct world *world, char id[static 33], const char *about, const char *label) {
+    const char *sent =
+        world_must(world, B, "request send --to a --kind context --about %s --text 'Known?' --tlp %s --json", about, label);
+    assert_int_equal(sscanf(strstr(sent, "\"id\":\""), "\"id\":\"%32s", id), 1);
+}
+
 /* c has published five objects a day so far, and now so many that they go into a's quarantine. */
 static void flood(struct world *world) {
     for (unsigned part = 0; part < 2; part++) {
@@ -127,7 +147,10 @@ static void open_before(const struct story *story) {
     publish(world, A, ID(2), "ours.example", 1, "--tlp green --to b");
     publish(world, B, ID(0), "day.example", 1, "--tlp green --to group:daylight");
     world_run(world, 5 * SECOND); /* the order of arrival is the same in both worlds */
-    world_must(world, B, "request send --to a --kind context --about asked.example --text 'Known?' --tlp green");
+    request_send(world, open_request, "asked.example", "green");
+    memset(secret_request, '0', sizeof secret_request - 1);
+    alert_send(world, ALERT(1), "--tlp green --to a");
+    world_run(world, 5 * SECOND);
     flood(world);
     world_run(world, 5 * SECOND);
     world_must(world, B, "permission ask " ID(2) " --to c");
@@ -171,8 +194,10 @@ static void secrets(const struct story *story) {
     world_must(world, A, "case add open-case --value day.example --tlp %s", story->above);
     world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name'");
     world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name'");
-    world_must(world, B, "request send --to a --kind context --about suspect.example --text 'Whose?' --tlp %s", story->above);
-    world_must(world, B, "alert send --kind warning --text 'At dawn' --tlp %s --to a", story->above);
+    char how[40];
+    snprintf(how, sizeof how, "--tlp %s --to a", story->above);
+    request_send(world, secret_request, "suspect.example", story->above);
+    alert_send(world, ALERT(2), how);
 }
 
 /* Publishes visible objects after the secret ones, one of them as the second version of a secret object. */
@@ -216,7 +241,11 @@ static const char *const words[] = {"",
                                     "b",
                                     "c",
                                     "score >= 50",
-                                    "score > 50"};
+                                    "score > 50",
+                                    ALERT(1),
+                                    ALERT(2),
+                                    open_request,
+                                    secret_request};
 static const uint64_t numbers[] = {1, 2, 8, 130, 168};
 
 static bool named(const struct schema_field *field, const char *name) { return field->name && strcmp(field->name, name) == 0; }
@@ -260,9 +289,10 @@ static void usual_set(uint8_t *member, const struct schema_field *field, const s
         number_set(member, field, principal->role == BY_TOKEN ? POLICY_LIVE : 31 - (unsigned)__builtin_clz(principal->exits));
     } else if (named(field, "labels") || named(field, "limit")) {
         number_set(member, field, named(field, "limit") ? 1000 : FETCH_LABELS_ALL);
-    } else if (named(field, "cause") || named(field, "dry_run")) {
+    } else if (named(field, "cause") || named(field, "dry_run") || named(field, "count") || named(field, "by_ms") ||
+               named(field, "inquiry.kind") || named(field, "inquiry.urgency")) {
         number_set(member, field, 1);
-    } else if (named(field, "to") || named(field, "recipients") || named(field, "reason")) {
+    } else if (named(field, "to") || named(field, "asked") || named(field, "recipients") || named(field, "reason")) {
         text_set(member, field, "b", list);
     } else if (named(field, "at.gone")) {
         /* the latest deletion's number, which a consumer learns from its first reply */
@@ -295,6 +325,8 @@ static bool body_make(struct buf *body, const struct request *request, const str
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
         good = takes_text(field) || (number && variant < COUNT(numbers)) || (field->kind == SCHEMA_BOOL && variant == 0);
+        /* These ids differ between the two worlds, so they go only where they are meant. */
+        if (words[variant] == open_request || words[variant] == secret_request) good = good && named(field, "id");
         if (good && takes_text(field)) text_set(record + field->at, field, words[variant], &lists[varied]);
         if (good && !takes_text(field)) number_set(record + field->at, field, numbers[variant]);
     }
@@ -323,15 +355,23 @@ static bool excepted(const struct request *request, const struct principal *prin
     /* Officers audit the whole ledger. */
     if (is(request, "ledger newest") || is(request, "ledger sign") || is(request, "ledger part") || is(request, "nodes verify"))
         return (principal->role & BY_OFFICERS) != 0;
+    if (is(request, "user logout")) return principal->rights != 0; /* this user's session has to last */
     if (is(request, "factor offer") || is(request, "invite"))
         return (principal->role & BY_USERS) != 0; /* the reply is a random secret */
     /* With these requests the live process waits for new objects or reports on its clients; they never end, or have no reply. */
     return (is(request, "watch") || is(request, "held") || is(request, "live clients")) && principal->role == BY_LIVE;
 }
 
+/* A user may not decide on a quarantine entry that also holds secret objects, as the first one does in one of the two worlds. */
+static bool decides_first_entry(const struct request *request, struct bytes body) {
+    struct ask_verb_number ask;
+    return request->type == FRAME_ASK_QUARANTINE && request_acts(request) && ask_verb_number_read(&ask, body) && ask.number == 1;
+}
+
 /* Sends the request in all variants, and appends a line for each reply. Returns the number of replies that were not errors. */
 static size_t request_ask(struct asker *asker, const struct request *request, struct buf *out) {
-    const bool permitted = (request->roles & asker->principal.role) != 0;
+    const bool lacks_right = (asker->principal.role & BY_USERS) != 0 && (request_right(request) & ~asker->principal.rights) != 0;
+    const bool permitted = (request->roles & asker->principal.role) != 0 && !lacks_right;
     const size_t fields = permitted && request->table ? request->table()->count : 0;
     struct buf body = {0};
     size_t answered = 0;
@@ -343,6 +383,7 @@ static size_t request_ask(struct asker *asker, const struct request *request, st
                          ? !body_make(&body, request, &asker->principal, permitted ? field : request->table()->count, variant)
                          : variant > 0)
                 continue;
+            if (decides_first_entry(request, bytes_of_buf(&body))) continue;
             buf_put_format(out, "'%s' by %s, field %zu, variant %zu: ", request->name, asker->principal.name, field, variant);
             answered += asker_ask(asker, request->type, bytes_of_buf(&body), out);
             buf_put_text(out, "\n");
@@ -386,6 +427,8 @@ static bool administers(const struct request *request) {
 /* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
+    /* The one request for a permission is granted before it can be denied. */
+    if (is(request, "permission deny") || (request->type == FRAME_ASK_QUARANTINE && request_acts(request))) return true;
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
     /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
     if (is(request, "hit ask") || is(request, "hit show")) return true;

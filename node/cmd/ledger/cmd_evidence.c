@@ -1,6 +1,5 @@
 /* comity evidence: exports an object for a court with its author's signature, so that others can check it without a node. */
 #include "crypto/agency.h"
-#include "gossip/records/proof.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
@@ -9,7 +8,7 @@
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/cli/recall_notice.h"
 #include "node/cmd/cli/setup.h"
-#include "node/control/answer.h"
+#include "node/control/evidence_file.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -25,86 +24,8 @@ struct finding {
 
 /* --- export --- */
 
-struct exporting {
-    struct answer_reader reader;
-    struct buf chains, versions, parts;
-    struct json_out chains_json, versions_json, parts_json;
-    struct json_out *json; /* where the next version goes: among the object's versions, or among a file's parts */
-    struct buf agencies;   /* ids of the agencies whose chains were written */
-    uint64_t count, unproved;
-    uint64_t missing; /* parts of a file that are not here */
-};
-
-/* Writes one version of the object into the JSON export, as its author wrote it. Writes null if its text is not JSON, as with
-   requests between agencies. */
-static enum err object_put(struct exporting *exporting, struct bytes document) {
-    struct bytes encoded = document_bin(document, "item"), proved = document_bin(document, "proof");
-    struct json_out *json = exporting->json;
-    const struct answer *answer = &exporting->reader.answer;
-    struct proof proof;
-    if (proved.size > 0) {
-        enum err err = proof_decode(&proof, proved);
-        if (err != OK) return err;
-        encoded = proof.item;
-    }
-    exporting->unproved += proved.size == 0;
-    json_out_key(json, "object");
-    enum err err = answer_of_item(&exporting->reader, 0, bytes_of(NULL, 0), TLP_NONE, 0, encoded);
-    if (err != OK) return err;
-    if (answer_text_is_json(answer) && json != &exporting->parts_json) /* the proof has a part's content already */
-        json_out_raw(json, answer->item.text);
-    else
-        json_out_null(json);
-    return OK;
-}
-
-static enum err document_take(void *context, const struct frame *frame) {
-    struct exporting *exporting = context;
-    struct json_out *json = exporting->json;
-    struct bytes chain = document_bin(frame->body, "chain");
-    char agency[2 * AGENCY_ID_BYTES + 1];
-    if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    if (chain.size > 0) {
-        struct bytes id = document_bin(frame->body, "agency");
-        if (id.size != AGENCY_ID_BYTES) return ERR_FORMAT;
-        for (size_t at = 0; at < exporting->agencies.size; at += AGENCY_ID_BYTES)
-            if (memcmp(exporting->agencies.data + at, id.data, AGENCY_ID_BYTES) == 0) return OK;
-        buf_put(&exporting->agencies, id);
-        hex_encode(agency, id);
-        json_out_key(&exporting->chains_json, agency);
-        json_out_hex(&exporting->chains_json, chain);
-        return OK;
-    }
-    json_out_object(json);
-    enum err err = object_put(exporting, frame->body);
-    struct pack_reader reader = pack_reader_of(frame->body);
-    json_out_key(json, "evidence");
-    if (err == OK) err = document_json(json, &reader);
-    json_out_object_end(json);
-    exporting->count += json != &exporting->parts_json;
-    return err;
-}
-
-static void file_put(struct buf *out, const struct exporting *exporting, const char *id, const struct card *own) {
-    struct json_out json = json_out_of(out);
-    json_out_object(&json);
-    json_out_keys(&json, KEY("comity_evidence", 1u), KEY("object", id), KEY_MOMENT("exported", clock_wall_ms()),
-                  KEY("exported_by", own->agency.name), KEY_HEX("agency", own->agency.id, AGENCY_ID_BYTES));
-    json_out_key(&json, "chains");
-    json_out_raw(&json, bytes_of_buf(&exporting->chains));
-    json_out_key(&json, "versions");
-    json_out_raw(&json, bytes_of_buf(&exporting->versions));
-    if (exporting->parts.size > 0) {
-        json_out_key(&json, "parts");
-        json_out_raw(&json, bytes_of_buf(&exporting->parts));
-    }
-    json_out_object_end(&json);
-    json_out_line(&json);
-    out->failed |= exporting->chains.failed || exporting->versions.failed || exporting->parts.failed;
-}
-
 /* The content of a file is in its parts, each of which its author signed. */
-static enum outcome parts_ask(struct client *client, struct exporting *exporting, const char *id) {
+static enum outcome parts_ask(struct client *client, struct evidence_file *exporting, const char *id) {
     struct buf ids = {0};
     uint32_t count = 0;
     enum outcome outcome = file_parts_ids(client, FILE_EVIDENCE, bytes_of_text(id), &ids, &count);
@@ -113,8 +34,8 @@ static enum outcome parts_ask(struct client *client, struct exporting *exporting
     if (count > 0) json_out_array(exporting->json);
     for (uint32_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
         uint64_t versions = 0;
-        outcome = client_counts(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&reader)), document_take,
-                                exporting, &versions, 1);
+        outcome = client_counts(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&reader)),
+                                evidence_file_take, exporting, &versions, 1);
         exporting->missing += versions == 0;
     }
     if (count > 0) json_out_array_end(exporting->json);
@@ -122,17 +43,13 @@ static enum outcome parts_ask(struct client *client, struct exporting *exporting
     return outcome;
 }
 
-static enum outcome versions_ask(const struct invocation *invocation, struct exporting *exporting, const char *id) {
+static enum outcome versions_ask(const struct invocation *invocation, struct evidence_file *exporting, const char *id) {
     struct client client = {.link.channel.fd = -1};
-    json_out_object(&exporting->chains_json);
-    json_out_array(&exporting->versions_json);
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
-        outcome = client_exchange(&client, QUESTION(EVIDENCE, ask_named, asked_text("export"), asked_text(id)), document_take,
+        outcome = client_exchange(&client, QUESTION(EVIDENCE, ask_named, asked_text("export"), asked_text(id)), evidence_file_take,
                                   exporting, NULL);
     if (outcome == OUTCOME_SUCCESS) outcome = parts_ask(&client, exporting, id);
-    json_out_object_end(&exporting->chains_json);
-    json_out_array_end(&exporting->versions_json);
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS || exporting->count > 0) return outcome;
     struct buf notice = {0};
@@ -145,23 +62,19 @@ static enum outcome versions_ask(const struct invocation *invocation, struct exp
 
 static enum outcome export_object(const struct invocation *invocation) {
     const char *id = invocation->arguments[1], *path = invocation->argument_count > 2 ? invocation->arguments[2] : "-";
-    struct exporting exporting = {0};
+    struct evidence_file exporting;
     struct private_file file = {0};
     struct card_file own = {0};
     struct buf out = {0};
     const char *content = command_value(invocation, "out");
     const enum outcome saved = content ? file_parts_save(invocation, FILE_EVIDENCE, id, NULL, content) : OUTCOME_SUCCESS;
     if (content && (saved != OUTCOME_SUCCESS || invocation->argument_count == 2)) return saved;
-    if (answer_reader_init(&exporting.reader) != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    exporting.chains_json = json_out_of(&exporting.chains);
-    exporting.versions_json = json_out_of(&exporting.versions);
-    exporting.parts_json = json_out_of(&exporting.parts);
-    exporting.json = &exporting.versions_json;
+    if (evidence_file_init(&exporting) != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = versions_ask(invocation, &exporting, id);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, invocation, path);
     if (outcome == OUTCOME_SUCCESS) {
-        file_put(&out, &exporting, id, &own.card);
+        evidence_file_write(&out, &exporting, bytes_of_text(id), own.card.agency.name, own.card.agency.id, clock_wall_ms());
         private_file_write(&file, &out);
     }
     outcome = private_file_finish(&file, outcome);
@@ -178,11 +91,7 @@ static enum outcome export_object(const struct invocation *invocation) {
         command_print_buf(&out);
     }
     card_file_free(&own);
-    answer_reader_free(&exporting.reader);
-    buf_free(&exporting.chains);
-    buf_free(&exporting.versions);
-    buf_free(&exporting.parts);
-    buf_free(&exporting.agencies);
+    evidence_file_free(&exporting);
     buf_free(&out);
     return outcome;
 }

@@ -5,6 +5,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
 #include "node/formats/json/document.h"
+#include "node/base/fields.h"
 #include "node/base/moment.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
@@ -125,6 +126,54 @@ static enum outcome list(const struct invocation *invocation) {
     return client_rows_print(invocation, outcome, "entries", &listing.rows, list_words);
 }
 
+static enum outcome entry_read(const struct invocation *invocation, const char *text, uint64_t *out) {
+    if (fields_number(out, bytes_of_text(text), UINT64_MAX)) return OUTCOME_SUCCESS;
+    return command_usage(invocation, "'%s' is not an entry: give a number from the list that `comity held` prints", text);
+}
+
+/* --- every value of an entry --- */
+
+struct showing {
+    struct buf out;
+    bool json;
+};
+
+static void value_print(void *context, struct bytes value) {
+    struct pack_reader reader = pack_reader_of(value);
+    foreign_put(context, pack_read_str(&reader), SIZE_MAX);
+    buf_put_text(context, "\n");
+}
+
+static void object_print(void *context, struct bytes object) {
+    struct showing *showing = context;
+    struct json_out json = json_out_of(&showing->out);
+    struct pack_reader reader = pack_reader_of(object);
+    if (!showing->json)
+        document_each(object, "values", value_print, &showing->out);
+    else if (document_json(&json, &reader) == OK)
+        json_out_line(&json);
+}
+
+static enum outcome show(const struct invocation *invocation) {
+    struct client client = {.link.channel.fd = -1};
+    struct showing showing = {.json = invocation->json};
+    struct ask_held_values ask = {0};
+    struct buf document = {0};
+    enum outcome outcome = entry_read(invocation, invocation->arguments[1], &ask.number);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
+    for (bool more = true; more && outcome == OUTCOME_SUCCESS; more = ask.after != 0) {
+        buf_clear(&document);
+        outcome = client_exchange(&client, QUESTION_OF(QUARANTINE, ask_held_values, &ask), link_document, &document, NULL);
+        document_each(bytes_of_buf(&document), "objects", object_print, &showing);
+        command_print_buf(&showing.out);
+        ask.after = document_number(bytes_of_buf(&document), "cursor");
+    }
+    client_close(&client);
+    buf_free(&document);
+    buf_free(&showing.out);
+    return outcome;
+}
+
 /* --- decisions --- */
 
 static enum err decided_words(struct buf *out, struct bytes document) {
@@ -135,16 +184,16 @@ static enum err decided_words(struct buf *out, struct bytes document) {
 
 static enum outcome decide(const struct invocation *invocation, const char *entry) {
     const char *verb = command_has(invocation, "always") ? "always" : invocation->arguments[0];
-    char *end;
-    unsigned long long number = strtoull(entry, &end, 10);
-    if (entry[0] < '0' || entry[0] > '9' || *end)
-        return command_usage(invocation, "'%s' is not an entry: give a number from the list that `comity held` prints", entry);
+    uint64_t number;
+    const enum outcome outcome = entry_read(invocation, entry, &number);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_print(invocation, QUESTION(QUARANTINE, ask_verb_number, asked_text(verb), number), decided_words);
 }
 
 static enum outcome decide_all(const struct invocation *invocation) { return command_each(invocation, decide); }
 
 static const struct command_verb verbs[] = {{"list", "", list},
+                                            {"show", "ENTRY", show},
                                             {"release", "ENTRY...", decide_all},
                                             {"refuse", "ENTRY...", decide_all},
                                             {"undo", "ENTRY...", decide_all},
@@ -157,14 +206,15 @@ static const struct command_option options_known[] = {
 
 const struct command cmd_held = {
     .name = "held",
-    .synopsis = "[list] | release ENTRY... [--always] | refuse ENTRY... | undo ENTRY...",
+    .synopsis = "[list] | show ENTRY | release ENTRY... [--always] | refuse ENTRY... | undo ENTRY...",
     .summary = "list the objects held back from blocking exports, and release or refuse them",
     .details =
         "Some data stays out of firewalls, resolvers and alarms until a person has reviewed it: objects of a partner that\n"
         "publishes far more than ever before, or many values that others know to be false; values that a list flags; and values\n"
         "that too few agencies report. Search, feeds, TAXII and csv still show this data. Objects with the same cause form one\n"
-        "entry. comity-policy(5), section 6.2, lists the causes.",
+        "entry. comity-policy(5), section 6.2, lists the causes. `show` prints every value of an entry.",
     .prints_json = true,
+    .looks = "show",
     .options = options_known,
     .verbs = verbs,
     .verb_optional = true,

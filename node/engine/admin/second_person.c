@@ -306,7 +306,9 @@ enum err second_person_reason(struct client *client, const struct policy_setting
     client->reasoned |= gives && login;
     client->reason_session = gives ? principal->session : 0;
     if (!policy->reason_for_looking || given || !shows(request)) return OK;
-    if (!login && ((principal->role & BY_USERS) == 0 || request_right(request) == 0)) return OK;
+    /* Reading objects in the console needs no reason; acting on them, and reading requests for information, does. */
+    const bool plain = request_right(request) == 0 && (request->flags & REQUEST_SHOWS) != 0;
+    if (!login && ((principal->role & BY_USERS) == 0 || plain)) return OK;
     if (!login) return server_refuse(client, ERR_DENIED, "the policy file (reason_for_looking: yes) requires a reason");
     return server_refuse(client, ERR_DENIED,
                          "the policy file (reason_for_looking: yes) requires a reason: give --reason TEXT, or set COMITY_REASON to "

@@ -22,8 +22,8 @@ struct waiting_act {
 };
 SCHEMA_FOR(waiting_act);
 
-/* Checks whether the request needs confirmation by a second person. ERR_DENIED, or ERR_UNCONFIRMED for a console user: it does; the request was stored to wait for that
-   person, and the client is told how to proceed. */
+/* Checks whether the request needs confirmation by a second person. ERR_DENIED, or ERR_UNCONFIRMED for a console user: it does;
+   the request was stored to wait for that person, and the client is told how to proceed. */
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) MUST_USE;
 

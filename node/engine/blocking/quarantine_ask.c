@@ -5,7 +5,10 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/blocking/quarantine_census.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/object_shown.h"
+#include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/records.h"
 
@@ -16,6 +19,10 @@
 #define EXAMPLES_MAX 3
 #define PAGES_MAX    8 /* most store pages that are read to find example objects for one quarantine entry */
 #define HITS_MAX     16
+/* One reply lists values until it has about so many bytes, or has examined so many objects. */
+#define VALUES_BYTES    (256 * 1024)
+#define VALUES_EXAMINED 32768
+#define FLAGGED_MAX     256 /* most objects that are listed for one flagged value */
 
 /* --- reasons --- */
 
@@ -132,47 +139,111 @@ static void entry_put(struct engine *engine, struct buf *out, const struct quara
     buf_free(&examples.rows);
 }
 
+/* A console user gets neither examples nor the sentence on why, because they come from objects of all labels. */
+static void entry_put_for(struct engine *engine, const struct client *client, struct buf *out, const struct quarantine_entry *entry,
+                          struct quarantine_seen seen) {
+    if (client->principal.role == BY_LOGIN) {
+        entry_put(engine, out, entry);
+        return;
+    }
+    document_map(out, KEY("counted", seen.counted), KEY("decided_ms", entry->decided_ms), KEY("entry", entry->number),
+                 KEY("from", engine_agency_name(engine, entry->agency_id)),
+                 KEY("list", entry->reason == QUARANTINE_FLAGGED ? entry->list : ""), KEY("objects", seen.objects),
+                 KEY("reason", quarantine_reason_name(entry->reason)), KEY("since_ms", entry->since_ms),
+                 KEY("state", quarantine_state_name(entry->state)));
+}
+
 /* Returns the quarantine entry with the lowest number above `after`; null: there is none. */
-static const struct quarantine_entry *entry_next(const struct quarantine *all, uint32_t after) {
-    const struct quarantine_entry *next = NULL;
+static struct quarantine_entry *entry_next(const struct quarantine *all, uint32_t after) {
+    struct quarantine_entry *next = NULL;
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
-            const struct quarantine_entry *entry = &all->sources[i]->entries[j];
+            struct quarantine_entry *entry = &all->sources[i]->entries[j];
             if (entry->number > after && (!next || entry->number < next->number)) next = entry;
         }
     return next;
 }
 
-static enum err list(struct engine *engine, struct client *client, const struct frame *frame, uint64_t after) {
-    const uint64_t tag = frame->tag;
-    const struct quarantine_entry *entry = NULL;
+enum err quarantine_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    const uint64_t after = ((const struct ask_verb_number *)frame->record)->number;
+    struct told_quarantine end = {.number = after};
+    struct quarantine_entry *entry;
     struct buf body = {0};
-    uint32_t number = after > UINT32_MAX ? UINT32_MAX : (uint32_t)after;
-    for (size_t i = 0; i < LIST_MAX && (entry = entry_next(quarantine_of(engine), number)); i++) {
+    size_t budget = QUARANTINE_CENSUS_ITEMS, sent = 0;
+    accounts_look(engine, client, "held");
+    for (uint32_t at = after > UINT32_MAX ? UINT32_MAX : (uint32_t)after;
+         !end.more && (entry = entry_next(quarantine_of(engine), at));) {
+        const struct quarantine_seen seen = quarantine_seen_by(engine, entry, &client->principal, &budget);
+        at = entry->number;
+        if (seen.objects == 0 && client->principal.role != BY_LOGIN) continue;
         buf_clear(&body);
-        entry_put(engine, &body, entry);
-        server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&body));
-        number = entry->number;
+        entry_put_for(engine, client, &body, entry, seen);
+        server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&body));
+        end = (struct told_quarantine){at, ++sent == LIST_MAX};
     }
     buf_free(&body);
-    const struct told_quarantine end = {number, entry != NULL};
-    server_record(client, FRAME_ANSWER_DONE, tag, told_quarantine_schema(), &end);
+    server_record(client, FRAME_ANSWER_DONE, frame->tag, told_quarantine_schema(), &end);
     return OK;
 }
 
-static enum err decide(struct engine *engine, struct client *client, const struct frame *frame, uint64_t number,
-                       enum quarantine_decision decision) {
-    struct quarantine_entry entry;
-    struct buf body = {0};
-    enum err err = number > UINT32_MAX ? ERR_NOT_FOUND : quarantine_decide(engine, client, (uint32_t)number, decision, &entry);
-    if (err == ERR_NOT_FOUND)
-        return server_refuse(client, err, "there is no entry %llu; `comity held` lists them", (unsigned long long)number);
-    if (err == ERR_EXISTS) return server_refuse(client, err, "entry %llu is already in that state", (unsigned long long)number);
-    if (err != OK) return server_refuse(client, err, "nothing was decided: %s", err_text(err));
-    if (quarantine_of(engine)->decided) quarantine_of(engine)->decided(engine, &entry);
-    entry_put(engine, &body, &entry);
-    return server_document(client, frame->tag, &body);
+/* Finds the entry that a client names. One of which the client may see nothing does not exist for it. */
+static enum err entry_named(struct engine *engine, struct client *client, uint64_t number, struct quarantine_entry **out,
+                            struct quarantine_seen *seen) {
+    size_t budget = QUARANTINE_CENSUS_ITEMS;
+    *out = number > 0 && number <= UINT32_MAX ? entry_next(quarantine_of(engine), (uint32_t)number - 1) : NULL;
+    if (*out && (*out)->number == number) {
+        *seen = quarantine_seen_by(engine, *out, &client->principal, &budget);
+        if (seen->objects > 0 || client->principal.role == BY_LOGIN) return OK;
+    }
+    (void)server_refuse(client, ERR_NOT_FOUND, "there is no entry %llu; `comity held` lists them", (unsigned long long)number);
+    return ERR_NOT_FOUND;
 }
+
+/* --- every value --- */
+
+static void object_put(struct engine *engine, const struct client *client, struct document_rows *rows,
+                       const struct quarantine_entry *entry, uint64_t cursor) {
+    struct object_view view;
+    struct document_rows values = {0};
+    struct buf text = {0};
+    if (object_view_at(engine, &view, cursor) != OK || !object_shown(engine, &client->principal, &view)) return;
+    if (!quarantine_entry_holds(engine, entry, &(struct quarantine_object){&view.head, view.author, cursor, &view.item})) return;
+    for (size_t i = 0; i < view.item.observable_count; i++) {
+        const struct observable value = view.item.observables[i];
+        if (entry->kind != 0 && !bytes_equal(value.value, bytes_of(entry->value, entry->value_bytes))) continue;
+        buf_clear(&text);
+        observable_text(&text, value);
+        pack_write_str(&values.values, pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of_text("?"));
+        values.count++;
+    }
+    document_row(rows, KEY("id", view.item.id), KEY("tlp", tlp_name(view.item.tlp)), KEY("values", &values));
+    buf_free(&values.values);
+    buf_free(&text);
+}
+
+enum err quarantine_ask_values(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_held_values *ask = frame->record;
+    struct quarantine_entry *entry;
+    struct quarantine_seen seen;
+    struct document_rows rows = {0};
+    uint64_t cursors[FLAGGED_MAX];
+    enum err err = entry_named(engine, client, ask->number, &entry, &seen);
+    if (err != OK) return err;
+    const struct observable flagged = {entry->kind, bytes_of(entry->value, entry->value_bytes)};
+    const size_t found = entry->kind != 0 ? store_find_value(engine->store, flagged, cursors, FLAGGED_MAX) : 0;
+    for (size_t i = 0; i < found; i++) object_put(engine, client, &rows, entry, cursors[i]);
+    uint64_t at = entry->kind != 0 ? UINT64_MAX : ask->after > entry->first ? ask->after : entry->first;
+    for (size_t i = 0; at <= entry->last && i < VALUES_EXAMINED && rows.values.size < VALUES_BYTES; i++)
+        object_put(engine, client, &rows, entry, at++);
+    ledger_access(engine, client, "held");
+    ledger_client_of(client)->look.shown += rows.count;
+    struct buf document = {0};
+    document_map(&document, KEY("cursor", at <= entry->last ? at : 0), KEY("objects", &rows));
+    buf_free(&rows.values);
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- decisions --- */
 
 enum err quarantine_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     static const char *const verbs[] = {[QUARANTINE_RELEASE] = "release",
@@ -180,8 +251,22 @@ enum err quarantine_ask(struct engine *engine, struct client *client, const stru
                                         [QUARANTINE_REFUSE] = "refuse",
                                         [QUARANTINE_UNDO] = "undo"};
     const struct ask_verb_number *ask = frame->record;
-    if (bytes_equal_text(ask->verb, "list")) return list(engine, client, frame, ask->number);
-    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-        if (bytes_equal_text(ask->verb, verbs[i])) return decide(engine, client, frame, ask->number, (enum quarantine_decision)i);
-    return server_refuse(client, ERR_FORMAT, "the quarantine request is not well formed");
+    enum quarantine_decision decision = QUARANTINE_RELEASE;
+    struct quarantine_entry *named, entry;
+    struct quarantine_seen seen;
+    struct buf body = {0};
+    while (decision < QUARANTINE_UNDO && !bytes_equal_text(ask->verb, verbs[decision])) decision++;
+    enum err err = entry_named(engine, client, ask->number, &named, &seen);
+    if (err != OK) return err;
+    if (seen.hidden)
+        return server_refuse(client, ERR_DENIED,
+                             "the entry also holds objects that this user may not see: somebody who may has to decide");
+    if (!seen.counted) return server_refuse(client, ERR_BUSY, "the entry's objects are still being counted: try again");
+    err = quarantine_decide(engine, client, named->number, decision, &entry);
+    if (err == ERR_EXISTS)
+        return server_refuse(client, err, "entry %llu is already in that state", (unsigned long long)ask->number);
+    if (err != OK) return server_refuse(client, err, "nothing was decided: %s", err_text(err));
+    if (quarantine_of(engine)->decided) quarantine_of(engine)->decided(engine, &entry);
+    entry_put_for(engine, client, &body, &entry, seen);
+    return server_document(client, frame->tag, &body);
 }

@@ -2,6 +2,8 @@
    and each reader is told only of those that it may see. */
 #include "node/engine/blocking/quarantine.h"
 #include "node/control/matter.h"
+#include "node/engine/blocking/quarantine_census.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
@@ -9,9 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* most quarantined items that are examined each time the matters are listed; the next listing continues from there */
-#define TURN_ITEMS 32768
-#define HITS_MAX   256 /* most objects examined when counting the quarantined objects that contain one flagged value */
+#define HITS_MAX 256 /* most objects examined when counting the quarantined objects that contain one flagged value */
 
 /* --- counting an entry's objects by their secrecy --- */
 
@@ -80,6 +80,20 @@ static void census_go_on(struct engine *engine, struct quarantine_entry *entry, 
         range_count(engine, entry, budget);
 }
 
+struct quarantine_seen quarantine_seen_by(struct engine *engine, struct quarantine_entry *entry, const struct principal *principal,
+                                          size_t *budget) {
+    const struct quarantine_census *census = &entry->census;
+    if (principal->role == BY_LOGIN) return (struct quarantine_seen){entry->objects, false, true};
+    census_go_on(engine, entry, budget);
+    struct quarantine_seen seen = {.counted = census->at > entry->last};
+    for (size_t i = 0; i < census->count; i++) {
+        const bool shown = secrecy_shown(engine, principal, &census->parts[i].source);
+        seen.objects += shown ? census->parts[i].objects : 0;
+        seen.hidden |= !shown;
+    }
+    return seen;
+}
+
 /* --- matters --- */
 
 static void entry_tell(struct engine *engine, const struct matter_visitor *visitor, const struct quarantine_entry *entry) {
@@ -116,7 +130,7 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
 
 void quarantine_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct quarantine *all = quarantine_of(engine);
-    size_t budget = TURN_ITEMS;
+    size_t budget = QUARANTINE_CENSUS_ITEMS;
     for (size_t i = 0; i < all->count; i++)
         for (size_t j = 0; j < all->sources[i]->count; j++) {
             struct quarantine_entry *entry = &all->sources[i]->entries[j];

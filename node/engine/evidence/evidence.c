@@ -1,7 +1,8 @@
 #include "node/control/bodies.h"
 #include "node/engine/evidence/evidence.h"
 
-#include "node/engine/blocking/egress.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/query/people.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/holds.h"
@@ -123,11 +124,20 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
 
 /* --- export --- */
 
-static bool may_be_shown(struct engine *engine, const struct object_view *view) {
+static bool may_be_shown(const struct exporting *exporting, const struct object_view *view) {
     struct policy_facts facts;
-    policy_context_fill(&facts, engine, POLICY_LOCAL, NULL);
-    const struct egress leaving = egress_of(view, NULL);
-    return egress_allowed(engine, &facts, &leaving);
+    policy_context_fill(&facts, exporting->engine, people_exit(exporting->client), NULL);
+    return people_see(exporting->engine, exporting->client, &facts, view);
+}
+
+/* May the client see a version that only a hold keeps? */
+static bool kept_shown(const struct exporting *exporting, const struct evidence_copy *copy) {
+    struct proof proof = {.item = copy->item};
+    struct item item;
+    if (exporting->client->principal.role == BY_LOGIN) return true;
+    if ((copy->proof.size > 0 && proof_decode(&proof, copy->proof) != OK) || item_decode(&item, proof.item) != OK) return false;
+    const struct secrecy secrecy = secrecy_of_item(exporting->engine, &item, copy->agency_id, NULL);
+    return secrecy_shown(exporting->engine, &exporting->client->principal, &secrecy);
 }
 
 static enum err live_answer(struct exporting *exporting, struct bytes id) {
@@ -139,7 +149,7 @@ static enum err live_answer(struct exporting *exporting, struct bytes id) {
     for (size_t i = 0; i < count && err == OK; i++) {
         struct evidence_copy copy;
         struct buf value = {0};
-        if (object_view_at(engine, &view, cursors[i]) != OK || !bytes_equal(view.item.id, id) || !may_be_shown(engine, &view))
+        if (object_view_at(engine, &view, cursors[i]) != OK || !bytes_equal(view.item.id, id) || !may_be_shown(exporting, &view))
             continue;
         err = evidence_copy_make(engine, cursors[i], &value);
         if (err == OK && evidence_copy_read(&copy, bytes_of_buf(&value))) version_answer(exporting, &copy, 0, TOMBSTONE_RECALL);
@@ -157,7 +167,7 @@ static void kept_answer(void *context, uint64_t cursor, const struct evidence_co
     struct exporting *exporting = context;
     for (size_t at = 0; at < exporting->live.size; at += 8)
         if (get_be64(exporting->live.data + at) == cursor) return;
-    version_answer(exporting, copy, gone_ms, cause);
+    if (kept_shown(exporting, copy)) version_answer(exporting, copy, gone_ms, cause);
 }
 
 enum err evidence_export_ask(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -63,9 +63,12 @@ void ledger_act(struct engine *engine, struct store_batch *batch, const struct c
                   KEY("uid", client ? client->uid : (uint64_t)geteuid()));
     row_add(engine, batch ? batch : own, DISCLOSURE_ACT, &details);
     if (own) store_commit(engine->store, own, 0);
-    if (client)
-        log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", act), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
-                  "user %u: %s", (unsigned)client->uid, act);
+    if (!client) return;
+    char by[PRINCIPAL_TEXT_BYTES];
+    snprintf(by, sizeof by, "user %u", (unsigned)client->uid);
+    if (client->principal.role & BY_USERS) principal_text(by, &client->principal);
+    log_event(LOG_ADMIN_ACT, LOG_FIELDS(LOG_TEXT("act", act), LOG_NUMBER("uid", client->uid), LOG_NUMBER("pid", client->pid)),
+              "%s: %s", by, act);
 }
 
 /* --- the start --- */

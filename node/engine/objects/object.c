@@ -1,4 +1,4 @@
-#include "node/engine/objects/object.h"
+#include "node/engine/objects/object_shown.h"
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
@@ -80,6 +80,17 @@ bool object_view_superseded(const struct object_view *view, const struct object_
 }
 
 enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author) {
+    return object_view_newest_for(engine, out, id, author, NULL);
+}
+
+bool object_shown(struct engine *engine, const struct principal *principal, const struct object_view *view) {
+    if (principal->role == BY_LOGIN) return true;
+    const struct secrecy secrecy = object_secrecy(engine, view);
+    return secrecy_shown(engine, principal, &secrecy);
+}
+
+enum err object_view_newest_for(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author,
+                                const struct principal *principal) {
     struct object_view other;
     uint64_t cursors[HITS_MAX], best = 0;
     uint8_t best_author[AGENCY_ID_BYTES];
@@ -88,6 +99,7 @@ enum err object_view_newest(struct engine *engine, struct object_view *out, stru
     for (size_t i = 0; i < count; i++) {
         if (object_view_at(engine, &other, cursors[i]) != OK || !bytes_equal(other.item.id, id)) continue;
         if (author && memcmp(other.author, author, AGENCY_ID_BYTES) != 0) continue;
+        if (principal && !object_shown(engine, principal, &other)) continue;
         if (best != 0 && memcmp(other.author, best_author, AGENCY_ID_BYTES) != 0) return ERR_EXISTS;
         memcpy(best_author, other.author, AGENCY_ID_BYTES);
         if (best == 0 || object_view_superseded(out, &other)) {

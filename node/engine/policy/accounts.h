@@ -16,7 +16,7 @@
 /* the time of a session's last request is saved to disk at most this often */
 #define ACCOUNTS_ASKED_MS      (10ull * 60 * 1000)
 #define ACCOUNTS_ADDRESS_BYTES 46
-#define ACCOUNTS_NOTED_MAX     4
+#define ACCOUNTS_NOTED_MAX     8
 
 struct client;
 struct sso_file;

@@ -277,6 +277,8 @@ const char *principal_sends(const struct engine *engine, const struct client *cl
                             size_t count, enum tlp tlp) {
     const struct principal *principal = &client->principal;
     if (principal->role == BY_LOGIN) return NULL;
+    /* A console user may name any partner; recipients.c keeps the user to the user's groups. */
+    if (principal->role & BY_USERS) return tlp > principal->write_max ? "its label is stricter than this user's" : NULL;
     const struct token *token = token_named(&principals_of(engine)->tokens, principal);
     if (!token || !token->write) return "this token may not write";
     if (tlp > token->label_max) return "its label is stricter than this token's";

@@ -45,9 +45,9 @@ void items_answer(const struct publication *publication, const struct item_verdi
 
 void items_source(struct engine *engine, struct client *client) {
     struct sender *user = &publishing_of(client)->publication.user;
-    char about[SENDER_SOURCE_BYTES + TOKENS_NAME_BYTES_MAX + 16];
+    char about[SENDER_SOURCE_BYTES + PRINCIPAL_TEXT_BYTES + 4];
     if (!user->relied || user->relied == user->told || publishing_of(client)->publication.lint) return;
-    snprintf(about, sizeof about, user->who[0] ? "%s (token %s)" : "%s%s", user->relied, user->who);
+    snprintf(about, sizeof about, user->who[0] ? "%s (%s)" : "%s", user->relied, user->by);
     ledger_act(engine, NULL, client, "own source", about);
     user->told = user->relied;
 }

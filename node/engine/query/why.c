@@ -1,3 +1,5 @@
+#include "node/engine/query/why.h"
+
 #include "node/control/requests_objects.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/newest.h"
@@ -57,13 +59,6 @@ static void put_input(struct buf *out, const struct policy_input *input) {
                  KEY("value", time ? text : input->value));
 }
 
-/* Whether one of this agency's objects was sent to a given agency, and with which kinds of keys. */
-struct sent {
-    const char *state; /* was the object sent to the agency? "yes", "no", "waits", or "" if that does not apply */
-    /* the kinds of keys that the object was sealed with, as text; null: report those that a new epoch would use */
-    const char *sealed_with;
-};
-
 /* Writes the facts on which the policy based its decision, as the document's array "inputs". Adds `more_count` further elements,
    which are already encoded in `more`. */
 static void put_inputs(struct buf *out, const struct verdict *verdict, const struct policy_object *object,
@@ -100,19 +95,21 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
         snprintf(verdict->reason, sizeof verdict->reason, "it waits: %s", why);
 }
 
-/* Tells whether this node has published this version of its own object to the agency in `target`: "yes", "no", or "waits" (it will
-   as soon as it can seal to that agency; owed.h). The answer is "" if another node published the object, or if `target` is an exit.
-   Also returns the kinds of keys that protect the weakest epoch that carries the object. */
-static struct sent sent_state(struct engine *engine, const struct target *target, struct bytes id, const struct object_view *view) {
+/* "waits": this node will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are those that protect
+   the weakest epoch that carries the object. */
+struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
+                     const struct object_view *view) {
+    const struct agency *agency = engine_agency(engine, agency_id);
     struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
     uint64_t cursors[WHY_HITS_MAX];
     struct buf nodes = {0};
+    uint64_t block = 0;
     bool waits = false;
     unsigned strength = STRENGTH_ALL;
-    if (target->exit || view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return (struct sent){"", NULL};
+    if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return (struct sent){.state = ""};
     if (memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        return (struct sent){"", "not known here: another node of this agency sealed it"};
+        return (struct sent){"", "not known here: another node of this agency sealed it", 0};
     size_t hits = store_find_id(engine->store, id, cursors, WHY_HITS_MAX);
     for (size_t i = 0; i < hits; i++) {
         struct page_head head;
@@ -120,15 +117,16 @@ static struct sent sent_state(struct engine *engine, const struct target *target
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id) ||
             item.modified_ms != modified_ms || memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
             continue;
-        waits = waits || owed_has(engine, target->agency_id, cursors[i]);
+        waits = waits || owed_has(engine, agency_id, cursors[i]);
         strength &= slots_of_block(engine, head.seq);
-        (void)!recall_block_readers(engine, head.seq, &nodes);
+        buf_clear(&nodes);
+        if (block == 0 && agency && recall_block_readers(engine, head.seq, &nodes) == OK &&
+            exchange_is_reader(agency, bytes_of_buf(&nodes)))
+            block = head.seq;
     }
-    const struct agency *agency = engine_agency(engine, target->agency_id);
-    bool reader = agency && exchange_is_reader(agency, bytes_of_buf(&nodes));
     buf_free(&nodes);
-    if (!reader) strength &= sealing_agency(engine, target->agency_id);
-    return (struct sent){reader ? "yes" : waits ? "waits" : "no", strength_name(strength)};
+    if (block == 0) strength &= sealing_agency(engine, agency_id);
+    return (struct sent){block != 0 ? "yes" : waits ? "waits" : "no", strength_name(strength), block};
 }
 
 /* Runs the policy on the object for the target, and fills in its inputs and verdict. `object` points into `marks`. Returns the kind
@@ -146,6 +144,16 @@ static enum policy_exit decide(struct engine *engine, const struct target *targe
     const struct policy_facts *reading = target->exit ? reading_facts(engine, facts, marks, view->author, grant) : facts;
     policy_decide(verdict, object, &reading->reader, &reading->context);
     return exit;
+}
+
+void why_decide(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct object_view *view,
+                struct verdict *out) {
+    struct target target = {0};
+    struct policy_facts facts;
+    struct policy_object object;
+    struct marks marks;
+    memcpy(target.agency_id, agency_id, AGENCY_ID_BYTES);
+    decide(engine, &target, view, &object, &marks, &facts, out);
 }
 
 /* For `comity why`: changes the policy's "allow" into a refusal if the indicator has a single value and that value is kept from
@@ -182,21 +190,13 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
 
 /* Writes the policy's decision on the object for each pinned agency; local outputs are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
-    struct policy_facts facts;
-    struct policy_object object;
-    struct marks marks;
-    struct verdict verdict;
     pack_write_map(out, 3);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(view->item.tlp)));
     document_put_array(out, "readers", engine->name_count);
     for (size_t i = 0; i < engine->name_count; i++) {
-        struct target target = {0};
-        memcpy(target.agency_id, engine->names[i].agency_id, AGENCY_ID_BYTES);
-        bool author = memcmp(target.agency_id, view->author, AGENCY_ID_BYTES) == 0;
-        if (author)
-            verdict = (struct verdict){.allow = true, .rule = "author", .reason = "it wrote the object"};
-        else
-            decide(engine, &target, view, &object, &marks, &facts, &verdict);
+        const uint8_t *agency_id = engine->names[i].agency_id;
+        struct verdict verdict = {.allow = true, .rule = "author", .reason = "it wrote the object"};
+        if (memcmp(agency_id, view->author, AGENCY_ID_BYTES) != 0) why_decide(engine, agency_id, view, &verdict);
         document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict.allow), KEY("reason", verdict.reason),
                      KEY("rule", verdict.rule));
     }
@@ -231,7 +231,7 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         const struct quarantine_object object = {&view.head, view.author, view.cursor, &view.item};
         struct quarantine_verdict held = {0};
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
-        const struct sent sent = sent_state(engine, target, id, &view);
+        const struct sent sent = target->exit ? (struct sent){.state = ""} : why_sent(engine, target->agency_id, id, &view);
         /* read the object again: the calls above may have evicted its page from the cache */
         if (verdict_view_at(&reader, &view, cursors[i]) != OK) {
             count--;

@@ -114,7 +114,8 @@ static enum err object_add(struct engine *engine, struct client *client, struct 
     int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     /* An order to the agency's other nodes covers all earlier versions, whatever their labels (orders.h). */
     if (own && hidden && orders_wanted(engine))
-        return server_refuse(client, ERR_DENIED, "this token may not recall %.*s: ask the node's operator", shown, id.data);
+        return server_refuse(client, ERR_DENIED, "this %s may not recall %.*s: ask the node's operator",
+                             principal_role_name(client->principal.role), shown, id.data);
     if (own) return OK;
     if (foreign && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(
@@ -200,9 +201,10 @@ void recall_ask_pump(struct engine *engine) {
     recalls->left_count = kept;
 }
 
-/* A token names the versions that it recalls. */
+/* Only a login erases, and a token names the versions that it recalls. */
 static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
-    return principal->role == BY_LOGIN || (principal->writes && asked->cursors.values.data && asked->cause == RECALL_BY_AUTHOR);
+    const bool named = asked->cursors.values.data || (principal->role & BY_USERS) != 0;
+    return principal->role == BY_LOGIN || (principal->writes && named && asked->cause == RECALL_BY_AUTHOR);
 }
 
 enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -211,7 +213,8 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     char first[ITEM_ID_BYTES_MAX + 1] = "";
     struct noting noting = {0};
     if (!permitted(&client->principal, ask))
-        return server_refuse(client, ERR_DENIED, "this token may recall only objects that it can see; nothing was recalled");
+        return server_refuse(client, ERR_DENIED, "this %s may recall only objects that it can see; nothing was recalled",
+                             principal_role_name(client->principal.role));
     recall_task_free(task);
     task->cause = (enum recall_cause)(ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE);
     bool good = ask->ids.count > 0 && ask->ids.count <= RECALL_IDS_MAX && ask->cursors.count <= CONTROL_RECALL_COPIES_MAX &&

@@ -82,6 +82,15 @@ static bool was_seen(const struct engine *engine, const uint8_t author[static AG
     return topic_find(engine, &topic_alerts, &row, &held) != SIZE_MAX && held.receipt.seen_ms != 0;
 }
 
+bool alert_receipt_of(const struct engine *engine, struct bytes id, const uint8_t *agency_id, uint64_t *seen_ms) {
+    struct alert_row row = {.receipt = {.id = id}}, held;
+    memcpy(row.receipt.author, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
+    const bool found = topic_find(engine, &topic_alerts, &row, &held) != SIZE_MAX;
+    *seen_ms = found ? held.receipt.seen_ms : 0;
+    return found;
+}
+
 /* Deletes the receipts of a withdrawn alert. */
 void alert_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct alert_row row = {.receipt = {.id = object->item->id}}, held;

@@ -1,7 +1,7 @@
 #include "node/engine/sharing/exchange.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/objects/object_shown.h"
 #include "node/engine/policy/ended_agreements.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/topic.h"
@@ -80,7 +80,13 @@ enum err exchange_object(struct engine *engine, struct client *client, struct by
     uint8_t author_id[AGENCY_ID_BYTES];
     enum err err = author.size > 0 ? exchange_named(engine, client, author, ERR_DENIED, author_id) : OK;
     if (err != OK) return err;
-    err = object_view_newest(engine, out, id, author.size > 0 ? author_id : NULL);
+    err = object_view_newest_for(engine, out, id, author.size > 0 ? author_id : NULL, &client->principal);
+    if (err == OK && client->principal.role != BY_LOGIN) {
+        /* A newer version that the user may not see hides the older ones, as in every query. */
+        memcpy(author_id, out->author, AGENCY_ID_BYTES);
+        err = object_view_newest(engine, out, id, author_id);
+        if (err == OK && (statement_is(out->item.type) || !object_shown(engine, &client->principal, out))) err = ERR_NOT_FOUND;
+    }
     if (err == ERR_EXISTS)
         return server_refuse(client, ERR_DENIED, "several agencies published an object '%.*s': name the author with --from NAME",
                              (int)id.size, (const char *)id.data);

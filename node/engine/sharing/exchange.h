@@ -71,6 +71,8 @@ void reshare_pump(struct engine *engine); /* continues recalling re-shares of ob
 /* Did the author recall item `index` of its block `seq`, either in that block or in a later block that republished the item? The
    answer rests only on the RECALL entries in the author's log. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
+/* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
+bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
 /* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the
    object. *index receives the object's position in that block. */
 enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
@@ -88,6 +90,9 @@ void sighting_totals(struct engine *engine, struct sightings_told *out, struct b
 typedef void sighting_visit(void *context, const char *agency, const struct sighting *sighting);
 void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context);
 void sightings_pump(struct engine *engine); /* forwards sightings of this agency's objects to the objects' other readers */
+
+/* alerts.c: has the agency confirmed the receipt of this agency's alert? *seen_ms: when a person there saw it; 0: nobody has. */
+bool alert_receipt_of(const struct engine *engine, struct bytes id, const uint8_t *agency_id, uint64_t *seen_ms);
 
 /* --- inquiries.c: requests for information --- */
 /* Deletes the row of a request for information or a sighting whose item was recalled or erased, or has expired. */
@@ -110,7 +115,8 @@ bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const u
    neither, returns the error code that the caller passes as `unknown`. */
 enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
                         uint8_t out[static AGENCY_ID_BYTES]) MUST_USE;
-/* The newest version of an object, as object_view_newest, by the named author (empty: any author). */
+/* The newest version of an object, as object_view_newest, by the named author (empty: any author). An object that the client
+   may not see counts as not stored. */
 enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                          struct object_view *out) MUST_USE;
 /* Converts a client's list of agency names to agency ids, and adds the ids to `out`, without duplicates, up to a total of `max`. */

@@ -4,8 +4,6 @@
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sharing_matters.h"
-#include "node/engine/policy/secrecy_of.h"
-#include "node/engine/recall/recall_secrecy.h"
 
 #include <string.h>
 
@@ -39,7 +37,7 @@ static void grant_command(const struct engine *engine, struct matter *matter, co
 
 static void permission_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
                             const struct permission_row *row) {
-    struct matter matter = {.source = recall_secrecy_of_id(engine, row->permit.object_id), .since_ms = row->head.at_ms};
+    struct matter matter = {.source = topic_permissions.secrecy(engine, row), .since_ms = row->head.at_ms};
     const unsigned codes = permission_codes_needed(engine, row->permit.object_id);
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)number);
@@ -62,11 +60,8 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
     const struct inquiry *inquiry = &row->inquiry;
     const char *other = engine_agency_name(engine, row->head.other);
     struct bytes about = inquiry->about_text;
-    const struct item message = {.type = bytes_of_text(INQUIRY_TYPE), .tlp = inquiry_row_tlp(row), .marks = row->marks};
-    const uint8_t *asker = row->head.of_us ? row->head.other : engine->agency_id;
-    struct matter matter = {.source = secrecy_of_item(engine, &message, asker, NULL),
-                            .since_ms = inquiry->asked_ms,
-                            .deadline_ms = inquiry_row_due_ms(row)};
+    struct matter matter = {
+        .source = topic_inquiries.secrecy(engine, row), .since_ms = inquiry->asked_ms, .deadline_ms = inquiry_row_due_ms(row)};
     char id[2 * INQUIRY_ID_BYTES + 1];
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
     hex_encode(id, bytes_of(inquiry->id, INQUIRY_ID_BYTES));

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
@@ -148,6 +149,12 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
     buf_free(&conditions);
 }
 
+static struct secrecy secrecy_of(struct engine *engine, const void *from) {
+    const struct inquiry_row *row = from;
+    const struct item message = {.type = bytes_of_text(INQUIRY_TYPE), .tlp = inquiry_row_tlp(row), .marks = row->marks};
+    return secrecy_of_item(engine, &message, row->head.of_us ? row->head.other : engine->agency_id, NULL);
+}
+
 const struct topic topic_inquiries = {
     .prefix = META_INQUIRY,
     .records = inquiry_rows_of,
@@ -161,6 +168,7 @@ const struct topic topic_inquiries = {
     .asked = {FRAME_ASK_REQUEST, VERB_REQUEST_LIST},
     .list = "requests",
     .put = put,
+    .secrecy = secrecy_of,
 };
 
 /* --- local clients --- */
@@ -174,19 +182,21 @@ enum err inquiry_answer(const struct engine *engine, struct client *client, cons
 
 /* Finds the request for information whose id begins with the typed digits, as lists print them. Returns its index; SIZE_MAX if no
    request or several match. */
-static size_t begun_find(const struct engine *engine, struct id_choice *choice, struct inquiry_row *row) {
+static size_t begun_find(struct engine *engine, const struct client *client, struct id_choice *choice, struct inquiry_row *row) {
     size_t found = SIZE_MAX;
     for (size_t at = 0; (at = topic_next(engine, &topic_inquiries, at, NULL, 0, row)) != SIZE_MAX; at++)
-        if (id_choice_offer(choice, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES))) found = at;
+        if (topic_shown(engine, client, &topic_inquiries, row) &&
+            id_choice_offer(choice, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES)))
+            found = at;
     return choice->count == 1 && topic_at(engine, &topic_inquiries, found, row) ? found : SIZE_MAX;
 }
 
-enum err inquiry_named(const struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) {
+enum err inquiry_named(struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) {
     struct inquiry_row wanted = {0};
     struct id_choice choice = {.typed = id};
     bool good = id.size == 2 * INQUIRY_ID_BYTES && hex_decode(wanted.inquiry.id, INQUIRY_ID_BYTES, id);
-    *at = good ? topic_find(engine, &topic_inquiries, &wanted, row) : begun_find(engine, &choice, row);
-    if (*at != SIZE_MAX) return OK;
+    *at = good ? topic_find(engine, &topic_inquiries, &wanted, row) : begun_find(engine, client, &choice, row);
+    if (*at != SIZE_MAX && topic_shown(engine, client, &topic_inquiries, row)) return OK;
     if (choice.count > 1) return id_choice_refuse(&choice, client, "requests");
     return server_refuse(client, ERR_NOT_FOUND, "no request of that id is known here; `comity request list` shows them");
 }

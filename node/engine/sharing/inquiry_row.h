@@ -33,8 +33,7 @@ enum tlp inquiry_row_tlp(const struct inquiry_row *row);
 static inline enum tlp inquiry_tlp_kept(enum tlp tlp) { return tlp == TLP_AMBER ? TLP_NONE : tlp; }
 /* Finds the request for information with the id that a client gave, and returns its stored row and that row's index. After an
    error, the error message for the client is set. */
-enum err inquiry_named(const struct engine *engine, struct client *client, struct bytes id, size_t *at,
-                       struct inquiry_row *row) MUST_USE;
+enum err inquiry_named(struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) MUST_USE;
 
 /* The following functions (inquiry_say.c) send the messages that follow a request for information, such as a change of its state or
    its cancellation. */

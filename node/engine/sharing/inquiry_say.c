@@ -96,6 +96,7 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
                               .tlp = ask->tlp ? ask->tlp : TLP_AMBER};
     struct inquiry *inquiry = &row.inquiry;
     inquiry->asked_ms = row.head.at_ms;
+    if (inquiry->deadline_ms == 0) inquiry->deadline_ms = inquiry->asked_ms + INQUIRY_SPAN_MS(inquiry->urgency);
     random_bytes(&engine->random, inquiry->id, INQUIRY_ID_BYTES);
     if (!engine_agency_of_name(engine, ask->asked, inquiry->asked) ||
         memcmp(inquiry->asked, engine->agency_id, AGENCY_ID_BYTES) == 0)
@@ -103,6 +104,8 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
                              "a request goes to one agency that is pinned here; `comity trust list` shows who is");
     if (inquiry->deadline_ms <= inquiry->asked_ms)
         return server_refuse(client, ERR_DENIED, "the deadline has passed already: nothing was sent");
+    if (!topic_shown(engine, client, &topic_inquiries, &row))
+        return server_refuse(client, ERR_DENIED, "the request would be outside this user's labels and groups: nothing was sent");
     memcpy(row.head.other, inquiry->asked, AGENCY_ID_BYTES);
     return send(engine, client, frame, &row);
 }

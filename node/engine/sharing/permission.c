@@ -1,6 +1,8 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/permission_row.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/recall/recall_secrecy.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
@@ -72,6 +74,12 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
                  KEY("state", topic_permissions.states[row->head.state].name), KEY("until_ms", permit->until_ms));
 }
 
+static struct secrecy secrecy_of(struct engine *engine, const void *from) {
+    const struct permission_row *row = from;
+    const struct bytes id = row->permit.object_id;
+    return row->head.of_us ? recall_secrecy_of_id(engine, id) : object_secrecy_of_id(engine, id, row->head.other);
+}
+
 /* A denied or withdrawn permission may be requested and granted again. */
 #define OVER (TOPIC_AFTER(PERMISSION_DENIED) | TOPIC_AFTER(PERMISSION_WITHDRAWAL_SENT) | TOPIC_AFTER(PERMISSION_WITHDRAWN))
 static const struct topic_state states[] = {
@@ -108,6 +116,7 @@ const struct topic topic_permissions = {
     .asked = {FRAME_ASK_PERMISSION, VERB_PERMISSION_LIST},
     .list = "permissions",
     .put = put,
+    .secrecy = secrecy_of,
 };
 
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],

@@ -107,7 +107,9 @@ static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t
 static enum err grantee_find(struct asking *asking, enum permission_state from) {
     const struct bytes name = asking->ask->other;
     bool found = name.size > 0, all = asking->reader_count == 0;
-    struct permission_row row;
+    struct permission_row row = {.head.of_us = true, .permit.object_id = asking->ask->object};
+    if (!topic_shown(asking->engine, asking->client, &topic_permissions, &row))
+        return server_refuse(asking->client, ERR_NOT_FOUND, "this agency has no such object");
     enum err err = found ? exchange_named(asking->engine, asking->client, name, ERR_DENIED, asking->other) : OK;
     for (size_t i = 0; err == OK && row_next(asking, name.size > 0 ? asking->other : NULL, &i, &row); i++) {
         bool named = exchange_among(asking->readers, asking->reader_count, row.permit.reader);

@@ -50,6 +50,16 @@ static bool passed(const struct engine *engine, const struct proof_facts *facts,
     return false;
 }
 
+bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader) {
+    const struct records *records = share_rows_of(engine);
+    struct share_row row;
+    for (size_t i = 0; i < records->count; i++)
+        if (share_row_read(&row, records_at(records, i)) && !row.gone && bytes_equal(row.object_id, id) &&
+            memcmp(row.author, author, AGENCY_ID_BYTES) == 0 && memcmp(row.reader, reader, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
 /* --- receiving --- */
 
 static void own_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {

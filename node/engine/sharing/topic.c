@@ -3,6 +3,8 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/exchange.h"
@@ -269,22 +271,30 @@ enum err topic_done(struct engine *engine, struct client *client, struct store_b
 
 /* Answers a client's request to list a topic's rows, such as permissions. The reply has their count, the number of overdue rows if
    the topic has deadlines, and as many rows as fit. */
+bool topic_shown(struct engine *engine, const struct client *client, const struct topic *topic, const void *row) {
+    if (client->principal.role == BY_LOGIN) return true;
+    const struct secrecy secrecy = topic->secrecy ? topic->secrecy(engine, row) : secrecy_unknown();
+    return secrecy_shown(engine, &client->principal, &secrecy);
+}
+
 enum err topic_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_number *ask = frame->record;
     const struct topic *const *at = topics;
     while ((*at)->asked.type != frame->type || (*at)->asked.verb != ask->number) at++;
     const struct topic *topic = *at;
     struct document_rows rows = {0};
-    uint64_t overdue = 0;
+    uint64_t overdue = 0, count = 0;
     union topic_any row;
+    accounts_look(engine, client, topic->list);
     for (size_t i = 0; (i = topic_next(engine, topic, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (!topic_shown(engine, client, topic, &row)) continue;
+        count++;
         overdue += topic_overdue(topic, &row, engine_wall_ms(engine));
         if (rows.values.size > FRAME_BODY_BYTES_MAX - 128 * 1024) continue;
         topic->put(engine, &rows.values, &row);
         rows.count++;
     }
-    reply(client, frame, KEY("count", topic_records(engine, topic)->count),
-          KEY_IF(topic->deadline_ms != NULL, KEY("overdue", overdue)), KEY(topic->list, &rows));
+    reply(client, frame, KEY("count", count), KEY_IF(topic->deadline_ms != NULL, KEY("overdue", overdue)), KEY(topic->list, &rows));
     buf_free(&rows.values);
     return OK;
 }

@@ -6,6 +6,7 @@
 #define NODE_TOPIC_H
 
 #include "gossip/codec/schema.h"
+#include "node/control/secrecy.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/topic_head.h"
 
@@ -116,6 +117,8 @@ struct topic {
     const char *list;
     /* writes one row into the answer to a client's list request */
     void (*put)(const struct engine *engine, struct buf *out, const void *row);
+    /* who may see a row; null: only a login. May read pages. */
+    struct secrecy (*secrecy)(struct engine *engine, const void *row);
 };
 
 extern const struct topic topic_permissions, topic_inquiries, topic_sightings, topic_alerts, topic_pins, topic_access;
@@ -138,6 +141,8 @@ enum err topic_keep(struct engine *engine, struct store_batch *batch, const stru
                     const uint8_t cause[static AGENCY_ID_BYTES], const void *row) MUST_USE;
 /* Does the topic allow a row to change from its current state, in `held`, to `state`? */
 bool topic_follows(const struct topic *topic, const struct topic_head *held, unsigned state);
+/* May the client see the row? */
+bool topic_shown(struct engine *engine, const struct client *client, const struct topic *topic, const void *row);
 /* Is the row's exchange still waiting for a message? False if its state is final or its deadline is long past. */
 bool topic_open(const struct topic *topic, const void *row, uint64_t now_ms);
 /* true if the row still waits for a message and its deadline has passed */

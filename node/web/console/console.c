@@ -111,6 +111,8 @@ static const struct {
     {"why", console_why, false},
     {"work", console_work, false},
     {"do", console_do, false},
+    {"share", console_share, false},
+    {"evidence", console_evidence, false},
     /* clang-format on */
 };
 

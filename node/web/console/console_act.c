@@ -1,7 +1,10 @@
 #include "node/web/console/console_act.h"
 
+#include "node/base/clock.h"
+#include "node/control/evidence_file.h"
 #include "node/control/request_json.h"
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
 
 bool console_link_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,
                       struct buf *out) {
@@ -14,6 +17,17 @@ void console_link_give(struct console_ask *ask, struct link *link, struct buf *o
     link_pool_give(link);
     if (ask->status == MHD_HTTP_FORBIDDEN) console_session_check(ask, out);
 }
+
+/* Sends the form's reason, if it has one, and then the request. */
+static bool reasoned_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,
+                         struct buf *out) {
+    const struct bytes reason = console_text(ask, "reason");
+    if (reason.size > 0 && !console_link_ask(ask, link, QUESTION(EVIDENCE, ask_named, asked_text("reason"), reason), end, out))
+        return false;
+    return console_link_ask(ask, link, question, end, out);
+}
+
+/* --- any request --- */
 
 /* Keeps the documents of a reply. Other frames are dropped: an error would close the connection that all users share. */
 static enum err part_keep(void *documents, const struct frame *frame) {
@@ -37,7 +51,6 @@ static void reply_put(struct console_ask *ask, struct buf *out, struct bytes doc
 }
 
 void console_do(struct console_ask *ask, struct buf *out) {
-    const struct bytes reason = console_text(ask, "reason");
     struct request_json made;
     struct buf documents = {0};
     struct link_end end;
@@ -49,10 +62,44 @@ void console_do(struct console_ask *ask, struct buf *out) {
     }
     const struct link_question question = {.type = made.type, .body = &made.body, .part = part_keep, .context = &documents};
     struct link *link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
-    if ((reason.size == 0 || console_link_ask(ask, link, QUESTION(EVIDENCE, ask_named, asked_text("reason"), reason), &end, out)) &&
-        console_link_ask(ask, link, &question, &end, out))
-        reply_put(ask, out, bytes_of_buf(&documents), end.done);
+    if (reasoned_ask(ask, link, &question, &end, out)) reply_put(ask, out, bytes_of_buf(&documents), end.done);
     console_link_give(ask, link, out);
     buf_free(&made.body);
     buf_free(&documents);
+}
+
+/* --- evidence --- */
+
+/* A version that cannot be read fails this export, and not the shared connection. */
+static enum err version_take(void *file, const struct frame *frame) {
+    return evidence_file_take(file, frame) == OK ? OK : ERR_CORRUPT;
+}
+
+static void evidence_put(struct console_ask *ask, struct evidence_file *file, struct bytes id, struct buf *out) {
+    const struct web_settings *settings = &ask->web->settings;
+    struct json_out json = json_out_of(out);
+    struct buf text = {0};
+    if (file->count == 0) {
+        console_refuse(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "no object with this id is stored here");
+        return;
+    }
+    evidence_file_write(&text, file, id, settings->agency_name, settings->agency_id, clock_wall_ms());
+    json_out_map(&json, KEY("file", bytes_of_buf(&text)), KEY("versions", file->count), KEY("unproved", file->unproved));
+    out->failed |= text.failed;
+    buf_free(&text);
+}
+
+void console_evidence(struct console_ask *ask, struct buf *out) {
+    const struct ask_named asked = {asked_text("export"), console_text(ask, "id")};
+    struct evidence_file file;
+    struct link_end end;
+    if (evidence_file_init(&file) != OK) {
+        console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
+        return;
+    }
+    struct link *link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
+    if (reasoned_ask(ask, link, QUESTION_OF(EVIDENCE, ask_named, &asked, .part = version_take, .context = &file), &end, out))
+        evidence_put(ask, &file, asked.name, out);
+    console_link_give(ask, link, out);
+    evidence_file_free(&file);
 }

@@ -9,6 +9,12 @@
    node/control/request_json.h) and, where the policy wants one, `reason`. Responds with {"documents": [...], "done": ...}. */
 console_answer console_do;
 
+/* "share": see console_share.c. */
+console_answer console_share;
+/* "evidence": exports the object `id`, with a `reason` where the policy wants one. Responds with {"file": its text, "versions":
+   their number, "unproved": how many of them have no proof}. */
+console_answer console_evidence;
+
 /* Sends a request on a connection that the caller took from the pool for the session. A refusal becomes the response, as in
    console_engine; call console_link_give afterwards. */
 bool console_link_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,

@@ -1,7 +1,8 @@
 // act: requests in which the user acts. They are the command line's own, and the engine checks right and second factor.
 import "./act.words.js";
 import { ask, asker, Refused } from "./ask.js";
-import { dialog, field } from "./forms.js";
+import { choice, dialog, field } from "./forms.js";
+import { command, el, empty } from "./show.js";
 import { t } from "./words.js";
 
 /** Does the user have this right? The answer only decides which buttons are offered. @param {string} right */
@@ -40,3 +41,23 @@ export async function reasoned(name, fields, signal = undefined) {
  */
 export const request = (name, body = {}, signal = undefined) =>
   reasoned("do", { request: name, body: JSON.stringify(body) }, signal);
+
+/** Like request, for a request that is answered with one document. @type {(...given: Parameters<request>) => Promise<any>} */
+export const told = async (name, body, signal) => (await request(name, body, signal)).documents[0];
+
+/** The labels from the least to the most restrictive; a request names one by its place, from 1. */
+export const labels = ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"];
+
+/** A list of the labels that the user may give; TLP:AMBER is chosen if it is among them. @param {string} [chosen] */
+export function label_choice(chosen = "TLP:AMBER") {
+  const own = labels.slice(0, labels.indexOf(asker.user.label) + 1);
+  const options = own.map((label) => [label, label + " – " + t("act.label." + labels.indexOf(label))]);
+  return choice(t("act.label"), "tlp", options, own.includes(chosen) ? chosen : own.at(-1));
+}
+
+/** Tells a user who lacks a right how to get it. @param {string} right */
+export const lacking = (right) =>
+  empty(t("act.lacking"), t("act.lacking.next"), " ", el("code", {}, command("user", "change", asker.user.name, "--may", right)));
+
+/** What one page hands to the next if it is too long for an address. */
+export const handed = { text: "" };

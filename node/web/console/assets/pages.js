@@ -20,6 +20,11 @@ export const pages = {
   feed: { section: "read", title: ["Feed", "Feed"] },
 
   // Exchange with partners
+  share: { section: "share", may: from("analyst"), title: ["Share", "Teilen"] },
+  sent: { section: "share", may: from("analyst"), title: ["Sent", "Gesendet"] },
+  requests: { section: "share", may: from("analyst"), title: ["Requests", "Anfragen"] },
+  alerts: { section: "share", may: from("analyst"), title: ["Alerts", "Alarme"] },
+  quarantine: { section: "share", may: from("analyst"), title: ["Quarantine", "Quarantäne"] },
   work: { section: "share", may: from("analyst"), title: ["Work", "Aufgaben"] },
 
   // This agency

@@ -1,5 +1,7 @@
 // slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
-import { who_reads } from "./readers.js";
+import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
+import { matter_buttons } from "./matter_deeds.js";
+import { object_reach } from "./reach.js";
 
 /** @typedef {import("./app.js").Page} Page */
 /** @typedef {import("./show.js").Content} Content */
@@ -16,5 +18,9 @@ import { who_reads } from "./readers.js";
 
 /** @type {Slots} */
 export const slots = {
-  reach: who_reads,
+  matter: matter_buttons,
+  object: object_buttons,
+  reach: object_reach,
+  value: value_buttons,
+  values: values_buttons,
 };

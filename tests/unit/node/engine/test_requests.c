@@ -57,7 +57,9 @@ static int teardown(void **state) {
 #define FOR_READERS                                                                                                                \
     ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"   \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,"
-#define FOR_ANALYSTS "look readers,why,peers,links,work,partners,group list,group show,"
+#define FOR_ANALYSTS                                                                                                               \
+    "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
+    "partners,reach object,"
 #define FOR_OFFICERS "ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */

@@ -1,0 +1,244 @@
+/* The reach of an object: who would get it, who has it, and who has erased it after a recall (node/control/requests_reach.h). What
+   was sent and what the policy would allow now are separate answers. Where this node cannot know, the answer says so. */
+#include "gossip/core/delivery.h"
+#include "node/control/answer.h"
+#include "node/control/requests_reach.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/facts.h"
+#include "node/engine/policy/permission_row.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/query/why.h"
+#include "node/engine/recall/recall_secrecy.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/reply.h"
+#include "node/engine/sharing/topic.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define RECEIPTS_MAX 2048 /* most receipts that are listed for one object; all count as waiting */
+
+static bool linked(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    return gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED;
+}
+
+static bool same(const uint8_t *agency_id, const uint8_t *other) { return memcmp(agency_id, other, AGENCY_ID_BYTES) == 0; }
+
+/* --- before sending --- */
+
+enum err reach_ask_partners(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows agencies = {0}, groups = {0};
+    for (size_t i = 0; i < engine->name_count; i++)
+        document_row(&agencies, KEY("agency", engine->names[i].name), KEY("linked", linked(engine, engine->names[i].agency_id)));
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        if (group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING &&
+            group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER &&
+            scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES)))
+            document_row(&groups, KEY("label", tlp_name(group_ceiling(known))), KEY("name", group_name(known)));
+    }
+    enum err err = reply(client, frame, KEY("agencies", &agencies), KEY("groups", &groups));
+    buf_free(&agencies.values);
+    buf_free(&groups.values);
+    return err;
+}
+
+/* An agency that is not chosen is decided as if it were named besides the others. */
+static void planned_put(struct engine *engine, struct document_rows *rows, const struct publication *publication,
+                        const struct policy_object *object, size_t index) {
+    const uint8_t *agency_id = engine->names[index].agency_id;
+    struct policy_facts facts;
+    struct verdict verdict;
+    bool chosen = false;
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        chosen = chosen || same(publication->agencies.data + at, agency_id);
+    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
+    facts.reader.recipients = publication->recipients + !chosen;
+    facts.reader.named = publication->named || !chosen;
+    policy_decide(&verdict, object, &facts.reader, &facts.context);
+    document_row(rows, KEY("agency", engine->names[index].name), KEY("chosen", chosen), KEY("linked", linked(engine, agency_id)),
+                 KEY("may", verdict.allow), KEY("reason", verdict.reason), KEY("rule", verdict.rule));
+}
+
+enum err reach_ask_planned(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_planned *ask = frame->record;
+    char problem[RECIPIENTS_PROBLEM_MAX];
+    struct marks marks;
+    struct document_rows rows = {0};
+    struct buf audience = {0};
+    if (marks_decode(&marks, ask->marks) != OK) return server_refuse(client, ERR_FORMAT, "the marks are not well formed");
+    struct publication *publication = calloc(1, sizeof *publication);
+    if (!publication) return ERR_MEMORY;
+    publication->named = true;
+    publication->user.exit = client->principal.role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE;
+    publication->user.replace_scope = client->principal.scope;
+    enum err err = ask->recipients.size > 0 ? recipients_resolve(engine, publication, &ask->recipients, 1, &audience, problem) : OK;
+    const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
+    marks.group = bytes_of(group ? group->id : NULL, group ? HASH_BYTES : 0);
+    const struct policy_object object = {.tlp = ask->tlp, .type = ask->type, .marks = marks_empty(&marks) ? NULL : &marks};
+    for (size_t i = 0; err == OK && i < engine->name_count; i++) planned_put(engine, &rows, publication, &object, i);
+    err = err == OK ? reply(client, frame, KEY("agencies", &rows), KEY("hidden", (bool)(group && !group->group)))
+                    : server_refuse(client, err, "%s", problem);
+    publisher_drop(engine, publication);
+    free(publication);
+    buf_free(&audience);
+    buf_free(&rows.values);
+    return err;
+}
+
+/* --- a stored object --- */
+
+struct stored {
+    struct engine *engine;
+    struct bytes id;
+    uint64_t cursor;
+    uint8_t author[AGENCY_ID_BYTES];
+    bool own;
+    bool hidden; /* it went to a hidden group, whose admins pass it on to members that this node does not know */
+    struct sightings_told sightings;
+};
+
+/* The agency that this one has permitted to pass the object on to `reader`; "" if there is none. */
+static const char *passed_by(const struct stored *stored, const uint8_t *reader) {
+    struct permission_row row;
+    for (size_t i = 0; stored->own && (i = topic_next(stored->engine, &topic_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++)
+        if (row.head.of_us && same(row.permit.reader, reader) && bytes_equal(row.permit.object_id, stored->id) &&
+            row.head.state != PERMISSION_ASKED && row.head.state != PERMISSION_DENIED)
+            return engine_agency_name(stored->engine, row.head.other);
+    return "";
+}
+
+static uint64_t sightings_by(const struct stored *stored, const char *agency) {
+    struct pack_reader reader = pack_reader_of(stored->sightings.by.values);
+    struct sighter_told told;
+    for (uint32_t i = 0; i < stored->sightings.by.count && schema_next(&told, sighter_told_schema(), &reader); i++)
+        if (bytes_equal_text(told.name, agency)) return told.counts[SIGHTING_SEEN];
+    return 0;
+}
+
+/* Of another agency's object this node knows only the author, who passed it on to this agency, and to whom this node passed it. */
+static const char *foreign_state(const struct stored *stored, const struct object_view *view, const uint8_t *agency_id) {
+    if (same(agency_id, view->author)) return "author";
+    if (view->via && same(agency_id, view->via)) return "via";
+    return reshare_passed(stored->engine, stored->id, stored->author, agency_id) ? "yes" : "unknown";
+}
+
+static void stored_put(const struct stored *stored, struct document_rows *rows, size_t index) {
+    struct engine *engine = stored->engine;
+    const uint8_t *agency_id = engine->names[index].agency_id;
+    const char *name = engine->names[index].name;
+    struct verdict verdict = {.allow = true, .rule = "author", .reason = "it wrote the object"};
+    struct object_view view;
+    if (object_view_at(engine, &view, stored->cursor) != OK) return;
+    if (!same(agency_id, stored->author)) why_decide(engine, agency_id, &view, &verdict);
+    struct sent sent = {.state = stored->own ? "" : foreign_state(stored, &view, agency_id)};
+    if (stored->own) sent = why_sent(engine, agency_id, stored->id, &view);
+    if (!sent.state[0] || (stored->hidden && strcmp(sent.state, "no") == 0)) sent.state = "unknown";
+    const enum delivery delivery = gossip_delivery(engine->gossip, agency_id, sent.block);
+    uint64_t seen_ms = 0;
+    const bool receipt = stored->own && alert_receipt_of(engine, stored->id, agency_id, &seen_ms);
+    const uint64_t sightings = sightings_by(stored, name);
+    document_row(rows, KEY("agency", name), KEY("linked", (bool)(delivery != DELIVERY_UNLINKED)), KEY("may", verdict.allow),
+                 KEY("passed_by", passed_by(stored, agency_id)), KEY("reason", verdict.reason),
+                 KEY("received", (bool)(delivery == DELIVERY_CONFIRMED || receipt || sightings > 0)), KEY("rule", verdict.rule),
+                 KEY("seen_ms", seen_ms), KEY("sent", sent.state), KEY("sightings", sightings));
+}
+
+static void object_put(struct engine *engine, struct buf *out, struct bytes id, const struct object_view *view) {
+    struct stored stored = {.engine = engine, .id = id, .cursor = view->cursor, .own = same(view->author, engine->agency_id)};
+    struct document_rows rows = {0};
+    struct buf sighters = {0}, encoded = {0};
+    struct marks marks;
+    const enum tlp tlp = view->item.tlp;
+    const bool grouped = marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES;
+    const struct group_known *group = grouped ? groups_find(engine, marks.group.data) : NULL;
+    stored.hidden = group && !group->group;
+    memcpy(stored.author, view->author, AGENCY_ID_BYTES);
+    buf_put(&encoded, view->item.marks);
+    sighting_totals(engine, &stored.sightings, &sighters, view);
+    for (size_t i = 0; i < engine->name_count; i++) stored_put(&stored, &rows, i);
+    document_keys(out, KEY("agencies", &rows), KEY("author", AGENCY(engine, stored.author)),
+                  KEY("group", group ? group_name(group) : ""), KEY("label", tlp_name(tlp)),
+                  KEY_HEX("marks", encoded.data, encoded.size), KEY("own", stored.own));
+    out->failed |= encoded.failed;
+    buf_free(&rows.values);
+    buf_free(&sighters);
+    buf_free(&encoded);
+}
+#define OBJECT_KEYS 6
+
+/* --- a recall --- */
+
+struct recall_view {
+    struct engine *engine;
+    const struct principal *principal;
+    struct document_rows receipts;
+    struct buf reason;
+    uint64_t since_ms, waiting;
+    bool relayed; /* the receipts being listed are from nodes that got the object from one of its readers */
+};
+
+static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
+    struct recall_view *recalled = context;
+    struct engine *engine = recalled->engine;
+    const struct reader_state state = recall_reader_state(engine, node_id, receipt);
+    struct gossip_log_view log;
+    const char *agency =
+        gossip_log_find(engine->gossip, node_id, &log) ? engine_agency_name(engine, log.agency_id) : CONTROL_NAMELESS;
+    if (recalled->relayed && recall_conceals(engine, block, node_id, receipt->via)) agency = GROUP_MEMBER_NAMELESS;
+    recalled->waiting += state.awaited;
+    if (recalled->receipts.count == RECEIPTS_MAX) return;
+    document_row(&recalled->receipts, KEY("agency", agency), KEY("erased_ms", receipt->erased_ms), KEY("state", state.text),
+                 KEY("through", recalled->relayed ? AGENCY(engine, receipt->via) : ""), KEY("withdrawn_ms", receipt->withdrawn_ms));
+}
+
+static bool block_take(void *context, const char *key, struct bytes value) {
+    struct recall_view *recalled = context;
+    const uint64_t block = strtoull(key + strlen(key) - 16, NULL, 16);
+    const struct secrecy source = recall_secrecy(recalled->engine, block);
+    struct recalled_object object;
+    if (!recalled_object_read(&object, value) || !secrecy_shown(recalled->engine, recalled->principal, &source)) return true;
+    if (object.time_ms >= recalled->since_ms) {
+        recalled->since_ms = object.time_ms;
+        buf_clear(&recalled->reason);
+        buf_put(&recalled->reason, object.reason);
+    }
+    recalled->relayed = false;
+    recall_readers(recalled->engine, block, receipt_put, recalled);
+    recalled->relayed = true;
+    recall_thirds(recalled->engine, block, receipt_put, recalled);
+    return true;
+}
+
+enum err reach_ask_object(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    struct recall_view recalled = {.engine = engine, .principal = &client->principal};
+    struct object_view view;
+    struct buf document = {0};
+    char prefix[STORE_META_KEY_BYTES_MAX + 1];
+    ledger_access(engine, client, "why");
+    ledger_access_asked(engine, client, 0, ask->name);
+    snprintf(prefix, sizeof prefix, META_RECALLED "%016" PRIx64 "/", store_id_mark(engine->store, ask->name));
+    const bool of_us = ask->note.size == 0 || bytes_equal_text(ask->note, engine->own_name);
+    enum err err = of_us ? store_meta_each(engine->store, prefix, block_take, &recalled) : OK;
+    if (err == OK) err = exchange_object(engine, client, ask->name, ask->note, &view);
+    const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || same(view.author, engine->agency_id));
+    if (stored || (recall && err == ERR_NOT_FOUND)) {
+        pack_write_map(&document, (stored ? OBJECT_KEYS : 0u) + (recall ? 4u : 0u));
+        if (stored) object_put(engine, &document, ask->name, &view);
+        if (recall)
+            document_keys(&document, KEY("reason", bytes_of_buf(&recalled.reason)), KEY("recalled_ms", recalled.since_ms),
+                          KEY("receipts", &recalled.receipts), KEY("waiting", recalled.waiting));
+        err = server_document(client, frame->tag, &document);
+    }
+    buf_free(&recalled.receipts.values);
+    buf_free(&recalled.reason);
+    return err;
+}

@@ -1,0 +1,23 @@
+/* why: whether a stored object may go to an agency, and whether it was sent there. */
+#ifndef NODE_QUERY_WHY_H
+#define NODE_QUERY_WHY_H
+
+#include "gossip/policy/policy.h"
+#include "node/engine/objects/object.h"
+
+/* The policy's decision on publishing the object to this agency or, if it is another agency's, on passing it on. */
+void why_decide(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct object_view *view,
+                struct verdict *out);
+
+/* Whether one of this agency's objects was sent to a given agency, and with which kinds of keys. */
+struct sent {
+    const char *state; /* was the object sent to the agency? "yes", "no", "waits", or "" if this node cannot tell */
+    /* the kinds of keys that the object was sealed with, as text; null: report those that a new epoch would use */
+    const char *sealed_with;
+    uint64_t block; /* the first block of this node's log that carries it to the agency; 0: none */
+};
+/* Reads other pages, which invalidates `view`; so `id` must not point into it. */
+struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
+                     const struct object_view *view);
+
+#endif

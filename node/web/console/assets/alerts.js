@@ -1,0 +1,116 @@
+// Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one.
+import "./alerts.words.js";
+import { may, request } from "./act.js";
+import { ask, matters } from "./ask.js";
+import { area, button, check, choice, field, toast } from "./forms.js";
+import { newest } from "./newest.js";
+import { reach_of } from "./reach.js";
+import { new_object, one_sent, sending } from "./sending.js";
+import { address, badge, card, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { t, t_or } from "./words.js";
+
+const TYPE = "x-comity-alert";
+const KINDS = ["warning", "imminent-threat", "modus-operandi", "wanted", "missing", "identify", "unidentified-remains", "assets"];
+
+async function compose(page) {
+  const kinds = KINDS.map((kind) => [kind, t("alert.kind." + kind)]),
+    begun = new_object(TYPE);
+  const what = el(
+    "form",
+    { class: "fields", onsubmit: (event) => event.preventDefault(), oninput: () => form.changed() },
+    choice(t("kind"), "kind", kinds),
+    area(t("alerts.text"), { name: "text", rows: 7, required: true, maxlength: 16000 }),
+    field(t("alerts.about"), { name: "about", value: page.fields.about ?? "", class: "value" }),
+    field(t("alerts.until"), { name: "until", type: "datetime-local" }),
+    check(t("alerts.is.urgent"), { name: "urgent" }),
+  );
+  const content = () => {
+    const { kind, text, about, until, urgent } = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(what)));
+    const valid_until = until ? new Date(until).toISOString() : undefined;
+    const alert = { ...begun, alert_kind: kind, valid_until, urgent: urgent ? true : undefined, about: about.trim() || undefined };
+    return text.trim() ? { text: JSON.stringify({ ...alert, description: text }) } : null;
+  };
+  const sent = (answer) => {
+    one_sent(answer);
+    toast(t("alerts.sent"));
+    location.hash = address("alerts", { id: begun.id });
+  };
+  const form = await sending({ content, sent, signal: page.signal, text: t("alerts.send") });
+  const column = (title, node) => el("div", { class: "column" }, section(title, node));
+  put(
+    page.main,
+    head(t("alerts.new")),
+    el("div", { class: "columns even" }, column(t("alerts.what"), card(what)), column(t("share.whom"), form.node)),
+  );
+  page.tell("alert", "send");
+}
+
+/** Tells the author that a person has seen the alert. @param {string} id @param {import("./app.js").Page} page */
+export async function mark_seen(id, page) {
+  await request("alert seen", { id });
+  toast(t("alerts.marked"));
+  await page.reload();
+}
+
+function alert_card(answer, unseen, page) {
+  const alert = answer.object,
+    own = answer.author === page.user.agency;
+  const kind = t_or("alert.kind." + alert.alert_kind, t("matter.alert"));
+  const conditions = Object.entries(answer.conditions ?? {}).map(([name, value]) => name + ": " + JSON.stringify(value));
+  return card(
+    el(
+      "div",
+      { class: "about" },
+      el("h3", {}, el("a", { href: address("alerts", { id: alert.id }) }, kind), " · ", foreign(answer.author, 80)),
+      tlp(answer.tlp),
+      alert.urgent === true || alert.alert_kind === "imminent-threat" ? badge(t("alerts.urgent"), "bad") : null,
+      unseen ? badge(t("alerts.unseen"), "warn") : null,
+      el("span", { class: "quiet" }, when(answer.arrived)),
+    ),
+    el("p", { class: "words" }, foreign(alert.description, 2000)),
+    alert.about &&
+      el("p", {}, t("alerts.about"), ": ", el("a", { href: address("search", { value: alert.about }) }, foreign(alert.about))),
+    alert.valid_until && el("p", { class: "quiet" }, t("alerts.until"), " ", when(alert.valid_until)),
+    conditions.length > 0 && el("p", {}, el("small", {}, t("conditions"), ": ", foreign(conditions.join(", ")))),
+    el(
+      "div",
+      { class: "buttons" },
+      unseen && may("requests") && button(t("alerts.mark"), () => mark_seen(alert.id, page), "main"),
+      own && !page.fields.id && el("a", { href: address("alerts", { id: alert.id }) }, t("alerts.who")),
+    ),
+  );
+}
+
+/** @param {import("./app.js").Page} page */
+export async function show(page) {
+  const { main, fields, signal } = page;
+  if (("new" in fields || fields.about) && may("share")) return compose(page);
+  const waiting = (await matters(signal, { kind: "alert" })).rows;
+  const unseen = waiting.map((matter) => matter.command.split(" ")[3]).filter((id) => id?.startsWith(TYPE));
+  const stored = async (id) => (await ask("search", { value: id }, signal)).objects.filter((each) => each.object.id === id);
+  const cards = (answers) =>
+    el(
+      "div",
+      { class: "conversations" },
+      answers.map((each) => alert_card(each, unseen.includes(each.object.id), page)),
+    );
+  const fresh = may("share") && button(t("alerts.new"), () => (location.hash = "#alerts?new"), fields.id ? "" : "main");
+  const top = head(
+    t("page.alerts"),
+    el("div", { class: "buttons" }, fields.id && el("a", { href: "#alerts" }, t("alerts.all")), fresh),
+  );
+  page.tell("alert", ...(fields.id ? ["show", fields.id] : ["list"]));
+  if (fields.id) {
+    const answers = await stored(fields.id),
+      own = answers.some((each) => each.author === page.user.agency);
+    const reach = own && reach_of({ id: fields.id, author: page.user.agency }, signal, t("alerts.who"));
+    return put(main, top, answers.length > 0 ? section(t("alerts.what"), cards(answers)) : empty(t("alerts.gone")), reach);
+  }
+  const first = [];
+  for (const id of unseen) first.push(...(await stored(id)));
+  const others = newest("type = " + TYPE, signal, (answers, all) => {
+    const rest = answers.filter((each) => !unseen.includes(each.object.id));
+    return rest.length > 0 || !all ? cards(rest) : empty(t("alerts.none"), t("alerts.none.next"));
+  });
+  put(main, top, first.length > 0 && section(t("alerts.waiting"), cards(first)), section(t("alerts.earlier"), others));
+}

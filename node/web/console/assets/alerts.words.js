@@ -1,0 +1,35 @@
+// The words of alerts.js, in English and German.
+import { words } from "./words.js";
+
+words({
+  "alert.kind.warning": ["Warning", "Warnung"],
+  "alert.kind.imminent-threat": ["Imminent threat", "Unmittelbare Gefahr"],
+  "alert.kind.modus-operandi": ["Modus operandi", "Modus Operandi"],
+  "alert.kind.wanted": ["Wanted person", "Gesuchte Person"],
+  "alert.kind.missing": ["Missing person", "Vermisste Person"],
+  "alert.kind.identify": ["Identify a person", "Person identifizieren"],
+  "alert.kind.unidentified-remains": ["Unidentified remains", "Unbekannte Tote"],
+  "alert.kind.assets": ["Assets", "Vermögenswerte"],
+  "alerts.new": ["New alert", "Neuer Alarm"],
+  "alerts.all": ["All alerts", "Alle Alarme"],
+  "alerts.what": ["The alert", "Der Alarm"],
+  "alerts.text": ["Text", "Text"],
+  "alerts.about": ["About", "Betrifft"],
+  "alerts.until": ["Valid until", "Gültig bis"],
+  "alerts.is.urgent": ["Urgent: recipients see it first", "Dringend: Die Empfänger sehen ihn zuerst"],
+  "alerts.send": ["Send the alert", "Alarm senden"],
+  "alerts.sent": ["The alert was sent.", "Der Alarm wurde gesendet."],
+  "alerts.urgent": ["urgent", "dringend"],
+  "alerts.unseen": ["nobody here has seen it", "hier noch ungesehen"],
+  "alerts.mark": ["Mark as seen", "Als gesehen markieren"],
+  "alerts.marked": ["The author now knows that a person has seen it.", "Der Urheber weiß nun, dass eine Person ihn gesehen hat."],
+  "alerts.who": ["Who has seen it", "Wer ihn gesehen hat"],
+  "alerts.waiting": ["Not seen yet", "Noch ungesehen"],
+  "alerts.earlier": ["Sent and seen", "Gesendet und gesehen"],
+  "alerts.none": ["There is no other alert.", "Es gibt keinen weiteren Alarm."],
+  "alerts.none.next": [
+    "An alert warns chosen partners, and shows you who has read it.",
+    "Ein Alarm warnt ausgewählte Partner und zeigt Ihnen, wer ihn gelesen hat.",
+  ],
+  "alerts.gone": ["This alert is no longer stored here.", "Dieser Alarm ist hier nicht mehr gespeichert."],
+});

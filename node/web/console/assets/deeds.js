@@ -1,0 +1,158 @@
+// deeds: what a user does to one object or value: correct, recall, report a sighting, export evidence.
+import "./deeds.words.js";
+import { handed, may, reasoned, request, told } from "./act.js";
+import { ask } from "./ask.js";
+import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { object_rows, reach_picture } from "./reach.js";
+import { address, el, foreign, plain } from "./show.js";
+import { t } from "./words.js";
+
+/** @typedef {import("./slots.js").Shown} Shown */
+/** @typedef {import("./app.js").Page} Page */
+
+const RECALL_BY_AUTHOR = 1; // enum recall_cause
+const SIGHTINGS = ["seen", "false_positive", "expired"]; // in the order of enum sighting_kind
+const ONE_VALUE = /^(\[[a-z0-9-]+:[A-Za-z0-9_.'-]+ = ')((?:[^'\\]|\\.)*)('\])$/;
+
+const unescaped = (text) => text.replace(/\\(.)/g, "$1");
+const reach_told = (object, page) => told("reach object", { name: object.id, note: object.author }, page.signal);
+const holders = (answer) => object_rows(answer).filter((row) => !["unsent", "erased"].includes(row.state));
+
+function go(page, place) {
+  if (location.hash === place) return page.reload();
+  location.hash = place;
+}
+
+/** @param {Shown[]} objects @param {Page} page */
+export async function recall(objects, page) {
+  const single = objects.length === 1;
+  const fields = [
+    el("p", {}, single ? el("strong", {}, foreign(objects[0].title, 160)) : null, " ", t("recall.note")),
+    single ? reach_picture(t("reach"), holders(await reach_told(objects[0], page))) : null,
+    field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note")),
+  ];
+  const ids = objects.map((object) => object.id),
+    submit = (values) => request("recall", { cause: RECALL_BY_AUTHOR, reason: values.reason, ids });
+  if (await dialog(t("recall.title", { count: objects.length }), fields, t("deed.recall"), submit, { kind: "danger" }))
+    await go(page, address("sent", single ? { id: ids[0] } : {}));
+}
+
+// --- corrections ---
+
+function corrected(before, values) {
+  const parts = ONE_VALUE.exec(before.pattern ?? ""),
+    after = { ...before };
+  for (const name of ["name", "description", "confidence"]) {
+    if (values[name] === "") delete after[name];
+    else after[name] = name === "confidence" ? Number(values[name]) : values[name].replaceAll("\r\n", "\n");
+  }
+  if (!parts) return after;
+  if (after.name === unescaped(parts[2])) after.name = values.value.trim();
+  return { ...after, pattern: parts[1] + values.value.trim().replace(/['\\]/g, "\\$&") + parts[3] };
+}
+
+/** @param {Shown} object @param {Page} page */
+export async function correct(object, page) {
+  const [found, reach] = await Promise.all([ask("search", { value: object.id }, page.signal), reach_told(object, page)]);
+  const before = found.objects.find((each) => each.author === object.author)?.object;
+  if (!before?.modified) throw new Error(t("correct.no.versions"));
+  const value = ONE_VALUE.exec(before.pattern ?? "")?.[2],
+    to = holders(reach).map((row) => row.agency);
+  const fields = [
+    value === undefined
+      ? null
+      : field(t("correct.value"), { name: "value", value: unescaped(value), required: true, class: "value" }),
+    field(t("name"), { name: "name", value: before.name ?? "" }),
+    area(t("correct.description"), { name: "description", value: before.description ?? "" }),
+    field(t("correct.confidence"), { name: "confidence", type: "number", min: 0, max: 100, value: before.confidence ?? "" }),
+    field(t("act.reason"), { name: "reason", required: true, maxlength: 250 }, t("recall.reason.note")),
+    to.length > 0 && el("p", {}, t("correct.to"), " ", el("strong", {}, foreign(to.join(", ")))),
+  ];
+  const submit = (values) =>
+    told("correct", { id: object.id, reason: values.reason, text: JSON.stringify(corrected(before, values)) });
+  const done = await dialog(t("correct.title", { name: plain(object.title, 60) }), fields, t("correct.send"), submit);
+  if (!done) return;
+  const recalled = done.recipients.filter((each) => each.gets === "recall").map((each) => each.agency);
+  toast(recalled.length > 0 ? new Error(t("correct.recalled", { agencies: recalled.join(", ") })) : t("correct.done"));
+  await go(page, address("sent", { id: object.id }));
+}
+
+// --- sightings and evidence ---
+
+/** @param {Shown[]} objects that report the same thing @param {Page} page */
+export async function sight(objects, page) {
+  const box = (object, at) =>
+    check([foreign(object.author, 60), ": ", foreign(object.title, 80)], { name: "object" + at, checked: true });
+  const kinds = SIGHTINGS.map((kind, number) => [String(number), t("sight." + kind)]);
+  const fields = [
+    choice(t("sight.what"), "kind", kinds),
+    field(t("sight.count"), { name: "count", type: "number", min: 1, max: 1e9, value: 1, required: true }),
+    el("fieldset", { class: "recipients" }, el("legend", {}, t("sight.objects")), el("div", {}, objects.map(box))),
+    el("p", { class: "quiet" }, t("sight.note")),
+  ];
+  const reported = new Set(); // a second try must not count these again
+  const submit = async (values) => {
+    const chosen = objects.filter((object, at) => values["object" + at]);
+    if (chosen.length === 0) throw new Error(t("sight.choose"));
+    for (const object of chosen.filter((each) => !reported.has(each))) {
+      await request("sighting", {
+        object: object.id,
+        author: object.author,
+        kind: Number(values.kind),
+        count: Number(values.count),
+      });
+      reported.add(object);
+    }
+  };
+  if (!(await dialog(t("deed.sight"), fields, t("sight.send"), submit))) return;
+  toast(t("sight.done"));
+  await page.reload();
+}
+
+/** @param {Shown} object */
+export async function evidence(object) {
+  const { file, versions, unproved } = await reasoned("evidence", { id: object.id });
+  const href = URL.createObjectURL(new Blob([file], { type: "application/json" }));
+  el("a", { href, download: object.id + ".evidence.json" }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60000);
+  toast(
+    unproved > 0
+      ? new Error(t("evidence.unproved", { count: unproved }))
+      : [t("evidence.done", { count: versions }), " ", object.type === "file" && t("evidence.parts")],
+  );
+}
+
+// --- buttons ---
+
+/** @param {Shown} object @param {Page} page */
+export const object_buttons = (object, page) => [
+  may("share") &&
+    object.own && [
+      button(t("deed.correct"), () => correct(object, page)),
+      button(t("deed.recall"), () => recall([object], page), "danger"),
+    ],
+  may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
+  may("evidence") && button(t("deed.evidence"), () => evidence(object)),
+];
+
+const leads = (text, name, fields) => button(text, () => (location.hash = address(name, fields)));
+
+/** @param {{value: string, objects: Shown[]}} found @param {Page} page */
+export function value_buttons({ value, objects }, page) {
+  const indicators = objects.filter((object) => object.type === "indicator" && !object.own).slice(0, 20);
+  return [
+    may("share") && indicators.length > 0 && button(t("deed.sight"), () => sight(indicators, page)),
+    may("share") && leads(t("page.share"), "share", { value }),
+    may("requests") && leads(t("deed.ask"), "requests", { about: value }),
+    may("share") && leads(t("deed.alert"), "alerts", { about: value }),
+  ];
+}
+
+/** @param {{unknown: string[]}} found */
+export function values_buttons({ unknown }) {
+  const press = () => {
+    handed.text = unknown.join("\n");
+    location.hash = "#share";
+  };
+  return may("share") && unknown.length > 0 && button(t("deed.share.unknown", { count: unknown.length }), press);
+}

@@ -1,0 +1,74 @@
+// The words of deeds.js and sent.js, in English and German.
+import { words } from "./words.js";
+
+words({
+  "deed.correct": ["Correct", "Berichtigen"],
+  "deed.recall": ["Recall", "Zurückrufen"],
+  "deed.sight": ["Report a sighting", "Sichtung melden"],
+  "deed.evidence": ["Export evidence", "Beweis exportieren"],
+  "deed.ask": ["Ask a partner", "Partner fragen"],
+  "deed.alert": ["Send an alert", "Alarm senden"],
+  "deed.share.unknown": [
+    ["Share the unknown one", "Share the {count} unknown ones"],
+    ["Den unbekannten Wert teilen", "Die {count} unbekannten Werte teilen"],
+  ],
+  "recall.title": [
+    ["Recall this object", "Recall {count} objects"],
+    ["Dieses Objekt zurückrufen", "{count} Objekte zurückrufen"],
+  ],
+  "recall.note": [
+    "Every recipient's node erases all versions and confirms it. This cannot be undone.",
+    "Der Knoten jedes Empfängers löscht alle Fassungen und bestätigt es. Das lässt sich nicht rückgängig machen.",
+  ],
+  "recall.reason.note": ["The recipients read it.", "Die Empfänger lesen ihn."],
+  "correct.title": ["Correct {name}", "{name} berichtigen"],
+  "correct.value": ["Value", "Wert"],
+  "correct.description": ["Description", "Beschreibung"],
+  "correct.confidence": ["Confidence, 0 to 100", "Sicherheit, 0 bis 100"],
+  "correct.to": ["With the same label and conditions, it goes to:", "Mit denselben Bedingungen geht es an:"],
+  "correct.send": ["Send the correction", "Berichtigung senden"],
+  "correct.done": ["The correction was sent.", "Die Berichtigung wurde gesendet."],
+  "correct.recalled": [
+    "The correction was sent. These agencies may no longer have the object, and get a recall instead: {agencies}",
+    "Die Berichtigung wurde gesendet. Diese Behörden dürfen das Objekt nicht mehr haben und bekommen einen Rückruf: {agencies}",
+  ],
+  "correct.no.versions": [
+    "This kind of object has no versions. Recall it, and share the right one.",
+    "Diese Art von Objekt hat keine Fassungen. Rufen Sie es zurück und teilen Sie das richtige.",
+  ],
+  "sight.what": ["What happened", "Was geschah"],
+  "sight.seen": ["We saw it", "Wir haben es gesehen"],
+  "sight.false_positive": ["It was a false positive", "Es war ein Fehlalarm"],
+  "sight.expired": ["It is no longer in use", "Es wird nicht mehr benutzt"],
+  "sight.count": ["How often", "Wie oft"],
+  "sight.objects": ["For these reports", "Für diese Meldungen"],
+  "sight.note": [
+    "The author learns of it, and tells its other recipients if the object says so.",
+    "Der Urheber erfährt davon und teilt es seinen anderen Empfängern mit, wenn das Objekt das vorsieht.",
+  ],
+  "sight.choose": ["Choose at least one report.", "Wählen Sie mindestens eine Meldung."],
+  "sight.send": ["Report", "Melden"],
+  "sight.done": ["The sighting was reported.", "Die Sichtung wurde gemeldet."],
+  "evidence.done": [
+    ["The file has one version, with its author's signature.", "The file has {count} versions, with their author's signature."],
+    ["Die Datei enthält eine Fassung mit der Signatur des Urhebers.", "Die Datei enthält {count} signierte Fassungen."],
+  ],
+  "evidence.parts": [
+    "A file's content is not included: “comity evidence export” adds it.",
+    "Der Inhalt einer Datei fehlt darin: „comity evidence export“ fügt ihn hinzu.",
+  ],
+  "evidence.unproved": [
+    "Versions in the file that cannot be proved to be their author's: {count}. The file says why.",
+    "Fassungen in der Datei, deren Urheber sich nicht beweisen lässt: {count}. Die Datei nennt den Grund.",
+  ],
+
+  "sent.none": ["This agency has sent nothing that you may see.", "Diese Behörde hat nichts gesendet, was Sie sehen dürfen."],
+  "sent.none.next": ["Share something", "Etwas teilen"],
+  "sent.choose": ["Choose", "Wählen"],
+  "sent.choose.first": ["First tick the objects to recall.", "Haken Sie zuerst die Objekte an, die zurückgerufen werden sollen."],
+  "sent.recall.chosen": ["Recall the chosen ones", "Gewählte zurückrufen"],
+  "sent.recalls": ["Recalls", "Rückrufe"],
+  "sent.erased": ["Who has erased it", "Wer es gelöscht hat"],
+  "sent.gone": ["No longer stored here", "Hier nicht mehr gespeichert"],
+  "sent.open": ["Open the object", "Objekt öffnen"],
+});

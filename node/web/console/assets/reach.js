@@ -1,0 +1,289 @@
+// reach: who has an object. One picture serves before sending, after it and during a recall; what was sent and what may be sent
+// are shown apart.
+import "./reach.words.js";
+import { told } from "./act.js";
+import { ask, asker } from "./ask.js";
+import { badge, el, empty, facts, foreign, line, picture, plain, problem, put, style, svg, table, when } from "./show.js";
+import { has, language, t } from "./words.js";
+
+await style("act.css");
+
+/**
+ * @typedef {object} Row one agency
+ * @property {string} agency
+ * @property {string} state a key of STATES
+ * @property {string} [detail]
+ * @property {boolean} [may] what the policy says now; unknown after a recall
+ * @property {string} [rule]
+ * @property {string} [reason]
+ */
+
+// For each state: its tone, the line that leads to it, how many of the four steps are done, and "was it sent?".
+/** @type {Record<string, [string, string, number, string]>} */
+const STATES = {
+  refused: ["bad", "stopped", 0, "no"],
+  "not reached": ["bad", "solid", 1, "yes"],
+  "revoked: may still have it": ["bad", "solid", 1, "yes"],
+  "not pinned: may still have it": ["bad", "solid", 1, "yes"],
+  "kept: court order": ["warn", "solid", 2, "yes"],
+  withdrawn: ["warn", "dashed", 2, "yes"],
+  author: ["", "solid", 0, "author"],
+  via: ["", "solid", 0, "author"],
+  planned: ["info", "dashed", 0, "not.yet"],
+  blocked: ["warn", "none", 0, "no"],
+  waits: ["warn", "dashed", 0, "not.yet"],
+  seen: ["good", "solid", 3, "yes"],
+  received: ["good", "solid", 2, "yes"],
+  sent: ["info", "solid", 1, "yes"],
+  passed: ["warn", "dashed", 0, "no"],
+  erased: ["good", "dashed", 4, "yes"],
+  unknown: ["", "none", 0, "unknown"],
+  unchosen: ["", "none", 0, "no"],
+  unsent: ["", "none", 0, "no"],
+};
+const ORDER = Object.keys(STATES),
+  STEPS = ["sent", "received", "seen", "erased"],
+  ROWS_MAX = 24,
+  QUIET_MAX = 4; // agencies that have nothing to do with the object; more of them become one row
+
+const PAUSE_MS_MAX = 600000;
+
+const rank = (state) => (ORDER.includes(state) ? ORDER.indexOf(state) : 1);
+const style_of = (state) => STATES[state] ?? STATES["not reached"];
+const state_text = (state) => (has("reach." + state) ? t("reach." + state) : state);
+
+/** Why the policy decides so: the node's sentence in English, and else the sentence for the rule's family. @param {any} row */
+export function why(row) {
+  const key = "rule." + String(row.rule).split(".")[0];
+  return language !== "en" && !row.may && has(key) ? t(key) : row.reason;
+}
+
+// --- rows from the node's answers ---
+
+/**
+ * Before sending. An agency is refused if it is refused any of the kinds of objects.
+ * @param {any[]} answers of "reach planned"
+ * @param {boolean} goes does the dry run let any object go?
+ * @returns {Row[]}
+ */
+export function planned_rows(answers, goes) {
+  return answers[0].agencies.map((first, at) => {
+    const each = answers.map((answer) => answer.agencies[at]).find((one) => one && !one.may) ?? first;
+    const state = !each.chosen
+      ? answers[0].hidden
+        ? "unknown"
+        : "unchosen"
+      : !each.may
+        ? "refused"
+        : goes
+          ? "planned"
+          : "blocked";
+    return { ...each, state, detail: state === "planned" && !each.linked ? t("reach.offline") : "" };
+  });
+}
+
+/**
+ * An agency has erased an object once all its nodes have, so its row has the worst state among them.
+ * @param {any[]} receipts
+ * @returns {Row[]}
+ */
+export function recall_rows(receipts) {
+  const rows = new Map();
+  for (const each of receipts) {
+    const known = rows.get(each.agency);
+    if (each.agency !== asker.user.agency && (!known || rank(each.state) < rank(known.state)))
+      rows.set(each.agency, { ...each, detail: each.through ? t("reach.through", { agency: plain(each.through, 60) }) : "" });
+  }
+  return [...rows.values()];
+}
+
+function stored_row(each, own) {
+  const row = (state, detail = "") => ({ ...each, state, detail });
+  if (["author", "via", "waits"].includes(each.sent)) return row(each.sent);
+  if (each.seen || each.sightings > 0)
+    return row("seen", each.seen ? t("reach.seen.person") : t("reach.sightings", { count: each.sightings }));
+  if (each.sent === "yes")
+    return each.received ? row("received") : row("sent", !own ? "" : t(each.linked ? "reach.unconfirmed" : "reach.unlinked"));
+  if (each.passed_by) return row("passed", t("reach.passed.by", { agency: plain(each.passed_by, 60) }));
+  return each.sent === "no" ? row("unsent") : row("unknown", t(own ? "reach.unknown.own" : "reach.unknown.foreign"));
+}
+
+/** @param {any} answer of "reach object" @returns {Row[]} */
+export function object_rows(answer) {
+  const rows = new Map(recall_rows(answer.receipts ?? []).map((row) => [row.agency, row]));
+  for (const each of answer.agencies ?? []) {
+    const recalled = rows.get(each.agency),
+      row = stored_row(each, answer.own);
+    rows.set(each.agency, recalled && each.sent !== "yes" && each.sent !== "waits" ? { ...row, ...recalled } : row);
+  }
+  return [...rows.values()];
+}
+
+// --- the picture ---
+
+const may_text = (row) => (row.may === undefined || row.state === "author" ? "" : row.may ? t("reach.may") : t("reach.may.not"));
+
+// Rows beyond the room of the picture are bundled by their state. The table has them all.
+function bundled(rows) {
+  const quiet = rows.filter((row) => style_of(row.state)[1] === "none" && row.state !== "blocked"),
+    single = rows.filter((row) => quiet.length <= QUIET_MAX || !quiet.includes(row)).slice(0, ROWS_MAX);
+  const bundles = new Map();
+  for (const row of rows.filter((each) => !single.includes(each))) {
+    const key = row.state + row.may;
+    bundles.set(key, { state: row.state, may: row.may, count: (bundles.get(key)?.count ?? 0) + 1 });
+  }
+  return [...single, ...[...bundles.values()].map((each) => ({ ...each, agency: t("reach.others", { count: each.count }) }))];
+}
+
+// The lines lead to the rows as the browser has laid them out. In a narrow picture the source stands above them.
+function fan_draw(place, source, list, rows) {
+  const box = place.getBoundingClientRect(),
+    from = source.getBoundingClientRect();
+  const above = from.bottom <= box.top + 1,
+    start = above ? 7 : from.top + from.height / 2 - box.top,
+    x = box.width - 12;
+  const lines = rows.map((row, at) => {
+    const [tone, kind] = style_of(row.state),
+      y = list.children[at].getBoundingClientRect().top - box.top + 20;
+    const cross = svg("path", { d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12` }),
+      way = above ? `M7 7V${y - 12}Q7 ${y} ${x - 8} ${y}` : `M7 ${start}C${x / 2} ${start} ${x / 2} ${y} ${x - 8} ${y}`;
+    const end = kind === "stopped" ? cross : svg("circle", { cx: x, cy: y, r: 5 });
+    return svg("g", { class: `${kind} ${tone}` }, kind === "none" ? null : svg("path", { class: "way", d: way }), end);
+  });
+  const origin = svg("circle", { class: "origin", cx: 7, cy: start, r: 7 });
+  put(place, svg("svg", { width: box.width, height: box.height, "aria-hidden": "true" }, lines.reverse(), origin));
+}
+
+function row_node(row) {
+  const [tone, , done] = style_of(row.state);
+  const refusal = row.may === false && row.rule ? why(row) + " [" + row.rule + "]" : "";
+  const detail =
+    row.state === "refused"
+      ? refusal
+      : [row.detail, row.state !== "planned" && (done === 0 || !row.may) ? may_text(row) : "", refusal];
+  const text = [detail].flat().filter(Boolean).join(" · ");
+  // An erased object need not have been seen.
+  const steps = STEPS.map((step, at) => el("i", { class: at < done && !(done === 4 && step === "seen") ? "done " + tone : null }));
+  return el(
+    "li",
+    { "data-agency": row.agency, "data-state": row.state },
+    el(
+      "div",
+      {},
+      el("p", {}, foreign(row.agency, 80), badge(state_text(row.state), tone)),
+      text ? el("small", {}, foreign(text)) : null,
+    ),
+    el("span", { class: "steps", "aria-hidden": "true" }, steps),
+  );
+}
+
+function drawing(rows) {
+  const shown = bundled(rows),
+    source = el("p", { class: "source" }, line(asker.user.agency)),
+    fan = el("div", { class: "fan" }),
+    list = el("ul", { class: "plain" }, shown.map(row_node));
+  const heads = STEPS.map((step) => el("span", {}, t("reach.step." + step)));
+  new ResizeObserver(() => fan_draw(fan, source, list, shown)).observe(list);
+  return el(
+    "div",
+    { class: "reach" },
+    el("div", {}, el("p", { class: "legend", "aria-hidden": "true" }, heads), source, fan, list),
+  );
+}
+
+// All facts on which the policy decided, as `comity why` prints them.
+function inputs(object, row) {
+  const node = el("details", {}, el("summary", {}, t("reach.facts")));
+  const show = ({ decisions }) => {
+    const decision = decisions.find((each) => each.author === object.author) ?? decisions[0];
+    node.append(facts(decision.inputs.map((input) => [input.name, foreign(input.value)])));
+  };
+  const load = () => ask("why", { id: object.id, to: row.agency }).then(show, (error) => node.append(problem(error)));
+  node.addEventListener("toggle", load, { once: true });
+  return node;
+}
+
+const listing = (title, rows, object) =>
+  table(
+    title,
+    [
+      { head: t("agency"), cell: (/** @type {any} */ row) => foreign(row.agency, 80), class: "name" },
+      { head: t("reach.was.sent"), cell: (row) => t("reach.sent." + style_of(row.state)[3]) },
+      { head: t("state"), cell: (row) => [state_text(row.state), row.detail ? el("small", {}, " ", foreign(row.detail)) : null] },
+      rows.some((row) => row.erased) && { head: t("reach.step.erased"), cell: (row) => when(row.erased), class: "tight" },
+      rows.some((row) => row.rule) && { head: t("reach.may.be.sent"), cell: (row) => (row.rule ? t(row.may ? "yes" : "no") : "") },
+      rows.some((row) => row.rule) && {
+        head: t("rule"),
+        cell: (row) =>
+          row.rule ? [foreign(why(row)), " ", el("code", { class: "quiet" }, row.rule), object && inputs(object, row)] : "",
+      },
+    ].filter(Boolean),
+    rows,
+  );
+
+/** @param {string} title @param {Row[]} rows @param {{id: string, author?: string}} [object] if it is stored */
+export function reach_picture(title, rows, object = undefined) {
+  if (rows.length === 0) return el("section", {}, el("h2", {}, title), empty(t("reach.nobody")));
+  const sorted = [...rows].sort((one, other) => rank(one.state) - rank(other.state) || one.agency.localeCompare(other.agency));
+  return picture(title, drawing(sorted), listing(title, sorted, object));
+}
+
+/** Replaces a picture, and keeps the user's choice of picture or table. @param {Element} place @param {...any} parts */
+export function redraw(place, ...parts) {
+  const switches = () => /** @type {HTMLElement[]} */ ([...place.querySelectorAll(".picture .switch button")]);
+  const chosen = switches().findIndex((each) => each.getAttribute("aria-pressed") === "true"),
+    focused = switches().findIndex((each) => each === document.activeElement);
+  put(place, parts);
+  switches()[chosen]?.click();
+  switches()[focused]?.focus({ preventScroll: true });
+}
+
+const recall_line = (answer) =>
+  el(
+    "p",
+    { class: "recalled" },
+    badge(
+      answer.waiting > 0 ? t("reach.missing", { count: answer.waiting }) : t("reach.complete"),
+      answer.waiting > 0 ? "bad" : "good",
+    ),
+    el(
+      "span",
+      {},
+      t(answer.agencies ? "reach.recalled.earlier" : "reach.recalled"),
+      " ",
+      when(answer.recalled),
+      ": ",
+      foreign(answer.reason),
+    ),
+  );
+
+/**
+ * The reach of an object, kept up to date while a delivery or a recall is under way. Each look is a row of the ledger, so the
+ * pauses grow, and end after half an hour.
+ * @param {{id: string, author?: string}} object
+ * @param {AbortSignal} signal
+ * @param {string} title
+ */
+export function reach_of(object, signal, title = t("reach")) {
+  const place = el("div", { class: "reach-of" }, el("p", { class: "quiet" }, t("wait")));
+  let shown = "";
+  const look = async (pause) => {
+    try {
+      const answer = await told("reach object", { name: object.id, note: object.author }, signal),
+        rows = object_rows(answer);
+      if (JSON.stringify(answer) !== shown)
+        redraw(place, reach_picture(title, rows, object), answer.recalled ? recall_line(answer) : null);
+      shown = JSON.stringify(answer);
+      const moving = answer.waiting > 0 || rows.some((row) => row.state === "waits" || (row.state === "sent" && answer.own));
+      if (moving && pause < PAUSE_MS_MAX) setTimeout(() => place.isConnected && !signal.aborted && look(1.5 * pause), pause);
+    } catch (error) {
+      if (!signal.aborted) put(place, problem(error));
+    }
+  };
+  look(1000);
+  return place;
+}
+
+/** A page may show several agencies' objects, so the title names the author. @type {import("./slots.js").Slots["reach"]} */
+export const object_reach = (object, page) =>
+  page.user.role !== "reader" && reach_of(object, page.signal, t("reach.of", { agency: plain(object.author, 60) }));

@@ -1,0 +1,270 @@
+// Requests: requests for information as conversations, and partners' requests to pass an object on. The field `id` shows one
+// conversation, and `about` begins a new request.
+import "./requests.words.js";
+import { label_choice, labels, may, request, told } from "./act.js";
+import { ask } from "./ask.js";
+import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { title_of } from "./newest.js";
+import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, table, tlp, when } from "./show.js";
+import { t, t_or } from "./words.js";
+
+await style("act.css");
+
+/** @typedef {import("./app.js").Page} Page */
+
+// The enums of gossip/statements/inquiry.h, in their order.
+const KINDS = (
+  "sample context historical-information related-samples complementary-validation target-information detection-signature " +
+  "abuse-contact more-information subscriber record-check vehicle document location wanted missing"
+).split(" ");
+const URGENCIES = ["normal", "urgent", "immediate"];
+const IN_WORK = 3,
+  ANSWERED = 5,
+  REFUSED = 6,
+  CANCEL = 8;
+const OPEN = ["draft", "sent", "acknowledged", "in-work", "partly-answered"];
+const WORDS_BYTES_MAX = 512;
+const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
+const CODES = { H1: 2, H2: 4 }; // MARKS_H1, MARKS_H2
+const TITLES_MAX = 10;
+const DAY_MS = 24 * 3600 * 1000;
+
+const of_us = (row) => row.direction === "asked of us";
+const is_open = (row) => OPEN.includes(row.state);
+
+// --- asking ---
+
+/**
+ * Asks a partner. Resolves to the new request's id, or to undefined.
+ * @param {Record<string, string>} given agency, kind, about, text, purpose, legal_basis, tlp
+ */
+export async function ask_partner(given) {
+  const { agencies } = await told("reach partners");
+  if (agencies.length === 0) throw new Error(t("requests.no.partner"));
+  const numbered = (names, prefix) => names.map((name, at) => [String(at + 1), t(prefix + name)]);
+  const fields = [
+    choice(t("requests.to"), "asked", [["", "–"], ...agencies.map((each) => [each.agency, plain(each.agency, 80)])], given.agency),
+    field(t("requests.about"), { name: "about", value: given.about ?? "", class: "value" }, t("requests.about.note")),
+    area(t("requests.question"), { name: "text", value: given.text ?? "", required: true, maxlength: 2000 }),
+    el(
+      "div",
+      { class: "pair" },
+      choice(t("kind"), "kind", numbered(KINDS, "request.kind."), String(KINDS.indexOf(given.kind ?? "context") + 1)),
+      choice(t("requests.urgency"), "urgency", numbered(URGENCIES, "request.urgency.")),
+      field(t("requests.purpose"), { name: "purpose", value: given.purpose ?? "", maxlength: 64 }),
+      field(t("requests.basis"), { name: "basis", value: given.legal_basis ?? "", maxlength: 64 }),
+    ),
+    label_choice(given.tlp),
+  ];
+  fields[0].querySelector("select").required = true;
+  return dialog(t("requests.new"), fields, t("requests.send"), async (values) => {
+    const about = values.about.trim();
+    const sent = await told("request send", {
+      asked: values.asked,
+      tlp: labels.indexOf(values.tlp) + 1,
+      "inquiry.kind": Number(values.kind),
+      "inquiry.urgency": Number(values.urgency),
+      "inquiry.about": about === "" ? 0 : /^[a-z0-9-]+--[0-9a-f-]{36}$/.test(about) ? 1 : 2,
+      "inquiry.about_text": about,
+      "inquiry.text": values.text,
+      "inquiry.purpose": values.purpose,
+      "inquiry.legal_basis": values.basis,
+    });
+    return sent.id;
+  });
+}
+
+// --- answering ---
+
+function words_dialog(title, label, text, submit, more = null) {
+  const send = (values) => {
+    if (new TextEncoder().encode(values.reason).length > WORDS_BYTES_MAX) throw new Error(t("requests.too.long"));
+    return submit(values.reason, values);
+  };
+  return dialog(title, [more, area(label, { name: "reason", required: true, maxlength: WORDS_BYTES_MAX })], text, send);
+}
+
+function request_buttons(row, page) {
+  const { id } = row,
+    tell = (state, reason = "") => request("request tell", { id, state, reason });
+  const does = (text, work, kind = undefined) => button(text, async () => (await work()) && page.reload(), kind);
+  const with_words = (key, label, state) => () =>
+    words_dialog(t(key), t(label), t("requests.send"), (reason) => tell(state, reason));
+  if (!of_us(row)) return does(t("requests.cancel"), with_words("requests.cancel", "act.reason", CANCEL));
+  const days = field(t("requests.days"), { name: "days", type: "number", min: 1, max: 366, value: 3, required: true });
+  const extend = (reason, values) => request("request extend", { id, by_ms: values.days * DAY_MS, reason });
+  const none = () =>
+    dialog(t("requests.no.record"), el("p", {}, t("requests.no.record.note")), t("requests.send"), () => tell(ANSWERED, NO_RECORD));
+  return [
+    does(t("requests.answer"), with_words("requests.answer", "requests.your.answer", ANSWERED), "main"),
+    may("share") && button(t("requests.answer.file"), () => (location.hash = address("share", { answer: id }))),
+    does(t("requests.no.record"), none),
+    row.state === "acknowledged" && does(t("requests.take"), async () => (await request("request show", { id })) && tell(IN_WORK)),
+    does(t("requests.extend"), () => words_dialog(t("requests.extend"), t("act.reason"), t("requests.send"), extend, days)),
+    does(t("requests.refuse"), with_words("requests.refuse", "act.reason", REFUSED)),
+  ];
+}
+
+// --- a conversation ---
+
+const found = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 120));
+
+// The link shows the object's type. Its title takes a query, which the ledger records, so only `titled` ones get it.
+function object_link(id, titled, page) {
+  const link = el("a", { href: address("search", { value: id }) }, foreign(id.split("--")[0], 40));
+  const name = ({ objects }) => objects.length > 0 && put(link, foreign(title_of(objects[0].object), 120));
+  if (titled) ask("search", { value: id }, page.signal).then(name, () => {});
+  return link;
+}
+
+const message = (ours, who, moment, ...content) =>
+  el(
+    "div",
+    { class: ours ? "message ours" : "message" },
+    el("p", { class: "quiet" }, el("strong", {}, foreign(who, 80)), " · ", when(moment)),
+    content,
+  );
+
+function state_badge(row) {
+  const state = row.state === "acknowledged" && row.seen ? "seen" : row.state;
+  const tone = row.overdue || state === "refused" ? "bad" : state === "answered" ? "good" : is_open(row) ? "info" : "";
+  return badge(row.overdue ? t("requests.overdue") : t_or("request.state." + state, state), tone);
+}
+
+function conversation(row, page) {
+  const [asker, asked] = of_us(row) ? [row.agency, page.user.agency] : [page.user.agency, row.agency];
+  const cancelled = row.state.startsWith("cancel"),
+    grounds = [row.purpose, row.legal_basis, row.conditions].filter(Boolean).join(" · ");
+  const kind = t_or("request.kind." + row.kind, row.kind);
+  const reply = [
+    row.reason ? el("p", { class: "words" }, row.reason === NO_RECORD ? t("requests.no.record") : foreign(row.reason, 600)) : null,
+    row.objects.length > 0 &&
+      el(
+        "ul",
+        {},
+        row.objects.map((id, at) => el("li", {}, object_link(id, page.fields.id && at < TITLES_MAX, page))),
+      ),
+  ].filter(Boolean);
+  return card(
+    el(
+      "div",
+      { class: "about" },
+      el("h3", {}, el("a", { href: address("requests", { id: row.id }) }, kind), row.about ? [": ", found(row.about)] : null),
+      tlp(row.tlp ?? "TLP:AMBER"),
+      row.urgency !== "normal" && is_open(row) ? badge(t_or("request.pressing." + row.urgency, row.urgency), "warn") : null,
+      state_badge(row),
+      is_open(row) ? el("span", { class: "quiet" }, t("due", { when: distance(row.deadline) })) : null,
+    ),
+    message(
+      !of_us(row),
+      asker,
+      row.asked,
+      el("p", { class: "words" }, row.text ? foreign(row.text, 600) : t("requests.no.text")),
+      grounds ? el("p", {}, el("small", {}, foreign(grounds))) : null,
+    ),
+    row.delay ? message(of_us(row), asked, null, el("p", { class: "words" }, t("requests.delay"), " ", foreign(row.delay))) : null,
+    reply.length > 0 ? message(of_us(row) !== cancelled, cancelled ? asker : asked, row.changed, reply) : null,
+    is_open(row) && may("requests") ? el("div", { class: "buttons" }, request_buttons(row, page)) : null,
+  );
+}
+
+// --- permissions ---
+
+function permission_buttons(row, page) {
+  const body = { object: row.object, other: row.agency, readers: [row.reader] };
+  const names = { agency: plain(row.agency, 60), reader: plain(row.reader, 60) };
+  const decides = (key, fields, submit, kind = undefined) =>
+    button(t(key), async () => (await dialog(t(key), fields(), t(key), submit)) && page.reload(), kind);
+  const reason = () => field(t("act.reason"), { name: "reason", maxlength: 200 });
+  const until = () => [
+    el("p", {}, t("permission.note", names)),
+    field(t("permission.until"), { name: "until", type: "date" }),
+    Object.keys(CODES).map((code) => check(t("permission.code", { code }), { name: code })),
+  ];
+  const grant = async (values) => {
+    const codes = Object.keys(CODES).reduce((bits, code) => bits | (values[code] ? CODES[code] : 0), 0),
+      until_ms = values.until ? Date.parse(values.until + "T23:59:59Z") : 0;
+    const { codes_in_force } = await told("permission grant", { ...body, until_ms, codes });
+    if (codes_in_force) toast(new Error(t("permission.codes.stay", { codes: codes_in_force })));
+  };
+  const ends = (verb) => (values) => request("permission " + verb, { ...body, reason: values.reason });
+  if (row.state === "granted") return decides("permission.withdraw", reason, ends("withdraw"));
+  return (
+    row.state === "asked" && [decides("permission.grant", until, grant, "main"), decides("permission.deny", reason, ends("deny"))]
+  );
+}
+
+function permissions(rows, page) {
+  let titles = 0;
+  const buttons = (row) => of_us(row) && el("div", { class: "buttons" }, permission_buttons(row, page));
+  const columns = [
+    { head: t("permission.who"), cell: (row) => foreign(of_us(row) ? row.agency : page.user.agency, 80), class: "name" },
+    {
+      head: t("permission.what"),
+      cell: (row) => object_link(row.object, row.state === "asked" && titles++ < TITLES_MAX, page),
+      class: "name",
+    },
+    { head: t("permission.whom"), cell: (row) => foreign(row.reader, 40), class: "name" },
+    { head: t("act.reason"), cell: (row) => row.reason && foreign(row.reason, 160) },
+    {
+      head: t("state"),
+      cell: (row) => badge(t_or("permission.state." + row.state, row.state), row.state === "asked" ? "info" : ""),
+    },
+    may("decide") && { head: el("span", { class: "unseen" }, t("act.actions")), cell: buttons, class: "tight" },
+  ];
+  const ordered = [...rows].sort(
+    (one, other) => +(other.state === "asked") - +(one.state === "asked") || other.at.localeCompare(one.at),
+  );
+  return section(t("permission.title"), table(t("permission.title"), columns.filter(Boolean), ordered.slice(0, 200)));
+}
+
+// --- the page ---
+
+function conversations(title, rows, page, most = 20) {
+  const more = () => node.replaceWith(conversations(title, rows, page, most * 5));
+  const cards = rows.slice(0, most).map((row) => conversation(row, page));
+  const node = section(
+    title,
+    el("div", { class: "conversations" }, cards),
+    rows.length > most && el("p", {}, button(t("act.older"), more)),
+  );
+  return node;
+}
+
+async function begin(page, given) {
+  const id = await ask_partner(given);
+  if (!id) return;
+  toast(t("requests.sent"));
+  location.hash = address("requests", { id });
+}
+
+/** @param {Page} page */
+export async function show(page) {
+  const { main, fields, signal } = page;
+  const [listed, permitted] = [await told("request list", {}, signal), await told("permission list", {}, signal)];
+  const rows = listed.requests.filter((row) => !fields.id || row.id === fields.id);
+  const open = rows.filter(is_open).sort((one, other) => one.deadline.localeCompare(other.deadline));
+  /** @type {[string, any[]][]} */
+  const parts = [
+    [t("requests.of.us"), open.filter(of_us)],
+    [t("requests.by.us"), open.filter((row) => !of_us(row))],
+    [t("requests.closed"), rows.filter((row) => !is_open(row)).sort((one, other) => other.changed.localeCompare(one.changed))],
+  ];
+  const fresh = may("requests") && button(t("requests.new"), () => begin(page, {}), fields.id ? "" : "main");
+  const asking = fields.id ? [] : permitted.permissions;
+  put(
+    main,
+    head(
+      t("page.requests"),
+      el("div", { class: "buttons" }, fields.id && el("a", { href: "#requests" }, t("requests.all")), fresh),
+    ),
+    asking.some((row) => row.state === "asked" && of_us(row)) && permissions(asking.splice(0), page),
+    rows.length === 0 && empty(t("requests.none"), may("requests") ? t("requests.none.next") : t("act.lacking")),
+    parts.map(([title, some]) => some.length > 0 && conversations(title, some, page)),
+    listed.count > listed.requests.length &&
+      el("p", { class: "problem" }, t("requests.cut", { count: listed.count - listed.requests.length })),
+    asking.length > 0 && permissions(asking, page),
+  );
+  page.tell("request", ...(fields.id ? ["show", fields.id] : ["list"]));
+  if (fields.about && may("requests")) begin(page, { about: fields.about }).catch(toast);
+}

@@ -1,0 +1,193 @@
+// sending: the part that every page shares which publishes something: label and recipients, the preview of who gets it, and the
+// button. What the preview shows is the node's dry run of exactly what the button sends.
+import "./sending.words.js";
+import { label_choice, reasoned, told } from "./act.js";
+import { check, choice, field } from "./forms.js";
+import { planned_rows, reach_picture, redraw } from "./reach.js";
+import { el, empty, foreign, problem, put, tlp } from "./show.js";
+import { t } from "./words.js";
+
+const PAUSE_MS = 300; // after the last change, before the node is asked
+const FILTER_FROM = 12; // so many partners get a search field
+
+function recipients_choice(partners, chosen) {
+  const box = (value, ...text) => check(text, { name: "to", value, checked: chosen.includes(value) });
+  const agencies = partners.agencies.map((each) =>
+    box(each.agency, foreign(each.agency, 80), each.linked ? null : el("small", {}, " ", t("sending.offline"))),
+  );
+  const groups = partners.groups.map((each) =>
+    box("group:" + each.name, t("group"), " ", foreign(each.name, 80), each.label === "none" ? null : [" ", tlp(each.label)]),
+  );
+  const boxes = [...groups, ...agencies];
+  const narrow = (event) => {
+    event.stopPropagation();
+    for (const each of boxes) each.hidden = !each.textContent.toLowerCase().includes(event.target.value.toLowerCase());
+  };
+  return el(
+    "fieldset",
+    { class: "recipients" },
+    el("legend", {}, t("sending.recipients")),
+    boxes.length >= FILTER_FROM ? el("input", { type: "search", "aria-label": t("sending.find"), oninput: narrow }) : null,
+    boxes.length === 0
+      ? empty(t("sending.no.partner"))
+      : el("div", {}, agencies.length > 1 ? box("all", t("sending.all")) : null, boxes),
+  );
+}
+
+const conditions = () =>
+  el(
+    "details",
+    { class: "conditions" },
+    el("summary", {}, t("sending.conditions")),
+    el(
+      "div",
+      { class: "fields" },
+      choice(t("sending.pap"), "pap", [
+        ["", "–"],
+        ...["CLEAR", "GREEN", "AMBER", "RED"].map((pap) => ["PAP:" + pap, "PAP:" + pap]),
+      ]),
+      field(t("sending.purpose"), { name: "purpose", maxlength: 64 }),
+      field(t("sending.basis"), { name: "legal_basis", maxlength: 64 }),
+      field(t("sending.retain"), { name: "retain", type: "date" }),
+      check(t("sending.personal"), { name: "personal" }),
+      field(t("sending.source"), { name: "own_source", maxlength: 200 }, t("sending.source.note")),
+    ),
+  );
+
+/**
+ * @typedef {object} Plan
+ * @property {() => Record<string, any> | null} content the fields of api/share that say what is sent; null: nothing yet
+ * @property {(answer: any) => boolean | void} [checked] is shown each dry run (null: none); true: check again
+ * @property {(answer: any, fields: Record<string, any>) => any} sent
+ * @property {AbortSignal} signal
+ * @property {string[]} [to] recipients that are chosen at first
+ * @property {string} [label]
+ * @property {string} [text] of the button
+ */
+
+/** Call `changed` whenever the content changes. @param {Plan} plan */
+export async function sending(plan) {
+  const partners = await told("reach partners", {}, plan.signal);
+  const preview = el("div", { class: "preview" }),
+    status = el("div", { role: "status", class: "outcome" }),
+    send = el("button", { class: "main", disabled: true }, plan.text ?? t("sending.send"));
+  const choices = [label_choice(plan.label), recipients_choice(partners, plan.to ?? []), conditions()];
+  const node = el(
+    "form",
+    { class: "fields sending", method: "post" },
+    choices,
+    preview,
+    status,
+    el("div", { class: "buttons" }, send),
+  );
+  let timer = 0,
+    running = new AbortController(),
+    approved = null; // the fields of the dry run in sight
+
+  const fields_now = () => {
+    const data = new FormData(node),
+      content = plan.content();
+    const { retain, ...given } = Object.fromEntries([...data].filter(([, value]) => value !== ""));
+    const until = retain ? { retain_until_ms: Date.parse(retain + "T23:59:59Z") } : {};
+    return content && { ...given, ...until, to: data.getAll("to").join(" + "), ...content };
+  };
+
+  async function dry_run(signal) {
+    const fields = fields_now();
+    const answer = fields && (await reasoned("share", { ...fields, step: fields.to ? "check" : "read" }, signal));
+    if (plan.checked?.(answer) === true) return dry_run(signal);
+    const answers = [];
+    for (const kind of answer?.kinds ?? []) {
+      const tlp = ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"].indexOf(kind.tlp) + 1;
+      const body = { recipients: fields.to, tlp, type: kind.type, marks: { hex: kind.marks } };
+      if (tlp > 0) answers.push(await told("reach planned", body, signal));
+    }
+    if (signal.aborted) return;
+    const rows = answers.length > 0 ? planned_rows(answers, answer.accepted > 0) : [];
+    const strangers = (answer?.recipients ?? []).filter((each) => each.nodes === 0 && !each.away);
+    redraw(
+      preview,
+      rows.length > 0 ? reach_picture(t("sending.preview"), rows) : null,
+      answers[0]?.hidden ? el("p", { class: "quiet" }, t("sending.hidden")) : null,
+      strangers.map((each) => el("p", { class: "quiet" }, foreign(each.name))),
+    );
+    put(status, outcome(answer, fields, rows));
+    approved = fields?.to && answer.accepted > 0 ? fields : null;
+    send.disabled = !approved;
+  }
+
+  function changed() {
+    running.abort();
+    running = new AbortController();
+    const { signal } = running;
+    approved = null;
+    send.disabled = true;
+    node.setAttribute("data-checking", "");
+    clearTimeout(timer);
+    timer = setTimeout(async () => {
+      if (plan.signal.aborted) return;
+      await dry_run(signal).catch((error) => {
+        if (signal.aborted) return;
+        put(preview);
+        put(status, problem(error));
+      });
+      if (!signal.aborted) node.removeAttribute("data-checking");
+    }, PAUSE_MS);
+  }
+
+  node.addEventListener("input", changed);
+  node.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const fields = approved;
+    if (!fields) return;
+    approved = null;
+    send.setAttribute("aria-busy", "true");
+    put(status, el("p", {}, t("sending.going")));
+    try {
+      await plan.sent(await reasoned("share", { ...fields, step: "send" }), fields);
+    } catch (error) {
+      approved = fields; // sending it again creates no duplicates
+      put(status, problem(error));
+    }
+    send.removeAttribute("aria-busy");
+  });
+  plan.signal.addEventListener("abort", () => running.abort());
+  changed();
+  return { node, changed };
+}
+
+function outcome(answer, fields, rows) {
+  if (!answer) return null;
+  if (!fields.to) return el("p", { class: "quiet" }, t("sending.choose"));
+  const refused = rows.filter((row) => row.state === "refused").map((row) => row.agency);
+  const reasons = [
+    ...new Set(answer.rows.filter((row) => row.state === "refused" && row.rule !== "input").map((row) => row.reason)),
+  ];
+  return [
+    el("p", {}, el("strong", {}, counts(answer, "sending.will"))),
+    refused.length > 0
+      ? el("p", { class: "problem" }, t("sending.all.or.none"), " ", foreign(refused.join(", ")))
+      : reasons.slice(0, 3).map((reason) => el("p", { class: "problem" }, foreign(reason))),
+  ];
+}
+
+/** "3 objects will be sent. One is refused." @param {any} answer of api/share @param {string} key of the first sentence */
+export const counts = (answer, key) =>
+  [
+    t(key, { count: answer.accepted }),
+    answer.known > 0 ? t("sending.known", { count: answer.known }) : "",
+    answer.refused > 0 ? t("sending.refused", { count: answer.refused }) : "",
+  ]
+    .filter(Boolean)
+    .join(" ");
+
+/** The members with which every STIX object begins. @param {string} type */
+export function new_object(type) {
+  const now = new Date().toISOString();
+  return { type, spec_version: "2.1", id: type + "--" + crypto.randomUUID(), created: now, modified: now };
+}
+
+/** Throws unless the node took the one object that was sent. @param {any} answer of api/share */
+export function one_sent(answer) {
+  if (answer.refused > 0) throw new Error(answer.rows.find((row) => row.state === "refused").reason);
+}

@@ -1,0 +1,188 @@
+// Share: paste or drop something, review what was read, choose label and recipients, see who gets it, and send. With the field
+// `answer`, the objects answer that request for information.
+import { handed, lacking, may, request, told } from "./act.js";
+import { area, button, check, toast } from "./forms.js";
+import { reach_of, why } from "./reach.js";
+import { counts, sending } from "./sending.js";
+import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
+import { t } from "./words.js";
+
+const FILE_BYTES_MAX = 4 * 1024 * 1024;
+const ROWS_SHOWN = 100;
+const ANSWERED = 5, // enum inquiry_state
+  ANSWER_OBJECTS_MAX = 256;
+const TONES = { goes: "good", refused: "bad" };
+
+// --- files ---
+
+async function text_of(file) {
+  const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  const packed = start[0] === 0x1f && start[1] === 0x8b;
+  const reader = (packed ? file.stream().pipeThrough(new globalThis["DecompressionStream"]("gzip")) : file.stream()).getReader();
+  const pieces = [];
+  for (let size = 0, piece; !(piece = await reader.read()).done; pieces.push(piece.value))
+    if ((size += piece.value.length) > FILE_BYTES_MAX) throw new Error(t("share.file.large"));
+  const bytes = new Uint8Array(await new Blob(pieces).arrayBuffer());
+  const coding =
+    bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
+  let text;
+  try {
+    text = new TextDecoder(coding, { fatal: true }).decode(bytes);
+  } catch {
+    text = new TextDecoder("windows-1252").decode(bytes);
+  }
+  if (text.includes("\0") || text.startsWith("%PDF")) throw new Error(t("share.file.binary"));
+  return text;
+}
+
+// The field for the text. A file takes its place, because a text area is slow with megabytes.
+function source(first, changed) {
+  const props = { rows: 7, class: "value", spellcheck: "false", placeholder: t("share.hint"), value: first, oninput: changed };
+  const pasted = area(t("share.text"), props),
+    named = el("div", { class: "buttons" });
+  let content = null;
+  const take = async (file) => {
+    content = file ? await text_of(file) : null;
+    pasted.hidden = Boolean(file);
+    put(named, file ? [el("strong", {}, foreign(file.name, 80)), button(t("share.file.drop"), () => take(null), "link")] : null);
+    changed();
+  };
+  const picker = el("input", { type: "file", onchange: () => take(picker.files[0]).catch(toast) });
+  const node = card(pasted, named, el("label", { class: "file" }, el("span", {}, t("share.file")), picker));
+  node.addEventListener("dragover", (event) => event.dataTransfer.types.includes("Files") && event.preventDefault());
+  node.addEventListener("drop", (event) => {
+    if (event.dataTransfer.files.length === 0) return;
+    event.preventDefault();
+    take(event.dataTransfer.files[0]).catch(toast);
+  });
+  return { node, text: () => content ?? pasted.querySelector("textarea").value };
+}
+
+// --- the review ---
+
+const name_of = (row) => row.value || row.type || t("share.line", { line: row.line });
+
+// `toggle` leaves an object out or takes it back in; without it the list is final.
+function review(rows, toggle = null, most = ROWS_SHOWN) {
+  const ordered = [...rows.filter((row) => row.state === "refused"), ...rows.filter((row) => row.state !== "refused")];
+  const name = (row) => {
+    const text = [
+      row.values > 0 ? el("span", { class: "value" }, foreign(row.value, 120)) : foreign(name_of(row), 120),
+      row.values > 1 ? el("span", { class: "quiet" }, " ", t("share.values", { count: row.values - 1 })) : null,
+      row.value && row.type !== "indicator" ? el("span", { class: "quiet" }, " · ", foreign(row.type, 40)) : null,
+    ];
+    const onchange = (event) => toggle(row.number, event.target.checked);
+    return [
+      toggle && row.type ? check(text, { checked: row.state !== "left", onchange, "data-row": row.number }) : text,
+      row.state === "refused" ? el("small", {}, foreign(why(row)), row.rule === "input" ? "" : ` [${row.rule}]`) : null,
+    ];
+  };
+  const state = (row) => badge(t(row.state === "goes" && !toggle ? "reach.sent" : "share.state." + row.state), TONES[row.state]);
+  const columns = [
+    { head: t("share.object"), cell: name },
+    { head: t("act.label"), cell: (row) => (row.tlp ? tlp(row.tlp) : ""), class: "tight" },
+    { head: t("state"), cell: state, class: "tight" },
+  ];
+  const more = () => node.replaceWith(review(rows, toggle, most * 5));
+  const node = el(
+    "div",
+    { class: "review" },
+    table(t("share.review"), columns, ordered.slice(0, most)),
+    rows.length > most ? button(t("share.more", { count: rows.length - most }), more, "link") : null,
+  );
+  return node;
+}
+
+// --- after sending ---
+
+async function answer_tell(id, asker, answer) {
+  const ids = answer.rows.filter((row) => row.state === "goes" || row.state === "known").map((row) => row.id);
+  if (answer.refused > 0 || !answer.recipients.some((each) => each.name === asker)) return t("share.answer.open");
+  await request("request tell", { id, state: ANSWERED, objects: ids.slice(0, ANSWER_OBJECTS_MAX) });
+  return t("share.answered");
+}
+
+function result(page, answer, note) {
+  const first = answer.rows.find((row) => row.state === "goes") ?? answer.rows.find((row) => row.state === "known");
+  const next = [
+    button(t("share.again"), () => (page.fields.answer ? (location.hash = "#share") : page.reload())),
+    el("a", { href: address("sent") }, t("share.see")),
+  ];
+  const title = first && t("share.reach", { name: plain(name_of(first), 60) });
+  put(
+    page.main,
+    head(counts(answer, "sending.done"), el("div", { class: "buttons" }, next)),
+    note ? el("p", {}, note) : null,
+    first ? reach_of({ id: first.id, author: page.user.agency }, page.signal, title) : null,
+    section(t("share.review"), review(answer.rows.filter((row) => row.state !== "left"))),
+  );
+  page.main.querySelector("h1").focus();
+}
+
+/** @param {import("./app.js").Page} page */
+export async function show(page) {
+  const { main, fields, signal } = page;
+  if (!may("share")) return put(main, head(t("page.share")), lacking("act"));
+  const asked = fields.answer ? await told("request asker", { id: fields.answer }, signal) : null;
+  const left = new Set(),
+    reviewed = el("div", { class: "column" });
+  let prose = null; // null: not decided for this text
+  const input = source(handed.text || fields.value || "", () => {
+    left.clear();
+    prose = null;
+    form.changed();
+  });
+  handed.text = "";
+
+  const toggle = (number, taken) => {
+    left[taken ? "delete" : "add"](number);
+    form.changed();
+  };
+  const prose_choose = (event) => {
+    prose = event.target.checked;
+    left.clear();
+    form.changed();
+  };
+  const checked = (answer) => {
+    const plain_text = answer && answer.format !== "stix" && answer.format !== "misp";
+    const unread = answer?.rows.filter((row) => row.rule === "input").length ?? 0;
+    if (plain_text && prose === null && 2 * unread > answer.rows.length) return (prose = true);
+    const focused = /** @type {HTMLElement} */ (document.activeElement)?.dataset?.row;
+    const parts = answer && [
+      plain_text && (prose !== null || unread > 0)
+        ? check(t("share.prose"), { checked: prose, onchange: prose_choose, "data-row": "prose" })
+        : null,
+      answer.withdrawn > 0 ? el("p", { class: "problem" }, t("share.withdrawn", { count: answer.withdrawn })) : null,
+      answer.rows.length === 0 ? empty(t("share.nothing")) : review(answer.rows, toggle),
+    ];
+    put(reviewed, parts && section(t("share.review"), parts));
+    /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
+  };
+  const content = () =>
+    input.text().trim()
+      ? { text: input.text(), prose: prose ? "yes" : "", leave: [...left].join(","), marks: asked?.marks ?? "" }
+      : null;
+  const sent = async (answer, given) => {
+    result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));
+    page.tell("publish", "FILE", "--tlp", given.tlp, "--to", given.to);
+  };
+  const form = await sending({
+    content,
+    checked,
+    sent,
+    signal,
+    to: asked ? [asked.asker] : [],
+    text: asked && t("share.answer.send"),
+  });
+  put(
+    main,
+    head(asked ? t("share.answer", { agency: plain(asked.asker, 60) }) : t("page.share")),
+    el(
+      "div",
+      { class: "columns even" },
+      el("div", { class: "column" }, section(t("share.what"), input.node), reviewed),
+      el("div", { class: "column" }, section(t("share.whom"), form.node)),
+    ),
+  );
+  page.tell(...(asked ? ["request", "answer", asked.id] : ["publish"]), "FILE");
+}

@@ -1,0 +1,417 @@
+/* console_share: reads what a user pasted or dropped, and has the engine check or publish it, with the requests of `comity
+   publish`.
+
+   Fields: text; step ("read": only list the objects, "check": a dry run, "send"); tlp; to (a set expression); prose (take the
+   indicators out of a running text); leave (numbers of objects to leave out, with commas between); own_source; marks (encoded,
+   in hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value,
+   values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format,
+   accepted, known, refused, withdrawn}. A row's state is "read", "left", "goes", "known" or "refused". */
+#include "node/web/console/console_act.h"
+
+#include "node/base/clock.h"
+#include "node/control/audience_rows.h"
+#include "node/control/fetch_wire.h"
+#include "node/control/items_body.h"
+#include "node/control/requests_publish.h"
+#include "node/formats/derived.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/json/jsontree.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/text/csvcell.h"
+#include "node/formats/values/extract.h"
+#include "node/formats/values/observable.h"
+#include "node/web/web_markings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define OBJECTS_MAX     20000 /* in one input; a larger file is for `comity publish` */
+#define KINDS_MAX       64    /* combinations of label, type and marks for which the page can ask who would get them */
+#define FRAME_BYTES     (256 * 1024)
+#define FRAME_ITEMS_MAX 1024
+#define SHOWN_BYTES     300         /* of a value or name in a row */
+#define NAMED_BYTES_MAX (64 * 1024) /* a larger object is not read again for its name */
+
+/* One object of the input, or one error in it. The texts are in the arena. */
+struct row {
+    uint64_t line, values;
+    struct bytes id, type, value, rule, reason;
+    enum tlp tlp;
+    const char *state;
+};
+
+struct kind {
+    enum tlp tlp;
+    struct bytes type, marks;
+    uint64_t objects;
+};
+
+struct sharing {
+    struct console_ask *ask;
+    struct buf *out;
+    struct link *link;
+    bool submits; /* the objects go to the engine */
+    bool stopped; /* `out` has the refusal */
+    struct intake_options options;
+    struct marks marks;
+    uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
+    struct web_markings markings;
+    struct derived derived;
+    struct jsontree tree;
+    struct arena arena;
+    struct buf table, audience, frame, scratch;
+    struct row *rows;
+    size_t count, capacity;
+    uint8_t left[OBJECTS_MAX / 8 + 1]; /* a bit for each row that the user leaves out */
+    size_t framed[FRAME_ITEMS_MAX];    /* the row of each item in `frame` */
+    size_t frame_count, kind_count;
+    struct kind kinds[KINDS_MAX];
+    uint64_t withdrawn; /* objects that a MISP event marks as deleted */
+};
+
+static bool refuse(struct sharing *sharing, enum err err, const char *text) {
+    if (!sharing->stopped) console_refuse(sharing->ask, sharing->out, MHD_HTTP_BAD_REQUEST, err, text);
+    sharing->stopped = true;
+    return false;
+}
+
+/* --- the form --- */
+
+static bool marks_take(struct sharing *sharing) {
+    const struct console_ask *ask = sharing->ask;
+    const struct bytes digits = console_field(ask, "marks"), pap = console_text(ask, "pap"),
+                       basis = console_text(ask, "legal_basis");
+    struct marks *marks = &sharing->marks;
+    bool good = digits.size <= 2 * sizeof sharing->encoded && hex_decode(sharing->encoded, digits.size / 2, digits) &&
+                marks_decode(marks, bytes_of(sharing->encoded, digits.size / 2)) == OK;
+    marks->group = bytes_of(NULL, 0); /* the engine sets it from the recipients */
+    good = good && (pap.size == 0 || pap_parse(&marks->pap, pap));
+    for (struct bytes rest = console_text(ask, "purpose"); good && rest.size > 0;)
+        good = marks_names_add(&marks->purposes, fields_split(&rest, ',')) == OK;
+    if (basis.size > 0) marks->legal_basis = basis;
+    marks->retain_until_ms = console_number(ask, "retain_until_ms", marks->retain_until_ms);
+    marks->personal |= console_field(ask, "personal").size > 0;
+    if (good && !marks_empty(marks)) {
+        sharing->options.marks = marks;
+        good = marks_write(&sharing->scratch, marks) == OK;
+    }
+    return good || refuse(sharing, ERR_RANGE, "a purpose and the legal basis have 1 to 64 bytes, and no control characters");
+}
+
+static bool form_take(struct sharing *sharing) {
+    const struct bytes label = console_text(sharing->ask, "tlp");
+    uint64_t number;
+    if (label.size > 0 && !tlp_parse(&sharing->options.tlp, label)) return refuse(sharing, ERR_RANGE, "the label is unknown");
+    for (struct bytes rest = console_field(sharing->ask, "leave"); rest.size > 0;) {
+        if (!fields_number(&number, fields_split(&rest, ','), OBJECTS_MAX - 1))
+            return refuse(sharing, ERR_RANGE, "leave: give numbers of objects");
+        sharing->left[number / 8] |= (uint8_t)(1u << number % 8);
+    }
+    return marks_take(sharing);
+}
+
+static void prose_found(void *context, const struct extract_value *found) {
+    struct sharing *sharing = context;
+    if (found->aside != EXTRACT_INDICATOR) return;
+    buf_clear(&sharing->scratch);
+    observable_text(&sharing->scratch, found->value);
+    csvcell_put(&sharing->table, bytes_of_buf(&sharing->scratch));
+    buf_put_text(&sharing->table, "\n");
+}
+
+/* The text to publish. Of a running text only the values are taken: its sentences may say more than the user wants to share. */
+static struct bytes input_of(struct sharing *sharing) {
+    const struct bytes text = console_field(sharing->ask, "text");
+    if (console_field(sharing->ask, "prose").size == 0) return text;
+    buf_put_text(&sharing->table, "value\n");
+    sharing->options.format = INTAKE_CSV;
+    if (extract_text(text, prose_found, sharing) != OK || sharing->table.failed) refuse(sharing, ERR_MEMORY, err_text(ERR_MEMORY));
+    return bytes_of_buf(&sharing->table);
+}
+
+/* --- the engine --- */
+
+static struct bytes kept(struct sharing *sharing, struct bytes text, size_t most) {
+    return arena_copy(&sharing->arena, bytes_of(text.data, text.size < most ? text.size : most));
+}
+
+static void row_judge(struct sharing *sharing, struct row *row, const char *state, struct bytes rule, struct bytes reason) {
+    row->state = state;
+    row->rule = kept(sharing, rule, 64);
+    row->reason = kept(sharing, reason, 600);
+}
+
+static enum err part_take(void *context, const struct frame *frame) {
+    struct sharing *sharing = context;
+    struct pack_reader reader = pack_reader_of(frame->body);
+    struct told_item told;
+    if (frame->type == FRAME_ANSWER_AUDIENCE) buf_put(&sharing->audience, frame->body);
+    if (frame->type != FRAME_ANSWER_ITEMS) return OK;
+    for (uint32_t left = pack_read_array(&reader); left > 0 && schema_next(&told, told_item_schema(), &reader); left--) {
+        /* An object that stays recalled is not shared, so it counts as refused. */
+        const bool known = told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED);
+        if (told.index < sharing->frame_count && told.err != OK)
+            row_judge(sharing, &sharing->rows[sharing->framed[told.index]], known ? "known" : "refused", told.rule, told.reason);
+    }
+    return OK;
+}
+
+static bool engine_ask(struct sharing *sharing, struct link_question question) {
+    struct link_end end;
+    question.part = part_take;
+    question.context = sharing;
+    if (!sharing->stopped) sharing->stopped = !console_link_ask(sharing->ask, sharing->link, &question, &end, sharing->out);
+    return !sharing->stopped;
+}
+
+/* Even an input that is only read opens a dry run, so that nobody without the right to share has this process parse a file. */
+static bool publication_open(struct sharing *sharing, bool sends) {
+    const struct bytes to = console_text(sharing->ask, "to");
+    struct buf recipients = {0};
+    if (sharing->submits && to.size > 0) pack_write_str(&recipients, to);
+    const struct ask_publish asked = {.tlp = sharing->options.tlp,
+                                      .to_all = !sharing->submits,
+                                      .recipients = {recipients.size > 0, bytes_of_buf(&recipients)},
+                                      .own_source = console_text(sharing->ask, "own_source"),
+                                      .exit = POLICY_CONSOLE,
+                                      .labels = FETCH_LABELS_ALL,
+                                      .scope.any = true};
+    const bool open = engine_ask(sharing, (struct link_question){.type = sends ? FRAME_ASK_PUBLISH : FRAME_ASK_LINT,
+                                                                 .schema = ask_publish_schema(),
+                                                                 .record = &asked});
+    buf_free(&recipients);
+    return open;
+}
+
+static bool frame_send(struct sharing *sharing) {
+    if (sharing->frame_count > 0)
+        (void)engine_ask(sharing, (struct link_question){.type = FRAME_ASK_ITEMS, .body = &sharing->frame});
+    buf_clear(&sharing->frame);
+    sharing->frame_count = 0;
+    return !sharing->stopped;
+}
+
+static void item_submit(struct sharing *sharing, const struct item *item, const struct intake_place *place, struct row *row) {
+    const unsigned flags = (place->generated ? CONTROL_ITEM_GENERATED : 0) | (place->converted ? CONTROL_ITEM_CONVERTED : 0);
+    struct buf *references = &sharing->scratch;
+    char reason[DERIVED_REASON_BYTES];
+    buf_clear(references);
+    const char *rule = derived_refuses(&sharing->derived, item, place, references, reason);
+    if (rule) {
+        row_judge(sharing, row, "refused", bytes_of_text(rule), bytes_of_text(reason));
+        return;
+    }
+    if (place->from.size > 0) {
+        pack_write_array(references, 1);
+        reference_write(references, &(struct reference){place->from, false});
+    }
+    enum err err = buf_result(references);
+    if (sharing->frame_count == FRAME_ITEMS_MAX || sharing->frame.size + item->text.size > FRAME_BYTES) (void)frame_send(sharing);
+    if (err == OK)
+        err = items_body_put(&sharing->frame, flags, item, bytes_of_buf(references), bytes_of_buf(&sharing->markings.used));
+    if (err == OK) sharing->framed[sharing->frame_count++] = (size_t)(row - sharing->rows);
+    row_judge(sharing, row, err == OK ? "goes" : "refused", bytes_of(NULL, 0), bytes_of_text(err == OK ? "" : items_body_why(err)));
+}
+
+/* --- the input --- */
+
+/* Null: the input has too many objects, or memory ran out. */
+static struct row *row_add(struct sharing *sharing, const struct intake_place *place, struct bytes id) {
+    struct row *grown =
+        sharing->count < OBJECTS_MAX ? array_room(sharing->rows, sharing->count, &sharing->capacity, sizeof *grown) : NULL;
+    if (!grown) {
+        refuse(sharing, ERR_TOO_BIG, "the console takes up to 20,000 objects at once: publish this file with `comity publish`");
+        return NULL;
+    }
+    sharing->rows = grown;
+    grown[sharing->count] = (struct row){.line = place->line, .id = kept(sharing, id, ITEM_ID_BYTES_MAX), .state = "read"};
+    return &grown[sharing->count++];
+}
+
+/* What a person knows the object by: its first value, or else its name. */
+static struct bytes shown_of(struct sharing *sharing, const struct item *item) {
+    struct jsonwalk_fault fault;
+    uint32_t root;
+    buf_clear(&sharing->scratch);
+    if (item->observable_count > 0) observable_text(&sharing->scratch, item->observables[0]);
+    if (item->observable_count > 0) return kept(sharing, bytes_of_buf(&sharing->scratch), SHOWN_BYTES);
+    jsontree_clear(&sharing->tree);
+    if (item->text.size > NAMED_BYTES_MAX || jsontree_add(&sharing->tree, item->text, &root, &fault) != OK)
+        return bytes_of(NULL, 0);
+    return kept(sharing, jsontree_string(&sharing->tree, root, "name"), SHOWN_BYTES);
+}
+
+static void kind_count(struct sharing *sharing, const struct item *item, const struct row *row) {
+    struct kind *kind = sharing->kinds, *end = kind + sharing->kind_count;
+    while (kind < end && !(kind->tlp == item->tlp && bytes_equal(kind->type, item->type) && bytes_equal(kind->marks, item->marks)))
+        kind++;
+    if (kind == sharing->kinds + KINDS_MAX) return;
+    if (kind == end)
+        sharing->kinds[sharing->kind_count++] = (struct kind){item->tlp, row->type, kept(sharing, item->marks, SIZE_MAX), 0};
+    kind->objects++;
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct sharing *sharing = context;
+    const size_t number = sharing->count;
+    struct row *row = row_add(sharing, place, item->id);
+    if (!row) return ERR_LIMIT;
+    row->type = kept(sharing, item->type, ITEM_TYPE_BYTES_MAX);
+    row->value = shown_of(sharing, item);
+    row->values = item->observable_count;
+    row->tlp = item->tlp;
+    if (sharing->left[number / 8] >> number % 8 & 1) {
+        row->state = "left";
+    } else {
+        kind_count(sharing, item, row);
+        if (sharing->submits) item_submit(sharing, item, place, row);
+    }
+    buf_clear(&sharing->markings.used);
+    return sharing->stopped ? ERR_CLOSED : OK;
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct row *row = row_add(context, place, bytes_of_text(id ? id : ""));
+    if (row) row_judge(context, row, "refused", bytes_of_text("input"), bytes_of_text(reason));
+}
+
+static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
+                      size_t count) {
+    struct sharing *sharing = context;
+    struct row *row = row_add(sharing, place, id);
+    char reason[400];
+    (void)count;
+    buf_clear(&sharing->markings.used);
+    web_markings_reason(reason, sizeof reason, unsure);
+    if (row) row_judge(sharing, row, "refused", bytes_of_text("marking.unknown"), bytes_of_text(reason));
+}
+
+static void on_answered(void *context, const struct answer *answer, struct bytes source) {
+    (void)source;
+    web_markings_answered(&((struct sharing *)context)->markings, answer);
+}
+
+static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
+    (void)place;
+    (void)id;
+    ((struct sharing *)context)->withdrawn++;
+}
+
+static bool on_containers(void *context) { return derived_containers(&((const struct sharing *)context)->derived); }
+
+/* Finds what the input marks more strictly, before its first object goes out. */
+static bool input_look(struct sharing *sharing, struct bytes input) {
+    struct derived *derived = &sharing->derived;
+    enum err err = derived_begin(derived, &sharing->options, input);
+    if (err == OK && derived_wants_prescan(derived)) derived_prescan(derived, input, true);
+    if (err == OK && derived_wants_full_pass(derived)) err = derived_feed(derived, input);
+    if (err == OK) err = derived_finish(derived);
+    return (err != ERR_MEMORY && !derived->full) || refuse(sharing, ERR_TOO_BIG, "the input is too large to be checked");
+}
+
+static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
+    struct intake *intake = intake_new(&sharing->options);
+    enum err err = intake ? intake_feed(intake, input) : ERR_MEMORY;
+    if (err == OK) err = intake_finish(intake);
+    const enum intake_format format = intake ? intake_format(intake) : INTAKE_AUTO;
+    intake_free(intake);
+    if (err == ERR_MEMORY) refuse(sharing, err, err_text(err));
+    return format;
+}
+
+/* --- the response --- */
+
+static void rows_put(struct json_out *json, const struct sharing *sharing) {
+    uint64_t accepted = 0, known = 0, refused = 0;
+    json_out_key(json, "rows");
+    json_out_array(json);
+    for (const struct row *row = sharing->rows; row < sharing->rows + sharing->count; row++) {
+        json_out_map(json, KEY("number", (size_t)(row - sharing->rows)), KEY("line", row->line), KEY("id", row->id),
+                     KEY("type", row->type), KEY("value", row->value), KEY("values", row->values),
+                     KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("state", row->state),
+                     KEY_IF(row->reason.size > 0, KEY("rule", row->rule)),
+                     KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
+        accepted += strcmp(row->state, "goes") == 0 || strcmp(row->state, "read") == 0;
+        known += strcmp(row->state, "known") == 0;
+        refused += strcmp(row->state, "refused") == 0;
+    }
+    json_out_array_end(json);
+    json_out_keys(json, KEY("accepted", accepted), KEY("known", known), KEY("refused", refused));
+}
+
+static void response_put(const struct sharing *sharing, enum intake_format format) {
+    struct json_out json = json_out_of(sharing->out);
+    struct audience_rows recipients = audience_rows_of(bytes_of_buf(&sharing->audience));
+    struct audience_row recipient;
+    json_out_object(&json);
+    rows_put(&json, sharing);
+    json_out_keys(&json, KEY("format", intake_format_name(format)), KEY("withdrawn", sharing->withdrawn));
+    json_out_key(&json, "kinds");
+    json_out_array(&json);
+    for (const struct kind *kind = sharing->kinds; kind < sharing->kinds + sharing->kind_count; kind++)
+        json_out_map(&json, KEY("tlp", tlp_name(kind->tlp)), KEY("type", kind->type),
+                     KEY_HEX("marks", kind->marks.data, kind->marks.size), KEY("objects", kind->objects));
+    json_out_array_end(&json);
+    json_out_key(&json, "recipients");
+    json_out_array(&json);
+    while (sharing->submits && audience_rows_next(&recipients, &recipient))
+        json_out_map(&json, KEY("name", recipient.name), KEY("nodes", recipient.nodes), KEY("away", recipient.away));
+    json_out_array_end(&json);
+    json_out_object_end(&json);
+}
+
+static void share(struct sharing *sharing, bool sends) {
+    if (!publication_open(sharing, sends)) return;
+    const struct bytes input = input_of(sharing);
+    if (sharing->stopped || !input_look(sharing, input)) return;
+    if (sends) {
+        /* A first reading, so that an input with too many objects is refused before any of them goes out. */
+        sharing->submits = false;
+        (void)input_read(sharing, input);
+        sharing->count = sharing->kind_count = 0;
+        sharing->withdrawn = 0;
+        sharing->submits = true;
+    }
+    const enum intake_format format = sharing->stopped ? INTAKE_AUTO : input_read(sharing, input);
+    if (frame_send(sharing) && (!sends || engine_ask(sharing, (struct link_question){.type = FRAME_ASK_COMMIT})))
+        response_put(sharing, format);
+}
+
+void console_share(struct console_ask *ask, struct buf *out) {
+    const bool sends = bytes_equal_text(console_field(ask, "step"), "send");
+    struct sharing *sharing = calloc(1, sizeof *sharing);
+    if (!sharing || jsontree_init(&sharing->tree) != OK) {
+        console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
+        free(sharing);
+        return;
+    }
+    sharing->ask = ask;
+    sharing->out = out;
+    sharing->submits = sends || bytes_equal_text(console_field(ask, "step"), "check");
+    sharing->options = (struct intake_options){.now_ms = clock_wall_ms(),
+                                               .answers = &sharing->markings.answers,
+                                               .context = sharing,
+                                               .accept = on_accept,
+                                               .refuse = on_refuse,
+                                               .unsure = on_unsure,
+                                               .answered = on_answered,
+                                               .withdraw = on_withdraw,
+                                               .containers = on_containers};
+    memcpy(sharing->options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
+    web_markings_open(&sharing->markings, ask->web); /* takes a connection of its own, and gives it back */
+    if (form_take(sharing)) {
+        sharing->link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
+        share(sharing, sends);
+        console_link_give(ask, sharing->link, out);
+    }
+    web_markings_close(&sharing->markings);
+    derived_free(&sharing->derived);
+    jsontree_free(&sharing->tree);
+    arena_free(&sharing->arena);
+    buf_free(&sharing->table);
+    buf_free(&sharing->audience);
+    buf_free(&sharing->frame);
+    buf_free(&sharing->scratch);
+    free(sharing->rows);
+    free(sharing);
+}

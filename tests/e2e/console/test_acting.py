@@ -1,0 +1,375 @@
+#!/usr/bin/python3
+"""An analyst's day in Chromium: share, correct, recall, report a sighting, ask and answer, alert, permit, release, export evidence.
+Partners' texts and the analyst's own are hostile, and the command line checks what the console says."""
+import datetime
+import glob
+import json
+import os
+import subprocess
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import one_time_codes  # noqa: E402
+import web  # noqa: E402
+from browser import HOSTILE, Asker, Browser  # noqa: E402
+from lib import bundle, check, check_equal, indicator, main, must, note, story  # noqa: E402
+
+ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
+EVENTS = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "..", "shared")), "data", "misp", "eset-events")
+MARKUP = HOSTILE[:HOSTILE.index(" [x]")]  # the part that a page shows as it is
+VALUES = ["one.evil.example", "two.evil.example", "198.51.100.7", "http://three.evil.example/a?b=<c>", "typo.evil.example"]
+
+
+def states(page, within="main"):
+    """The first reach picture: each agency's state. "sent" turns into "received" whenever the nodes next compare their logs."""
+    found = page.driver.execute_script(
+        """const rows = document.querySelector(arguments[0] + " .reach")?.querySelectorAll("li") ?? [];
+        return Object.fromEntries([...rows].map((row) => [row.dataset.agency, row.dataset.state]))""", within)
+    return {agency: "sent" if state == "received" else state for agency, state in found.items()}
+
+
+def shows(page, wanted, text, within="main"):
+    must(lambda: states(page, within) == wanted, 30, text, lambda: (states(page, within), page.text()))
+
+
+def send(page, text="Send"):
+    must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "the dry run allows sending", page.text)
+    page.click(text, ".sending")
+
+
+def go(page, name):
+    page.click(name, "nav.pages")
+    must(lambda: any(each.text.startswith(name) for each in page.all("main:not([aria-busy]) h1")), 20, name + " opens", page.text)
+
+
+def stored(node, value):
+    found = node("search", value, "--json")
+    return [each for each in found.values if "object" in each] if found.code == 0 else []
+
+
+def sent_to(node, object_id, partners):
+    return {each.name for each in partners if node("why", object_id, each.name, "--json").value["decisions"][0]["sent"] == "yes"}
+
+
+def share(page, node, police, energy, press):
+    """Open, paste, tick, send. The preview, the result and the command line name the same recipients."""
+    go(page, "Share")
+    page.fill("Values", "\n".join(VALUES + ["left.evil.example", HOSTILE]))
+    page.sees("What was read", "198.51.100.7", "refused")
+    page.click("left.evil.example", ".review")
+    page.click(police.name, ".recipients")
+    page.click(press.name, ".recipients")
+    shows(page, {police.name: "blocked", press.name: "refused", energy.name: "unchosen"}, "the preview has a refusal")
+    page.sees("reader.label", "goes to nobody")
+    dry = node("publish", "-", "--tlp", "amber", "--to", police.name + "," + press.name, "--dry-run", "--json",
+               input=b"one.evil.example")
+    check("reader.label" in dry.text, "which the command line's dry run has too", dry)
+    check(not page.all(".sending button.main:enabled"), "nothing can be sent so")
+    page.judge("share-refused")
+    page.click(press.name, ".recipients")
+    shows(page, {police.name: "planned", press.name: "unchosen", energy.name: "unchosen"}, "the preview follows the choice")
+    send(page)
+    page.sees("5 objects were sent")
+    shows(page, {police.name: "sent", press.name: "unsent", energy.name: "unsent"}, "the picture has the recipient")
+    page.judge("share-sent")
+    check(all(police.finds(value) for value in VALUES), "the recipient has all five")
+    check(not police.finds("left.evil.example") and not energy.finds(VALUES[0]),
+          "but not the one left out, and nobody else has any")
+    check_equal(sent_to(node, stored(node, VALUES[0])[0]["object"]["id"], (police, energy, press)), {police.name}, "`why` agrees")
+    page.click("Table", ".picture")
+    rows = {cells[0]: (cells[1], cells[3]) for cells in page.driver.execute_script(
+        "return [...document.querySelectorAll('.picture tbody tr')].map((row) => [...row.cells].map((cell) => cell.innerText))")}
+    check_equal(rows, {police.name: ("yes", "yes"), energy.name: ("no", "yes"), press.name: ("no", "no")},
+                "the table tells 'was sent' from 'may be sent'")
+
+
+def share_prose_and_file(page, place, police):
+    page.click("Share more")
+    page.fill("Values", "The actor phished staff last week.\nIts server was prose[.]evil[.]com at first.\nWe are still looking.")
+    page.sees("running text", "prose.evil.com")
+    events = sorted(glob.glob(os.path.join(EVENTS, "*", "*.json")), key=os.path.getsize)
+    if not events:
+        note("no real MISP event is dropped: ../shared/data is absent")
+    page.all("input[type=file]")[0].send_keys(
+        os.path.abspath(events[0]) if events else place.path("report.json", bundle([indicator("file.evil.example", name=HOSTILE)])))
+    page.sees("Remove the file")
+    page.click(police.name, ".recipients")
+    before = len(police.feed())
+    send(page)
+    page.sees("Share more")
+    count = page.all("main h1")[0].text.split()[0]
+    must(lambda: len(police.feed()) - before == (1 if count == "One" else int(count)), 20, "a file arrives whole", page.text)
+
+
+def correct(page, node, police, energy):
+    """Open, Correct, change, send."""
+    page.open(node, "#sent?id=" + stored(node, VALUES[0])[0]["object"]["id"])
+    page.sees(VALUES[0], "Who has this")
+    page.click("Correct", "main")
+    page.fill("Description", HOSTILE)
+    page.fill("Reason", HOSTILE)
+    page.judge("correct")
+    page.click("Send the correction")
+    must(lambda: [each["object"].get("description") for each in stored(police, VALUES[0])] == [HOSTILE], 20,
+         "the new version arrives")
+    page.open(node, "#sent?id=" + stored(node, "typo.evil.example")[0]["object"]["id"])
+    page.sees("typo.evil.example")
+    page.click("Correct", "main")
+    page.fill("Value", "right.evil.example")
+    page.fill("Reason", "a typing error")
+    page.click("Send the correction")
+    must(lambda: police.finds("right.evil.example") and not police.finds("typo.evil.example"), 20, "a wrong value is replaced")
+    check(not energy.finds("right.evil.example"), "where it went, and nowhere else")
+
+
+def permit_and_recall(page, node, police, energy, press):
+    made = stored(node, VALUES[1])[0]["object"]["id"]
+    check_equal(police("permission", "ask", made, "--to", energy.name, "--reason", HOSTILE).code, 0,
+                "a partner wants to pass one on")
+    must(lambda: node("permission", "list", "--json").value["permissions"], 20, "the request arrives")
+    go(page, "Requests")
+    page.sees(MARKUP)
+    page.judge("permission")
+    page.click("Grant", "main")
+    page.click("Grant")
+    page.sees("granted")
+    must(lambda: police("share", made, "--to", energy.name).code == 0 and energy.finds(VALUES[1]), 20,
+         "and does, with the permission")
+    page.open(node, "#sent?id=" + made)
+    shows(page, {police.name: "sent", energy.name: "passed", press.name: "unsent"}, "the reach shows who may have it so")
+    police.stop()
+    page.click("Recall", "main")
+    page.fill("Reason", HOSTILE)
+    page.judge("recall")
+    page.click("Recall")
+    must(lambda: states(page).get(police.name) == "not reached", 20, "an agency that is away has not erased it", page.text)
+    go(page, "Sent")
+    page.sees("one receipt missing", MARKUP, VALUES[0])
+    page.judge("sent")
+    page.open(node, "#sent?id=" + made)
+    police.start()
+    shows(page, {police.name: "erased", energy.name: "erased"}, "both have erased it once it is back")
+    page.judge("recalled")
+    receipts = node("recall", "status", made, "--json").value["receipts"]
+    check_equal({each["agency"]: each["state"] for each in receipts if each["agency"] != node.name}, states(page),
+                "as `recall status` says")
+
+
+def evidence(page, place, node):
+    folder = place.path("downloads")
+    os.mkdir(folder)
+    page.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": folder})
+    page.open(node, "#sent?id=" + stored(node, VALUES[0])[0]["object"]["id"])
+    page.click("Export evidence")
+    must(lambda: glob.glob(os.path.join(folder, "*.json")), 20, "the evidence is downloaded", page.text)
+    verified = subprocess.run(["/usr/bin/python3", "-B", os.path.join(ROOT, "deploy", "audit", "verify_evidence.py"),
+                               *glob.glob(os.path.join(folder, "*.json"))], capture_output=True, text=True, check=False)
+    check_equal(verified.returncode, 0, "and the auditor's tool accepts it", verified)
+
+
+def request_of(node, request_id):
+    return next((each for each in node("request", "list", "--json").value["requests"] if each["id"] == request_id), {})
+
+
+def requests(page, node, police):
+    def asked(text):
+        made = police("request", "send", "--to", node.name, "--kind", "context", "--urgency", "urgent", "--about", MARKUP, "--text",
+                      text,
+                      "--json").value["id"]
+        must(lambda: request_of(node, made), 20, "a request arrives")
+        page.open(node, "#requests?id=" + made)
+        page.sees(text[:12], MARKUP)
+        return made
+
+    made = asked("In words? " + MARKUP)
+    page.judge("request")
+    page.click("Answer in words")
+    page.fill("Your answer", HOSTILE)
+    page.click("Send")
+    must(lambda: (request_of(police, made).get("state"), request_of(police, made)["reason"]) == ("answered", HOSTILE), 20,
+         "words answer")
+    made = asked("Any record? " + HOSTILE)
+    page.click("No record")
+    page.click("Send")
+    must(lambda: request_of(police, made).get("reason") == "No record.", 20, "so does 'no record'")
+    made = asked("With a file, please")
+    page.click("Answer with a file")
+    page.fill("Values", "answer.evil.example")
+    send(page, "Send as the answer")
+    page.sees("The request is answered")
+    must(lambda: request_of(police, made).get("objects") and police.finds("answer.evil.example"), 20, "and so do objects")
+
+    go(page, "Requests")
+    page.click("New request")
+    page.fill("Agency to ask", police.name)
+    page.fill("About", HOSTILE)
+    page.fill("Question", HOSTILE)
+    page.judge("request-new")
+    page.click("Send")
+    must(lambda: [each for each in police("request", "list", "--json").value["requests"]
+                  if each["direction"] == "asked of us" and each["text"] == each["about"] == HOSTILE], 20, "the analyst asks, too")
+    go(page, "Requests")
+    page.sees("Waiting for a partner", "Closed", "No record")
+    page.judge("requests")
+
+
+def alerts(page, node, police, energy, press):
+    check_equal(police("alert", "send", "--kind", "imminent-threat", "--tlp", "amber", "--to", node.name, "--text", HOSTILE,
+                       "--about",
+                       HOSTILE).code, 0, "a partner warns")
+    must(lambda: node("matter", "list", "--kind", "alert", "--json").value["matters"], 20, "the alert arrives")
+    go(page, "Alerts")
+    page.sees("Imminent threat", MARKUP, "U+202E")
+    page.judge("alerts")
+    page.click("Mark as seen")
+    must(lambda: any(each["seen"] for each in police("alert", "status", "--json").value["receipts"]), 20,
+         "its author learns it was seen")
+    page.click("New alert")
+    page.fill("Text", HOSTILE)
+    page.click(police.name, ".recipients")
+    page.click(energy.name, ".recipients")
+    send(page, "Send the alert")
+    shows(page, {police.name: "sent", energy.name: "sent", press.name: "unsent"}, "the analyst's alert is received")
+    check_equal(energy("alert", "show", page.driver.current_url.rpartition("=")[2]).code, 0, "a person reads it")
+    page.driver.refresh()
+    shows(page, {police.name: "sent", energy.name: "seen", press.name: "unsent"}, "which the picture shows")
+
+
+def quarantine(page, node, energy):
+    now = datetime.datetime.now(datetime.timezone.utc)
+
+    def dated(number, days):
+        moment = (now - datetime.timedelta(days=days)).strftime("%Y-%m-%dT%H:%M:%S.000Z")
+        return indicator("flood-%d.example" % number, created=moment, modified=moment)
+
+    energy.publish_good([dated(number, 14 - number // 5) for number in range(50)], "TLP:GREEN", [node])
+    must(lambda: node.finds("flood-49.example"), 20, "a partner's usual days arrive")
+    energy.publish_good([dated(number, 0) for number in range(50, 412)], "TLP:GREEN", [node])
+    must(lambda: node.finds("flood-411.example") and node("held", "--json").value["entries"], 20, "and then far more")
+    go(page, "Quarantine")
+    page.sees("sent far more than ever before", "Download the list")
+    listed = page.driver.execute_script("return [...document.querySelectorAll('.held-values li')].map((each) => each.textContent)")
+    entry = node("held", "--json").value["entries"][0]
+    check_equal((len(listed), listed), (entry["objects"], node("held", "show", str(entry["entry"])).text.split()),
+                "every value is listed")
+    page.judge("quarantine")
+    page.click("Release", "main")
+    page.click("Release")
+    page.sees("Nothing is in quarantine")
+    check(listed[0] in node("export", "list", "--quiet").text, "released values block")
+
+
+def sighting(page, node, police):
+    """Look up, Report a sighting, Report."""
+    theirs = indicator("theirs.evil.example", name=HOSTILE)
+    police.publish_good([theirs], "TLP:GREEN", [node])
+    must(lambda: node.finds("theirs.evil.example"), 20, "a partner reports a value")
+    page.open(node, "#search?value=theirs.evil.example")
+    page.sees("its author")
+    page.judge("value")
+    page.click("Report a sighting", "main")
+    page.fill("How often", "3")
+    page.click("Report")
+    must(lambda: stored(police, "theirs.evil.example")[0]["sightings"]["seen"] == 3, 20, "and learns of the sighting")
+
+
+def matters(page, node):
+    """The inbox: a note on one matter. Another is an action of the operator who added the analyst, so she cannot confirm it."""
+    node("group", "create", "nightfall")
+    check_equal(node("group", "close", "nightfall").code, 3, "closing a group needs a second person")
+    go(page, "Inbox")
+    page.click("Acknowledge", "main")
+    page.fill("Note", MARKUP)
+    page.click("Acknowledge")
+    must(lambda: ("user anna",
+                  MARKUP) in [(each["acknowledged_by"], each["note"]) for each in node("matter", "--json").value["matters"]],
+         20, "a matter is acknowledged under her name")
+    page.click("Confirm as second person")
+    page.sees("Close the group nightfall")
+    page.click("Confirm and carry out")
+    page.sees("created or reset the account of user anna")
+    page.judge("second-person")
+    page.click("Cancel")
+
+
+def german(page, node):
+    page.driver.execute_script("localStorage.setItem('language', 'de')")
+    page.open(node, "#sent?id=" + stored(node, VALUES[0])[0]["object"]["id"])
+    page.driver.refresh()
+    page.sees("Wer hat das", "über der Grenze für diesen Partner", "Zurückrufen")
+    page.judge("reach-german")
+
+
+@story
+def day(place):
+    """Four agencies; an analyst with the right to act at the first."""
+    nodes = node, police, energy, press = place.mesh("cert.example", "police.example", "energy.example", "press.example",
+                                                     start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
+        file.write("version: 1\ntwo_persons: [close]\nagencies:\n  press.example: {label_max: TLP:GREEN}\n")
+    place.start(*nodes)
+    must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
+    page = Browser()
+    try:
+        page.enter(node, "anna", "analyst", "--may", "act,evidence,confirm", "--max-label", "amber+strict")
+        share(page, node, police, energy, press)
+        share_prose_and_file(page, place, police)
+        correct(page, node, police, energy)
+        evidence(page, place, node)
+        requests(page, node, police)
+        alerts(page, node, police, energy, press)
+        quarantine(page, node, energy)
+        permit_and_recall(page, node, police, energy, press)
+        sighting(page, node, police)
+        check_equal(page.wrong(), [], "the browser has nothing to complain about")
+        matters(page, node)
+        german(page, node)
+        check(page.driver.title.endswith("Comity"), "no text has become a script", page.driver.title)
+    finally:
+        page.close()
+    acts = {row["details"]["act"] for row in node("ledger", "show", "--json", "--kind",
+                                                  "act").values if row["details"]["by"] == "user anna"}
+    check({"publish", "recall", "permission grant", "request send", "request tell", "alert seen", "held release",
+           "evidence export"} <= acts,
+          "the ledger has each action under the analyst's name", acts)
+
+
+@story
+def guards(place):
+    """Nothing is shared without a session, the right and a second factor, nor from another site's page."""
+    node, partner = web.web_mesh(place, "cert.example", "police.example")
+    fields = {"step": "send", "text": "evil.example", "tlp": "green", "to": partner.name}
+    check_equal(Asker(node)("share", **fields)[0], 401, "a stranger cannot share")
+    anna = Asker(node).enter("anna", "operator")
+    check_equal(anna("share", **fields)[1].get("error"), "ERR_DENIED", "nor can an operator without the right")
+    check_equal(anna("do", request="status")[1].get("error"), "ERR_DENIED", "the command line's other requests are closed")
+    check_equal(anna("do", request="recall", body="{\"ids\": 7}")[0], 400, "and a wrong body is named as such")
+    node("user", "change", "anna", "--may", "share")
+    check_equal(anna("share", **fields)[1].get("error"), "ERR_PASSPHRASE", "the right needs a second factor")
+    one_time_codes.enrol(anna)
+
+    def status(**headers):
+        headers.update({"Comity-Console": "1", "Cookie": "; ".join("%s=%s" % each for each in anna.cookies.items())})
+        anna.connection.request("POST", "/console/api/do", "request=reach+partners", headers)
+        response = anna.connection.getresponse()
+        response.read()
+        return response.status
+
+    own = "https://127.0.0.1:%d" % node.web_port
+    check_equal([status(**{"Sec-Fetch-Site": site}) for site in ("cross-site", "same-site", "same-origin")], [403, 403, 200],
+                "a browser's word on the site decides")
+    check_equal([status(Origin=origin) for origin in ("https://other.example", "null", own + ".other.example", own)],
+                [403, 403, 403, 200],
+                "or else its word on the origin")
+    many = "".join("host-%d.example\n" % number for number in range(20001))
+    check_equal(anna("share", **dict(fields, text=many))[1].get("error"), "ERR_TOO_BIG", "too many objects are refused")
+    check(not node.finds("evil.example") and not node.finds("host-0.example"), "nothing was published so far")
+    answer = anna("share", **fields)[1]
+    check_equal((answer["accepted"], [each["name"] for each in answer["recipients"]]), (1, [partner.name]), "now it is",
+                json.dumps(answer))
+
+
+if __name__ == "__main__":
+    main()
