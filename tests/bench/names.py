@@ -11,36 +11,38 @@ from typing import Any, Callable, NamedTuple
 Ways = list[list[str]]  # for each word of a name, the ways to write it; the same position is the same convention
 
 # Cyrillic letters as English, German and French papers and the machine-readable zone of passports write them.
-CYRILLIC = {"в": "v w v v", "ж": "zh sch j zh", "з": "z s z z", "й": "y j ï i", "у": "u u ou u", "х": "kh ch kh kh", "ц": "ts z ts ts",
-            "ч": "ch tsch tch ch", "ш": "sh sch ch sh", "щ": "shch schtsch chtch shch", "ы": "y y y y", "ю": "yu ju iou iu",
-            "я": "ya ja ia ia", "ё": "yo jo io e", "ь": "   ", **{letter: " ".join(latin * 4) for letter, latin in zip(
-                "абгдеиклмнопрстф", "abgdeiklmnoprstf")}}
-RUSSIAN = "александр алексей андрей борис василий виктор дмитрий евгений игорь илья максим михаил николай олег павел пётр роман сергей " \
-          "фёдор юрий яков".split()
+CYRILLIC = {"в": "v w v v", "ж": "zh sch j zh", "з": "z s z z", "й": "y j ï i", "у": "u u ou u", "х": "kh ch kh kh",
+            "ц": "ts z ts ts", "ч": "ch tsch tch ch", "ш": "sh sch ch sh", "щ": "shch schtsch chtch shch", "ы": "y y y y",
+            "ю": "yu ju iou iu", "я": "ya ja ia ia", "ё": "yo jo io e", "ь": "   ",
+            **{letter: " ".join(latin * 4) for letter, latin in zip("абгдеиклмнопрстф", "abgdeiklmnoprstf")}}
+RUSSIAN = "александр алексей андрей борис василий виктор дмитрий евгений игорь илья максим михаил николай олег павел пётр " \
+          "роман сергей фёдор юрий яков".split()
 RUSSIAN_PARTS = "бор вол гор дуб жук зай кож крас лыс мух нов пуш род сыч тих фед хол цвет чер шум щер юш яр".split(), \
     ["", "ан", "ач", "ик", "ил", "ун", "яш", "ец", "ух"], ["ов", "ев", "ин", "ский", "енко"]
 # Arabic script, then English, French, German and Turkish or Persian usage.
 ARABIC = [words.split("/") for words in (
     "محمد/Muhammad/Mohamed/Mohammed/Mehmet", "أحمد/Ahmad/Ahmed/Achmed/Ahmet", "يوسف/Yusuf/Youssef/Jussuf/Yousof",
-    "خالد/Khalid/Khaled/Chalid/Halit", "حسين/Husayn/Hocine/Hussein/Hüseyin", "عمر/Umar/Omar/Omar/Ömer", "جمال/Jamal/Djamel/Dschamal/Cemal",
-    "طارق/Tariq/Tarek/Tarik/Tarık", "وليد/Walid/Oualid/Walid/Velid", "رشيد/Rashid/Rachid/Raschid/Reşit", "قاسم/Qasim/Kacem/Kassem/Ghasem",
-    "عثمان/Uthman/Othmane/Osman/Osman", "عبد الرحمن/Abd al-Rahman/Abderrahmane/Abdul Rahman/Abdurrahman",
-    "عبد الله/Abdullah/Abdallah/Abdulla/Abdollah", "إبراهيم/Ibrahim/Brahim/Ibrahim/Ebrahim", "مصطفى/Mustafa/Mustapha/Mustafa/Mostafa",
-    "فاطمة/Fatimah/Fatima/Fatima/Fatma", "خديجة/Khadijah/Khadidja/Chadidscha/Hatice", "زينب/Zaynab/Zineb/Seinab/Zeynep",
+    "خالد/Khalid/Khaled/Chalid/Halit", "حسين/Husayn/Hocine/Hussein/Hüseyin", "عمر/Umar/Omar/Omar/Ömer",
+    "جمال/Jamal/Djamel/Dschamal/Cemal", "طارق/Tariq/Tarek/Tarik/Tarık", "وليد/Walid/Oualid/Walid/Velid",
+    "رشيد/Rashid/Rachid/Raschid/Reşit", "قاسم/Qasim/Kacem/Kassem/Ghasem", "عثمان/Uthman/Othmane/Osman/Osman",
+    "عبد الرحمن/Abd al-Rahman/Abderrahmane/Abdul Rahman/Abdurrahman", "عبد الله/Abdullah/Abdallah/Abdulla/Abdollah",
+    "إبراهيم/Ibrahim/Brahim/Ibrahim/Ebrahim", "مصطفى/Mustafa/Mustapha/Mustafa/Mostafa", "فاطمة/Fatimah/Fatima/Fatima/Fatma",
+    "خديجة/Khadijah/Khadidja/Chadidscha/Hatice", "زينب/Zaynab/Zineb/Seinab/Zeynep",
     "سليمان/Sulayman/Slimane/Suleiman/Süleyman", "منصور/Mansur/Mansour/Mansur/Mansoor", "ناصر/Nasir/Nacer/Nasser/Naser",
-    "شريف/Sharif/Chérif/Scharif/Şerif", "كريم/Karim/Karim/Karim/Kerim", "صالح/Salih/Salah/Saleh/Salih", "رضا/Rida/Réda/Rida/Reza")]
+    "شريف/Sharif/Chérif/Scharif/Şerif", "كريم/Karim/Karim/Karim/Kerim", "صالح/Salih/Salah/Saleh/Salih",
+    "رضا/Rida/Réda/Rida/Reza")]
 # Characters, Pinyin and Wade-Giles.
 CHINESE = [words.split("/") for words in (
     "王/wang/wang 李/li/li 张/zhang/chang 刘/liu/liu 陈/chen/ch'en 杨/yang/yang 黄/huang/huang 赵/zhao/chao 周/zhou/chou 徐/xu/hsü "
     "孙/sun/sun 郭/guo/kuo 林/lin/lin 高/gao/kao 明/ming/ming 建/jian/chien 国/guo/kuo 华/hua/hua 平/ping/p'ing 志/zhi/chih 文/wen/wen "
     "东/dong/tung 小/xiao/hsiao 强/qiang/ch'iang 美/mei/mei 德/de/te 春/chun/ch'un 荣/rong/jung").split()]
 CHINESE_FAMILIES = 14  # the first ones are family names
-WESTERN = "Anna Björn Chloé Dieter Élise François Günther Helena Inés Jürgen Katarzyna Łukasz Marta Niels Øystein Paolo Renée Søren " \
-          "Tomáš Ursula Václav Zoë".split()
+WESTERN = "Anna Björn Chloé Dieter Élise François Günther Helena Inés Jürgen Katarzyna Łukasz Marta Niels Øystein Paolo " \
+          "Renée Søren Tomáš Ursula Václav Zoë".split()
 WESTERN_PARTS = "Alt Bär Dorn Eich Falk Grün Hof Kühl Lind Mohr Nord Rös Stein Thal Vogt Weiß Zell".split(), \
     ["", "en", "er", "el", "ing"], "bach berg dorf feld haus mann möller ner ski ström".split()
-SPELLED_OUT = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss", "ø": "oe", "Ø": "Oe", "Ł": "L", "é": "e", "É": "E", "ç": "c",
-                             "á": "a", "š": "s", "ë": "e"})
+SPELLED_OUT = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss", "ø": "oe", "Ø": "Oe", "Ł": "L", "é": "e", "É": "E",
+                             "ç": "c", "á": "a", "š": "s", "ë": "e"})
 
 
 def russian(chance: random.Random) -> Ways:
@@ -64,7 +66,8 @@ def western(chance: random.Random) -> Ways:
     return [[word, word.translate(SPELLED_OUT)] for word in words]
 
 
-ORIGINS: dict[str, Callable[[random.Random], Ways]] = {"Russian": russian, "Arabic": arabic, "Chinese": chinese, "European": western}
+ORIGINS: dict[str, Callable[[random.Random], Ways]] = {
+    "Russian": russian, "Arabic": arabic, "Chinese": chinese, "European": western}
 
 
 def written(chance: random.Random, ways: Ways, way: int) -> str:

@@ -13,11 +13,10 @@
 #define IBAN   "GB82WEST12345698765432"
 #define WALLET "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"
 
-#define SUSPECTS                                                                                                                         \
-    "Name;Alias;Date of birth;Phone;IBAN;Plate;Passport no.;E-Mail\n"                                                                    \
-    "Юрий Жуковский;Der Pilot;04.03.1980;+43 660 555 0123, 0043 1 5550100;GB82 WEST 1234 5698 7654 32;W-12345 X;P 7654321;" \
-    "pilot@mail.example\n"                                                                                                               \
-    "Muhammad al-Hakim;;17.11.1965;+43 1 555 01 00;;G 777 AB;;\n"
+static const char suspects[] = "Name;Alias;Date of birth;Phone;IBAN;Plate;Passport no.;E-Mail\n"
+                               "Юрий Жуковский;Der Pilot;04.03.1980;+43 660 555 0123, 0043 1 5550100;"
+                               "GB82 WEST 1234 5698 7654 32;W-12345 X;P 7654321;pilot@mail.example\n"
+                               "Muhammad al-Hakim;;17.11.1965;+43 1 555 01 00;;G 777 AB;;\n";
 
 static struct world *world_of_police(uint64_t seed) {
     struct world *world = world_open(2, seed);
@@ -60,7 +59,7 @@ static void test_table_of_suspects(void **unused) {
                                         "Schukowski Jurij", "Pilot@mail.example", "der pilot"};
     (void)unused;
     struct world *world = world_of_police(1);
-    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, suspects), 0);
     for (size_t i = 0; i < sizeof asked / sizeof *asked; i++)
         assert_has(world_must(world, B, "search '%s' --json", asked[i]), "1980-03-04");
     assert_has(world_must(world, B, "search 'Mohamed El Hakeem 1965-11-17' --json"),
@@ -74,7 +73,7 @@ static void test_table_of_suspects(void **unused) {
     assert_has(world_must(world, B, "export misp"), "\"type\":\"passport-number\"");
     assert_int_equal(count_of(world_said(world), "\"name\":\"person\""), 2);
     /* The same table again is nothing new; a changed cell is a new version of the same person. */
-    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, suspects), 0);
     assert_int_equal(publish(world, "name,born,phone\nMuhammad al-Hakim,1965-11-17,+43 1 5550199\n"), 0);
     assert_int_equal(count_of(world_must(world, B, "search 'Muhammad al-Hakim' --json"), "\"identity_class\""), 1);
     assert_has(world_said(world), "+4315550199");
@@ -84,7 +83,7 @@ static void test_table_of_suspects(void **unused) {
 static void test_only_with_personal(void **unused) {
     (void)unused;
     struct world *world = world_of_police(2);
-    assert_int_equal(world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", SUSPECTS)), 0);
+    assert_int_equal(world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", suspects)), 0);
     assert_has(world_blamed(world), "--personal");
     assert_int_not_equal(
         world_ask(world, A, "publish %s --tlp amber --to b", world_file(world, "t.csv", "name,dob\nAnna Example,1980-03-04\n")), 0);
@@ -108,7 +107,7 @@ static void test_match(void **unused) {
                               "OS601;EL HAKEEM/MOHAMED;18NOV1965\n";
     (void)unused;
     struct world *world = world_of_police(3);
-    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, suspects), 0);
     assert_int_equal(publish(world, WALLET "\n"), 0);
     const char *hits = world_must(world, B, "match %s --json", world_file(world, "log", log));
     assert_has(hits, "\"line\":1,\"value\":\"" WALLET "\",\"kind\":\"wallet\",\"possible\":false");
@@ -126,7 +125,7 @@ static void test_match(void **unused) {
 static void test_erasure(void **unused) {
     (void)unused;
     struct world *world = world_of_police(4);
-    assert_int_equal(publish(world, SUSPECTS), 0);
+    assert_int_equal(publish(world, suspects), 0);
     assert_int_equal(publish(world, "+49 660 5550123\n"), 0);
     world_must(world, B, "ledger erase '0660 5550123' --reason request");
     assert_true(world_finds(world, B, "+436605550123"));

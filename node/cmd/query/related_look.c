@@ -326,7 +326,8 @@ static enum outcome host_look(struct related_look *look, uint32_t number, struct
     return outcome;
 }
 
-/* For a text that the user starts from: adds the objects with an identifier that it may be, and the records of a person so named. */
+/* For a text that the user starts from: adds the objects with an identifier that it may be, and the records of a person so
+   named. */
 static enum outcome typed_look(struct related_look *look, struct bytes text) {
     struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct person_wanted wanted;

@@ -1,5 +1,5 @@
-/* ledger_values: the personal or police data that a block disclosed, as salted hashes in its ledger row. A search for a value, an id
-   or a name finds the row even after the data is gone, but nothing can be read from the row. */
+/* ledger_values: the personal or police data that a block disclosed, as salted hashes in its ledger row. A search for a value,
+   an id or a name finds the row even after the data is gone, but nothing can be read from the row. */
 #ifndef NODE_LEDGER_VALUES_H
 #define NODE_LEDGER_VALUES_H
 

@@ -37,7 +37,7 @@ struct misp_put {
 };
 
 void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_form form);
-/* Writes a person, with the id that misp_person_id gives. put->attribute has the UUID, the comment and all tags of its attributes. */
+/* Writes a person. put->attribute stands for all its attributes (misp_person_whole). */
 void misp_put_person(struct buf *out, const struct misp_put *put, const struct person_record *record);
 void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct misp_sighting *sighting, uint64_t moment_ms);
 

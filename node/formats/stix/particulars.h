@@ -22,15 +22,16 @@ struct particular {
 /* Views are valid during the call only. The same particular may be visited twice. */
 typedef void particular_visit(void *context, const struct particular *particular);
 
-/* Visits the item's observables, and the identifiers and persons in its pattern and properties. Descriptions and other prose are not
-   read. False: out of memory. Invalid JSON is no error. */
+/* Visits the item's observables, and the identifiers and persons in its pattern and properties. Descriptions and other prose are
+   not read. False: out of memory. Invalid JSON is no error. */
 bool particulars_of_item(const struct item *item, particular_visit *visit, void *context) MUST_USE;
 
 /* Reads what a user typed: one value, "plate:W 12345 X" (any identifier_kind_name), or a name with or without a date of birth.
    Returns null after one visit; otherwise why the text is none of these. */
 const char *particulars_of_text(struct bytes text, particular_visit *visit, void *context) MUST_USE;
 
-/* Appends the particular for people, in a form that particulars_of_text reads: "phone:+436605550123", "Anna Example, 1980-03-04". */
+/* Appends the particular for people, in a form that particulars_of_text reads: "phone:+436605550123", "Anna Example,
+   1980-03-04". */
 void particular_text(struct buf *out, const struct particular *particular);
 
 #endif

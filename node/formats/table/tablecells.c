@@ -363,8 +363,8 @@ static bool bare_name(const struct table_column *column) {
            !strchr(folded, ' ') && fold_find("name names nom nombre nome naam имя фио", folded);
 }
 
-/* A column holds identifiers if its name says so and some cells fit, or if most cells show it. Returns a bit for each field that the
-   table has. */
+/* A column holds identifiers if its name says so and some cells fit, or if most cells show it. Returns a bit for each field that
+   the table has. */
 static unsigned identifiers_settle(struct judging *judging) {
     unsigned fields = 0;
     for (size_t i = 0; i < judging->table->count; i++) {

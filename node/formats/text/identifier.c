@@ -76,7 +76,7 @@ static bool keeps_zero(const char *digits, size_t size) {
 }
 
 static const char *phone_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
-    char room[IDENTIFIER_BYTES];
+    char room[IDENTIFIER_BYTES] = "";
     (void)(begins(&text, "tel:") || begins(&text, "'")); /* spreadsheets keep a "+" behind an apostrophe */
     (void)begins(&text, "(");
     bool international = begins(&text, "+") || begins(&text, "＋");
@@ -166,7 +166,7 @@ bool identifier_evident(struct identifier *out, struct bytes text) {
 }
 
 const char *identifier_mistyped(struct bytes text) {
-    struct identifier identifier;
+    struct identifier identifier = {0};
     struct bytes rest = text = blanks_off(text);
     bool capitals = false;
     if (text.size < 15 || text.size > TEXT_BYTES_MAX) return NULL;

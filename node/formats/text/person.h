@@ -42,7 +42,8 @@ struct person_wanted {
     size_t name_words;
     struct person_word words[2 * NAME_WORDS_MAX]; /* the name's words, then the pairs of neighbours */
     size_t word_count;
-    /* for ruling texts out: the word with the most consonants, the classes that all its readings have, and all classes of the name */
+    /* for ruling texts out: the word with the most consonants, the classes that all its readings have, and all classes of the
+       name */
     size_t anchor;
     unsigned anchor_classes, classes;
     bool by_words; /* wherever the value itself stands, its longer words are found too */

@@ -30,8 +30,8 @@ static inline enum identifier_kind person_field_identifier(enum person_field fie
 /* Is it the name, or a part of it? */
 static inline bool person_field_names(enum person_field field) { return field >= PERSON_FULL_NAME && field <= PERSON_LAST_NAME; }
 
-/* The field that this name means, in any case and spelling, with or without a prefix such as "x_misp_" or a number behind it. A bare
-   "name" is none: what it belongs to depends on its neighbours. */
+/* The field that this name means, in any case and spelling, with or without a prefix such as "x_misp_" or a number behind it. A
+   bare "name" is none: what it belongs to depends on its neighbours. */
 enum person_field person_field_of(struct bytes name);
 
 /* The operator's word for the field ("date_of_birth"), its description ("dates of birth"), and its relation in MISP's objects. */

@@ -108,8 +108,8 @@ static enum person_closeness words_compare(const struct person_word *wanted, con
 
 /* --- the longer words, anywhere in the text --- */
 
-/* A quick test whether a word with this set of `letters` can be spelled like the wanted one. One typing error takes at most one wanted
-   letter away, and "x" is the only letter whose spelling is longer. */
+/* A quick test whether a word with this set of `letters` can be spelled like the wanted one. One typing error takes at most one
+   wanted letter away, and "x" is the only letter whose spelling is longer. */
 static bool may_be(const struct person_word *wanted, uint32_t wanted_letters, uint32_t letters, size_t size) {
     const uint32_t missing = wanted_letters & ~letters;
     return (missing & (missing - 1)) == 0 && size + 2 >= wanted->size && __builtin_popcount(letters & ~wanted_letters) <= 5;
@@ -272,8 +272,8 @@ static const uint64_t CLASSES[26] = {['b' - 'a'] = MAY('P') | MAY('F'),
                                      ['x' - 'a'] = MAY('K') | SURE('S'),
                                      ['z' - 'a'] = SURE('S')};
 
-/* Finds the first word that may match the name's anchor, alone or with the one before it; null: there is none. Any word with a letter
-   beyond ASCII may. */
+/* Finds the first word that may match the name's anchor, alone or with the one before it; null: there is none. Any word with a
+   letter beyond ASCII may. */
 static const uint8_t *anchor_find(const struct person_wanted *wanted, struct bytes text) {
     const struct person_word *anchor = &wanted->words[wanted->anchor];
     const uint32_t anchor_letters = letters_of(anchor->spelling);
