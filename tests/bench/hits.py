@@ -35,7 +35,8 @@ def star(nodes: list[Node]) -> None:
         partners = others if node is hub else [hub]
         for partner in partners:
             node.trust(partner)
-        write(node, "policy.yaml", "version: 1\nagencies:\n" + "".join("  %s: {hit_no_hit: yes}\n" % each.name for each in partners))
+        lines = "".join("  %s: {hit_no_hit: yes}\n" % partner.name for partner in partners)
+        write(node, "policy.yaml", "version: 1\nagencies:\n" + lines)
         node.start()
         node.must("case", "open", "listed")
     if not wait_until(lambda: hub.linked() == len(others), 120, 0.2):

@@ -25,13 +25,14 @@ static void pap_write(struct json_out *json, const void *member, bool yaml) {
     json_out_text(json, pap_name(*(const enum pap *)member));
 }
 
+static const bool no = false;
 static YAML_TABLE(exit_table, policy_exit_limits, "setting of an exit", NULL,
                   {
                       FLAG("open", closed, "yes", "no"),
                       LABEL("label_max", label_max),
                       OWN("pap_max", pap_max, .read = pap_read, .write = pap_write),
                       FLAG("world", world, "no", "yes"),
-                      FLAG("own_records", own_records, "no", "yes"),
+                      FLAG("own_records", own_records, "no", "yes", .said_at = offsetof(record, own_records_said), .defaults = &no),
                   });
 
 /* Reads the limits of one output channel: "open", "closed", or a map of settings. */

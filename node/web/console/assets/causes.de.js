@@ -18,6 +18,14 @@ export const formats = [
     "{} asks whether it may pass an object of this agency with the handling code {} on to {}",
     "{1} möchte ein Objekt dieser Behörde mit dem Handhabungscode {2} weitergeben, an {3}",
   ],
+  [
+    "{} has a case on {} subject{} of case {} too, unless it is chance: only name and year of birth agree",
+    "{1} führt vielleicht ebenfalls einen Vorgang zu Personen des Vorgangs {4} (Treffer: {2}): Nur Name und Geburtsjahr passen",
+  ],
+  [
+    "{} has a case on {} subject{} of case {} too",
+    "{1} führt ebenfalls einen Vorgang zu Personen oder Werten des Vorgangs {4} (Treffer: {2})",
+  ],
   ["1 object of {} has a value or person of the case {}", "Ein Objekt von {1} nennt einen Wert oder eine Person des Vorgangs {2}"],
   [
     "{} objects of {} have a value or person of the case {}",
@@ -255,9 +263,9 @@ export const formats = [
       "ihm die Datei außerhalb des Netzes, und führen Sie dort den Befehl aus",
   ],
   [
-    "node {} of this agency runs an earlier release, which does not know `pre_shared_key`: it does not get this policy " +
+    "node {} of this agency runs an earlier release, which does not know `{}`: it does not get this policy " +
       "file, and publishes under its old one until it is upgraded",
-    "Der eigene Knoten {1} läuft mit einer Version ohne `pre_shared_key`: Er erhält diese Richtlinie nicht und " +
+    "Der eigene Knoten {1} läuft mit einer Version ohne `{2}`: Er erhält diese Richtlinie nicht und " +
       "veröffentlicht bis zur Aktualisierung nach der alten",
   ],
   [
