@@ -83,7 +83,8 @@ static void test_within_the_agency(void **state) {
 
     world_must(world, A, "case open K-1");
     world_must(world, A, "case add K-1 --value evil.example");
-    settles(world, A, "case");
+    assert_null(strstr(follow(world, A, "case"), "still comparing"));
+    assert_null(police_offer(world, A, "case"));
 
     world_must(world, A, "group create harbour");
     world_refused(world, A, "two_persons", "group close harbour");

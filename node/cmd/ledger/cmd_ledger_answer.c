@@ -190,7 +190,9 @@ static void readers_put(struct letter *letter, const struct held *held, const st
     for (size_t i = 0; i < subject->held_count && !held->own_record; i++)
         if (subject->held[i].readers.size > 0 && passes_on(letter, &subject->held[i], item))
             names_add(letter, &readers, &ids, bytes_of_buf(&subject->held[i].readers));
-    line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), letter->reason);
+    /* What was sent from an own record is an object of its own, which is listed with its recipients, or is gone. */
+    if (!held->own_record || subject->readers.size == 0)
+        line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), letter->reason);
     if (!held->own_record && is_ours(letter, held))
         (void)document_each(bytes_of_buf(&letter->permissions), "permissions", onward_add, &onward);
     line_put(&letter->out, "passed on to", bytes_of_buf(&onward.words), letter->reason);
@@ -278,6 +280,24 @@ static size_t objects_put(struct letter *letter, bool named) {
     return number;
 }
 
+/* Names the agencies that got only such data as this agency no longer holds. */
+static void gone_put(struct letter *letter) {
+    const struct subject *subject = letter->subject;
+    struct buf names = {0}, ids = {0};
+    for (size_t i = 0; i < subject->held_count; i++)
+        if (subject->held[i].named) names_add(letter, &names, &ids, bytes_of_buf(&subject->held[i].readers));
+    buf_clear(&names);
+    names_add(letter, &names, &ids, bytes_of_buf(&subject->readers));
+    if (names.size > 0) {
+        buf_put_text(&letter->out, "<h2>Data that we no longer hold</h2>\n<table>\n");
+        line_put(&letter->out, "given to", bytes_of_buf(&names), "the data's marks and onward recipients are no longer known");
+        buf_put_text(&letter->out, "</table>\n");
+    }
+    letter->out.failed |= names.failed || ids.failed;
+    buf_free(&names);
+    buf_free(&ids);
+}
+
 static void letter_put(struct letter *letter) {
     const struct subject *subject = letter->subject;
     struct buf *out = &letter->out;
@@ -290,6 +310,7 @@ static void letter_put(struct letter *letter) {
     moment_put(out, "date", clock_wall_ms());
     buf_put_text(out, "</table>\n");
     if (objects_put(letter, true) == 0) buf_put_text(out, "<p>No data about you were found.</p>\n");
+    gone_put(letter);
     buf_put_text(out, BEHIND);
     buf_put_text(out, "<div class=\"officer\"><h1>Not part of the answer</h1>\n<p>These have a name like the one asked about. "
                       "Where it is the same person, they belong above.</p>\n");

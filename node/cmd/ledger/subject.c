@@ -248,12 +248,25 @@ static void found_line(struct subject *subject, struct found *found, const struc
     json_out_object_end(&json);
 }
 
+/* Adds a row's recipients to a list of agencies' ids, each once. */
+static void readers_add(struct subject *subject, struct buf *readers, struct bytes details) {
+    struct pack_reader to;
+    if (!ledger_details_find(details, "to", &to)) return;
+    for (uint32_t count = pack_read_array(&to); count > 0 && !pack_failed(&to); count--) {
+        struct bytes reader = pack_read_bin(&to);
+        size_t at = 0;
+        if (reader.size != AGENCY_ID_BYTES) continue;
+        while (at < readers->size && memcmp(readers->data + at, reader.data, AGENCY_ID_BYTES) != 0) at += AGENCY_ID_BYTES;
+        if (at >= readers->size) buf_put(readers, reader);
+    }
+    subject->memory_failed |= readers->failed;
+}
+
 /* Finds the objects about the subject that this ledger row disclosed, and adds the row's recipients to each of them. The row
    identifies an object by naming its block, or by a keyed hash of its id. */
 static void readers_note(struct subject *subject, const struct disclosure_record *record) {
     struct item item;
     struct bytes details = bytes_of_buf(&record->details), node = ledger_details_bin(details, "node");
-    struct pack_reader to;
     const uint64_t seq = ledger_details_uint(details, "seq");
     for (size_t i = 0; i < subject->held_count; i++) {
         struct held *held = &subject->held[i];
@@ -261,15 +274,7 @@ static void readers_note(struct subject *subject, const struct disclosure_record
         bool here = held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
         if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK)
             here = ledger_details_asked(details, record->salt, 0, item.id);
-        if (!here || !ledger_details_find(details, "to", &to)) continue;
-        for (uint32_t count = pack_read_array(&to); count > 0 && !pack_failed(&to); count--) {
-            struct bytes reader = pack_read_bin(&to);
-            size_t at = 0;
-            while (at < held->readers.size && memcmp(held->readers.data + at, reader.data, AGENCY_ID_BYTES) != 0)
-                at += AGENCY_ID_BYTES;
-            if (reader.size == AGENCY_ID_BYTES && at >= held->readers.size) buf_put(&held->readers, reader);
-        }
-        subject->memory_failed |= held->readers.failed;
+        if (here) readers_add(subject, &held->readers, details);
     }
 }
 
@@ -284,6 +289,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
        sibling sends only rows that do */
     const enum subject_match match = row_match(subject, &row, record);
     if (!subject->at[0] && match == SUBJECT_ABSENT) return true;
+    if (subject->readers_wanted && row.kind == DISCLOSURE_OUT && match == SUBJECT_EXACT)
+        readers_add(subject, &subject->readers, bytes_of_buf(&record->details));
     if (subject->found_count == subject->found_capacity) {
         size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
         struct found *grown = realloc(subject->found, capacity * sizeof *grown);
@@ -411,6 +418,7 @@ enum outcome subject_open(struct subject *subject, const struct invocation *invo
 }
 
 void subject_close(struct subject *subject) {
+    buf_free(&subject->readers);
     ledger_source_close(&subject->source);
     ledger_names_free(&subject->names);
     agency_nodes_free(&subject->nodes);

@@ -57,6 +57,7 @@ struct subject {
     /* number of objects that were found through the index of values, before the scan of all texts */
     size_t indexed_count;
     bool readers_wanted;       /* for each object found about the subject, also look up which agencies received it */
+    struct buf readers;        /* with readers_wanted: ids of all agencies that got data on the subject, also data that are gone */
     struct agency_nodes nodes; /* the agency's other nodes and whether they answered; filled in by subject_nodes */
     /* hexadecimal id of the sibling node whose search results are being read; empty: the results are this node's own */
     char at[2 * NODE_ID_BYTES + 1];

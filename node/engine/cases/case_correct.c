@@ -2,7 +2,31 @@
 
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/markings/stixmarks.h"
+#include "node/formats/stix/correction.h"
 #include "node/formats/stix/restated.h"
+
+static void extension_note(void *context, struct bytes name, struct bytes one, struct bytes other) {
+    bool *differs = context;
+    (void)one;
+    (void)other;
+    *differs |= !bytes_equal_text(name, STIXMARKS_EXTENSION);
+}
+
+static struct bytes or_empty(struct bytes object) { return object.size > 0 ? object : bytes_of_text("{}"); }
+
+static void property_note(void *context, struct bytes name, struct bytes one, struct bytes other) {
+    bool *differs = context;
+    if (bytes_equal_text(name, "object_marking_refs")) return;
+    if (!bytes_equal_text(name, "extensions") || !correction_changes(or_empty(one), or_empty(other), extension_note, differs))
+        *differs = true;
+}
+
+/* A record leaves its case with the label and the conditions of use written into its text, so these do not count. */
+static bool says_the_same(struct bytes record, struct bytes published) {
+    bool differs = false;
+    return restated_same(record, published, true) || (correction_changes(record, published, property_note, &differs) && !differs);
+}
 
 static enum err row_correct(struct engine *engine, struct store_batch *batch, struct case_row row, struct item right) {
     struct buf body = {0};
@@ -30,7 +54,7 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
     enum err err = buf_result(&ids);
     for (size_t at = 0; at < ids.size && err == OK; at += CASE_ID_BYTES) {
         if (!case_row_find(engine, ids.data + at, CASE_ROW_RECORD, key, &row) || !own_record_of(engine, &row, &record)) continue;
-        const bool same = restated_same(record.item.text, wrong, true);
+        const bool same = says_the_same(record.item.text, wrong);
         const struct secrecy secrecy = own_record_secrecy(engine, &record);
         if (secrecy_shown(engine, &client->principal, &secrecy))
             document_row(rows, KEY("case", record.file.name), KEY("corrected", same));

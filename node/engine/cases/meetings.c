@@ -264,7 +264,9 @@ void meetings_work(struct engine *engine) {
 
 bool meetings_busy(const struct engine *engine) {
     const struct meetings *meetings = meetings_of(engine);
-    return meetings->busy || meetings->indexed + 1 < case_rows_of(engine)->next;
+    uint64_t after = meetings->indexed;
+    struct case_row row;
+    return meetings->busy || case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);
 }
 
 void meetings_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
