@@ -2,15 +2,36 @@
 
 #include <string.h>
 
+#define GAP_BYTES   (24ull * 1024 * 1024) /* places with less between them are rewritten together: each costs about so much alone */
+#define BOUND_BYTES 32
+/* RocksDB compacts a range only down to the last level that has a key in it, and a deletion that stops above the last level stays in its
+   file. In the index that would keep the hash. So a range there is wide enough to have other keys at every level, and a small index is
+   rewritten whole. */
+#define INDEX_MARGIN      (1ull << 53)
+#define INDEX_SMALL_BYTES (64ull * 1024 * 1024)
+
 static int key_compare(struct bytes a, struct bytes b) {
     size_t both = a.size < b.size ? a.size : b.size;
     int order = both > 0 ? memcmp(a.data, b.data, both) : 0;
     return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
 }
 
-bool erasure_add(struct erasure *erasure, enum rocks_family family, struct bytes key) {
-    struct erasure_range *range = &erasure->ranges[family];
-    if (key.size > ERASURE_KEY_BYTES_MAX) return false;
+/* What stands before the place in the family's keys; null: its keys have no places. */
+static const char *place_prefix(enum rocks_family family) {
+    return family == ROCKS_DEFAULT ? ROCKS_SUMMARY_PREFIX : family == ROCKS_INDEX || family == ROCKS_PAGES ? "" : NULL;
+}
+
+static void place_add(struct erasure_range *range, uint64_t place) {
+    size_t at = range->whole ? 0 : range->place_count;
+    while (at > 0 && range->places[at - 1] > place) at--;
+    if (at > 0 && range->places[at - 1] == place) return;
+    range->whole |= range->place_count == ERASURE_PLACES_MAX;
+    if (range->whole) return;
+    memmove(range->places + at + 1, range->places + at, (range->place_count++ - at) * sizeof place);
+    range->places[at] = place;
+}
+
+static void range_widen(struct erasure_range *range, struct bytes key) {
     if (!range->used || key_compare(key, bytes_of(range->low, range->low_bytes)) < 0) {
         memcpy(range->low, key.data, key.size);
         range->low_bytes = key.size;
@@ -20,6 +41,15 @@ bool erasure_add(struct erasure *erasure, enum rocks_family family, struct bytes
         range->high_bytes = key.size;
     }
     range->used = true;
+}
+
+bool erasure_add(struct erasure *erasure, enum rocks_family family, struct bytes key) {
+    struct erasure_range *range = &erasure->ranges[family];
+    const char *prefix = place_prefix(family);
+    if (key.size > ERASURE_KEY_BYTES_MAX) return false;
+    range_widen(range, key);
+    range->whole |= !prefix || key.size < strlen(prefix) + 8 || key.size >= BOUND_BYTES;
+    if (!range->whole) place_add(range, get_be64(key.data + strlen(prefix)));
     return true;
 }
 
@@ -27,8 +57,10 @@ void erasure_join(struct erasure *into, const struct erasure *from) {
     for (int family = 0; family < ROCKS_FAMILY_COUNT; family++) {
         const struct erasure_range *range = &from->ranges[family];
         if (!range->used) continue;
-        (void)erasure_add(into, (enum rocks_family)family, bytes_of(range->low, range->low_bytes));
-        (void)erasure_add(into, (enum rocks_family)family, bytes_of(range->high, range->high_bytes));
+        range_widen(&into->ranges[family], bytes_of(range->low, range->low_bytes));
+        range_widen(&into->ranges[family], bytes_of(range->high, range->high_bytes));
+        into->ranges[family].whole |= range->whole;
+        for (size_t i = 0; i < range->place_count; i++) place_add(&into->ranges[family], range->places[i]);
     }
 }
 
@@ -60,21 +92,72 @@ static bool failures_count(struct rocks *rocks, uint64_t *count) {
     return rocksdb_property_int(rocks->db, "rocksdb.background-errors", count) == 0;
 }
 
+/* A key before all keys of this place, or with `after` one behind them. */
+static struct bytes bound_of(uint8_t out[static BOUND_BYTES], const char *prefix, uint64_t place, bool after) {
+    const size_t size = strlen(prefix);
+    memset(out, 0xff, BOUND_BYTES);
+    for (size_t i = 0; i < size; i++) out[i] = (uint8_t)prefix[i];
+    put_be64(out + size, place);
+    return bytes_of(out, after ? BOUND_BYTES : size + 8);
+}
+
+static uint64_t bytes_between(struct rocks *rocks, enum rocks_family family, struct bytes low, struct bytes high) {
+    const char *first = (const char *)low.data, *last = (const char *)high.data;
+    uint64_t bytes = 0;
+    char *error = NULL;
+    rocksdb_approximate_sizes_cf(rocks->db, rocks->families[family], 1, &first, &low.size, &last, &high.size, &bytes, &error);
+    return rocks_err(error, NULL) == OK ? bytes : 0;
+}
+
+/* Null bounds: the whole family. The C call drops the error, and a lack of room does not stop the store at its next write either: only the count tells. */
+static void between_compact(struct rocks *rocks, enum rocks_family family, struct bytes low, struct bytes high) {
+    rocksdb_compactoptions_t *compact = rocksdb_compactoptions_create();
+    rocksdb_compactoptions_set_exclusive_manual_compaction(compact, 0);
+    rocksdb_compactoptions_set_bottommost_level_compaction(compact, 3); /* also what lies at the last level already */
+    rocksdb_compact_range_cf_opt(rocks->db, rocks->families[family], compact, (const char *)low.data, low.size,
+                                 (const char *)high.data, high.size);
+    rocksdb_compactoptions_destroy(compact);
+}
+
+static void places_compact(struct rocks *rocks, enum rocks_family family, const struct erasure_range *range) {
+    const char *prefix = place_prefix(family);
+    const uint64_t margin = family == ROCKS_INDEX ? INDEX_MARGIN : 0;
+    uint8_t low[BOUND_BYTES], high[BOUND_BYTES];
+    for (size_t first = 0, last = 0; last < range->place_count; last++) {
+        const uint64_t from = range->places[first] > margin ? range->places[first] - margin : 0;
+        const uint64_t to = range->places[last] < UINT64_MAX - margin ? range->places[last] + margin : UINT64_MAX;
+        const struct bytes end = bound_of(high, prefix, to, true);
+        if (last + 1 < range->place_count &&
+            bytes_between(rocks, family, end, bound_of(low, prefix, range->places[last + 1], false)) < GAP_BYTES)
+            continue;
+        between_compact(rocks, family, bound_of(low, prefix, from, false), end);
+        first = last + 1;
+    }
+}
+
+static bool index_whole(struct rocks *rocks, enum rocks_family family, const struct erasure_range *range) {
+    uint8_t low[BOUND_BYTES], high[BOUND_BYTES];
+    if (family != ROCKS_INDEX || !range->used) return false;
+    return range->whole ||
+           bytes_between(rocks, family, bound_of(low, "", 0, false), bound_of(high, "", UINT64_MAX, true)) < INDEX_SMALL_BYTES;
+}
+
 /* Compacts the ranges. False: some of it failed, and old bytes may still stand in files. */
 static bool ranges_compact(struct rocks *rocks, const struct erasure *erasure) {
     uint64_t failed_before, failed_after;
     if (!failures_count(rocks, &failed_before)) return false;
-    rocksdb_compactoptions_t *compact = rocksdb_compactoptions_create();
-    rocksdb_compactoptions_set_exclusive_manual_compaction(compact, 0);
-    rocksdb_compactoptions_set_bottommost_level_compaction(compact, 3); /* also what lies at the last level already */
-    for (int family = 0; family < ROCKS_FAMILY_COUNT; family++) {
+    /* ROCKS_DEFAULT comes last. Its files often only move, and where a full disk fails a move, RocksDB takes no more writes; after a
+       failed rewrite it does. */
+    for (int turn = 1; turn <= ROCKS_FAMILY_COUNT; turn++) {
+        const enum rocks_family family = (enum rocks_family)(turn % ROCKS_FAMILY_COUNT);
         const struct erasure_range *range = &erasure->ranges[family];
-        if (!range->used) continue;
-        /* The C call drops the error, and a lack of room does not stop the store at its next write either: only the count tells. */
-        rocksdb_compact_range_cf_opt(rocks->db, rocks->families[family], compact, (const char *)range->low, range->low_bytes,
-                                     (const char *)range->high, range->high_bytes);
+        if (index_whole(rocks, family, range))
+            between_compact(rocks, family, bytes_of(NULL, 0), bytes_of(NULL, 0));
+        else if (range->whole)
+            between_compact(rocks, family, bytes_of(range->low, range->low_bytes), bytes_of(range->high, range->high_bytes));
+        else
+            places_compact(rocks, family, range);
     }
-    rocksdb_compactoptions_destroy(compact);
     return failures_count(rocks, &failed_after) && failed_after == failed_before;
 }
 
@@ -84,13 +167,10 @@ static bool room_enough(struct rocks *rocks, const struct erasure *erasure, uint
     uint64_t most = 0;
     for (int family = 0; family < ROCKS_FAMILY_COUNT; family++) {
         const struct erasure_range *range = &erasure->ranges[family];
-        const char *low = (const char *)range->low, *high = (const char *)range->high;
-        uint64_t bytes = 0;
-        char *error = NULL;
         if (!range->used) continue;
-        rocksdb_approximate_sizes_cf(rocks->db, rocks->families[family], 1, &low, &range->low_bytes, &high, &range->high_bytes,
-                                     &bytes, &error);
-        if (rocks_err(error, NULL) == OK && bytes > most) most = bytes;
+        const uint64_t bytes = bytes_between(rocks, (enum rocks_family)family, bytes_of(range->low, range->low_bytes),
+                                             bytes_of(range->high, range->high_bytes));
+        if (bytes > most) most = bytes;
     }
     return free_bytes >= most + ERASURE_SPARE_BYTES;
 }

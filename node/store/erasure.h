@@ -6,12 +6,17 @@
 #include "node/store/rocks.h"
 
 #define ERASURE_KEY_BYTES_MAX 64
+#define ERASURE_PLACES_MAX    64
 
-/* The keys taken out of one family, as the range that holds them all: neighbours are rewritten together. */
+/* The keys taken out of one family, as the range that holds them all. In the families that grow with the store, a key has a place: the
+   number (a hash, cursor or span) with which it begins. While there are few places, the files between them are left alone. */
 struct erasure_range {
     bool used;
     uint8_t low[ERASURE_KEY_BYTES_MAX], high[ERASURE_KEY_BYTES_MAX];
     size_t low_bytes, high_bytes;
+    bool whole; /* `places` does not have all: the whole range is rewritten */
+    size_t place_count;
+    uint64_t places[ERASURE_PLACES_MAX]; /* rising, without doubles */
 };
 /* Zero-initialise. Holds no memory. */
 struct erasure {

@@ -15,8 +15,10 @@
 #define PAGE_FILE_BYTES    (64 * MIB)
 #define BLOB_BYTES_MIN     (4 * KIB)
 #define BLOB_FILE_BYTES    (64 * MIB)
-#define BACKGROUND_THREADS 1 /* of each kind: flushes and compactions */
-#define INDEX_RUNS_MAX     8 /* sorted files of terms side by side before they are merged */
+#define BACKGROUND_THREADS 1          /* of each kind: flushes and compactions */
+#define INDEX_RUNS_MAX     4          /* sorted files of terms side by side before they are merged */
+#define INDEX_LEVEL_BYTES  (32 * MIB) /* of the first level below them */
+#define INDEX_FILE_BYTES   (4 * MIB)
 
 static const struct family {
     const char *name;
@@ -24,10 +26,10 @@ static const struct family {
     size_t block_bytes;
     bool filter;
 } families[ROCKS_FAMILY_COUNT] = {
-    [ROCKS_DEFAULT] = {"default", 64 * KIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 1 * MIB, 4 * KIB, true},
-    [ROCKS_ENTRIES] = {"entries", 4 * MIB, 4 * KIB, true},   [ROCKS_PAYLOADS] = {"payloads", 16 * MIB, 4 * KIB, true},
-    [ROCKS_PLACES] = {"places", 1 * MIB, 4 * KIB, true},     [ROCKS_PAGES] = {"pages", 16 * MIB, 4 * KIB, false},
-    [ROCKS_INDEX] = {"index", 64 * KIB, 4 * KIB, true},      [ROCKS_BLOCKS] = {"blocks", 1 * MIB, 4 * KIB, true},
+    [ROCKS_DEFAULT] = {"default", 8 * MIB, 4 * KIB, false}, [ROCKS_META] = {"meta", 1 * MIB, 4 * KIB, true},
+    [ROCKS_ENTRIES] = {"entries", 4 * MIB, 4 * KIB, true},  [ROCKS_PAYLOADS] = {"payloads", 16 * MIB, 4 * KIB, true},
+    [ROCKS_PLACES] = {"places", 1 * MIB, 4 * KIB, true},    [ROCKS_PAGES] = {"pages", 16 * MIB, 4 * KIB, false},
+    [ROCKS_INDEX] = {"index", 64 * KIB, 4 * KIB, true},     [ROCKS_BLOCKS] = {"blocks", 1 * MIB, 4 * KIB, true},
     [ROCKS_DUE] = {"due", 1 * MIB, 4 * KIB, false},
 };
 
@@ -75,15 +77,16 @@ static rocksdb_options_t *family_options_of(const struct rocks *rocks, enum rock
     }
     if (family == ROCKS_INDEX) {
         rocksdb_options_set_prefix_extractor(options, rocksdb_slicetransform_create_fixed_prefix(8));
-        rocksdb_options_set_compaction_style(options, rocksdb_universal_compaction);
-        rocksdb_universal_compaction_options_t *universal = rocksdb_universal_compaction_options_create();
-        rocksdb_universal_compaction_options_set_min_merge_width(universal, 4);
-        rocksdb_universal_compaction_options_set_max_size_amplification_percent(universal, 400);
-        rocksdb_options_set_universal_compaction_options(options, universal);
-        rocksdb_universal_compaction_options_destroy(universal);
+        /* In levels of small files, so that erasing a term rewrites a few files and not the whole index. Merging writes about twice as
+           much as it would in runs. Files triple in size from level to level, so that all can stay open. */
+        rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1);
+        rocksdb_options_set_max_bytes_for_level_base(options, INDEX_LEVEL_BYTES);
+        rocksdb_options_set_target_file_size_base(options, INDEX_FILE_BYTES);
+        rocksdb_options_set_target_file_size_multiplier(options, 3);
+        rocksdb_options_set_max_compaction_bytes(options, INDEX_LEVEL_BYTES);
         rocksdb_options_set_level0_file_num_compaction_trigger(options, INDEX_RUNS_MAX);
-        rocksdb_options_set_level0_slowdown_writes_trigger(options, 4 * INDEX_RUNS_MAX);
-        rocksdb_options_set_level0_stop_writes_trigger(options, 8 * INDEX_RUNS_MAX);
+        rocksdb_options_set_level0_slowdown_writes_trigger(options, 8 * INDEX_RUNS_MAX);
+        rocksdb_options_set_level0_stop_writes_trigger(options, 16 * INDEX_RUNS_MAX);
     }
     return options;
 }

@@ -7,8 +7,10 @@
 
 #include <rocksdb/c.h>
 
+#define ROCKS_SUMMARY_PREFIX "summary:" /* of the keys of store_summary.c */
+
 enum rocks_family {
-    ROCKS_DEFAULT, /* RocksDB insists on it; one empty record, of the rounds of erasure */
+    ROCKS_DEFAULT, /* what is derived from pages (store_summary.c), and one empty record, of the rounds of erasure */
     ROCKS_META,
     ROCKS_ENTRIES,
     ROCKS_PAYLOADS,
