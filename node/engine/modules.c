@@ -60,6 +60,7 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/policy/principals.h"
+#include "node/engine/query/text_index_make.h"
 #include "node/engine/query/turns.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/admin/consistency.h"
@@ -258,6 +259,7 @@ static const struct module list[] = {
      .work = catch_up_work,
      CLIENT(misp_asking),
      .left = misp_feed_left},
+    {.name = "index of texts", STATE(text_indexer), .work = text_indexer_work, .free = text_indexer_free},
     {.name = "watchers", CLIENT(watching), .work = watch_work},
     {.name = "ledger",
      STATE(ledger),

@@ -165,7 +165,7 @@ uint64_t store_erase(struct store *store) {
 
 void store_erase_all(struct store *store) {
     static const uint8_t last[ERASURE_KEY_BYTES_MAX] = {[0 ... ERASURE_KEY_BYTES_MAX - 1] = 0xff};
-    const enum rocks_family families[] = {ROCKS_META, ROCKS_PLACES, ROCKS_PAGES, ROCKS_INDEX, ROCKS_BLOCKS};
+    const enum rocks_family families[] = {ROCKS_META, ROCKS_PLACES, ROCKS_PAGES, ROCKS_INDEX, ROCKS_DEFAULT};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++) {
         (void)erasure_add(&store->erasure, families[i], bytes_of(last, 0));
         (void)erasure_add(&store->erasure, families[i], bytes_of(last, sizeof last));

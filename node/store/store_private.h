@@ -46,6 +46,7 @@ struct usage_rows {
 };
 
 struct store {
+    uint64_t stretch_changed; /* for store_stretch_changed, plus one */
     struct rocks rocks;
     struct keyring *vault;
     struct pages *pages;
@@ -92,6 +93,7 @@ struct store_batch {
     struct usage_rows usage;
     uint8_t page_node_id[NODE_ID_BYTES]; /* the author of the last page added, and so of the terms that follow */
     size_t terms_deleted;                /* since the last page was changed: they belong to the next one */
+    uint64_t stretch_erased;             /* the stretch whose parts were erased last, plus one */
     struct erasure erasure;
     bool rewrote;                                  /* pages were rewritten: their cached copies are stale */
     struct store_disclosure_row *rows, *rows_last; /* in the order of adding */

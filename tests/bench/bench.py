@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -B
 """bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
 
-  bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles publish latency bytes store search million export hooks recall
+  bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
                                            released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
@@ -22,6 +22,7 @@ import campaigns
 import exports
 import hits
 import hookfiles
+import jobs
 import make_stix
 import matches
 import names
@@ -339,6 +340,11 @@ def figure_singles(bench):
     singles.figure(bench, int(os.environ.get("BENCH_SINGLES", 10_000 if QUICK else 50_000)), RUNS, say)
 
 
+def figure_jobs(bench):
+    sizes = os.environ.get("BENCH_JOB_OBJECTS", "50000,500000" if QUICK else "500000,5000000")
+    jobs.figure(bench, [int(size) for size in sizes.split(",")], say)
+
+
 def figure_export(bench):
     exports.figure(bench, HELD_ITEMS, RUNS, say)
 
@@ -433,7 +439,7 @@ def figure_released(bench):
     released.figure(bench, lambda comity, name: Pair(comity, bench.path(name)), PUBLISH_ITEMS, 2 if QUICK else 15, publish_timed, say)
 
 
-FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles,
+FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": figure_jobs,
            "publish": figure_publish, "latency": figure_latency, "bytes": figure_bytes, "store": figure_store,
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,

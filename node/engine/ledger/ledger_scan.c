@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/person.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/text_index.h"
 #include "node/engine/runtime/records.h"
 #include "node/control/requests_ledger.h"
 
@@ -70,8 +71,29 @@ bool ledger_scan_asked(struct bytes *question, const struct schema_list *values)
     return scans;
 }
 
-enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan) {
+static uint64_t wanted_where(const void *wanted, text_key_places *places, void *context) {
+    return text_keys_where(wanted, places, context);
+}
+
+struct span_of_cursors {
+    uint64_t first, end;
+};
+
+static void page_scan(struct ledger_scan *scan, const struct person_wanted *wanted, const struct page *page,
+                      struct span_of_cursors span, struct buf *scratch) {
+    struct cursor walk = cursor_of(page->plain);
+    struct bytes encoded;
     struct item item;
+    for (uint64_t cursor = page->head.cursor; cursor < span.end && block_frame_next(&walk, &encoded); cursor++) {
+        if (cursor < span.first || encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
+        scan->read += ledger_words(&item, scratch).size > 0;
+        if (ledger_match(wanted, &item, scratch).closeness == PERSON_ABSENT) continue;
+        scan->take(scan->context, &page->head, cursor, encoded);
+        scan->found++;
+    }
+}
+
+enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct ledger_scan *scan) {
     struct person_wanted wanted;
     if (question.size <= LEDGER_SCAN_HEAD_BYTES || question.size > LEDGER_SCAN_HEAD_BYTES + ITEM_VALUE_BYTES_MAX) return ERR_FORMAT;
     uint64_t cursor = get_be64(question.data);
@@ -79,22 +101,19 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
     person_wanted_of(&wanted, scan->value);
     struct buf scratch = {0};
     enum err err = OK;
-    for (size_t bytes = 0; err == OK && bytes < TURN_BYTES && scan->found < TURN_FOUND;) {
+    struct text_index_scan index = {.store = engine->store, .where = wanted_where, .wanted = &wanted};
+    for (size_t bytes = 0; bytes < TURN_BYTES && scan->found < TURN_FOUND;) {
         struct page page;
-        struct bytes encoded;
+        cursor = text_index_skip(&index, cursor);
         err = store_page_from(engine->store, cursor, &page);
         if (err != OK || page.head.item_count == 0) break;
-        struct cursor walk = cursor_of(page.plain);
         bytes += page.plain.size + 1;
-        for (cursor = page.head.cursor; block_frame_next(&walk, &encoded); cursor++) {
-            if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-            scan->read += ledger_words(&item, &scratch).size > 0;
-            if (ledger_match(&wanted, &item, &scratch).closeness == PERSON_ABSENT) continue;
-            scan->take(scan->context, &page.head, cursor, encoded);
-            scan->found++;
-        }
-        cursor = page.head.cursor + page.head.item_count;
+        const uint64_t page_end = page.head.cursor + page.head.item_count, slice_end = text_index_slice_end(cursor);
+        const uint64_t end = page_end < slice_end ? page_end : slice_end;
+        page_scan(scan, &wanted, &page, (struct span_of_cursors){cursor, end}, &scratch);
+        cursor = page.head.cursor > end ? page.head.cursor : end;
     }
+    scan->read += index.texts_passed;
     buf_free(&scratch);
     scan->next = err == OK ? cursor : 0;
     return err == ERR_NOT_FOUND ? OK : err;

@@ -1,5 +1,5 @@
 /* ledger_scan: searches all stored texts for a name or value: objects, alerts, requests for information and their answers. The scan
-   runs in bounded steps because it reads the whole store. */
+   runs in bounded steps because it may have to read much of the store; text_index.h tells what it can pass over. */
 #ifndef NODE_LEDGER_SCAN_H
 #define NODE_LEDGER_SCAN_H
 

@@ -6,6 +6,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
 #include "node/engine/blocking/egress.h"
+#include "node/engine/ledger/text_index.h"
 #include "node/engine/sharing/shown.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -212,11 +213,20 @@ static void tombstones_pump(struct engine *engine, struct client *client) {
 
 /* --- objects --- */
 
+static uint64_t types_where(const void *wanted, text_key_places *places, void *context) {
+    const struct page_state *page = wanted;
+    uint8_t room[TEXT_INDEX_TYPE_BYTES];
+    uint64_t slices = 0;
+    for (size_t i = 0; i < page->type_count; i++) slices |= places(context, text_index_type_key(bytes_of_text(page->types[i]), room));
+    return slices;
+}
+
 /* Finds the next page that may contain matches. The page is copied, because looking up other versions may evict it from the
    cache. */
-static enum err page_next(struct engine *engine, struct page_state *page, struct page *stored) {
+static enum err page_next(struct engine *engine, struct page_state *page, struct text_index_scan *types, struct page *stored) {
     uint64_t end = store_cursor_end(engine->store);
     uint64_t cursor = labelmap_skip(&engine->labels, page->after + 1, end, page->labels);
+    if (page->type_count > 0) cursor = text_index_skip(types, cursor);
     if (cursor > page->after + 1) page->after = page->from = cursor - 1;
     enum err err = store_page_from(engine->store, cursor, stored);
     if (err == ERR_CORRUPT && stored->head.item_count > 0) {
@@ -258,6 +268,7 @@ static bool hit_take(struct engine *engine, struct client *client, struct decidi
 void query_page_pump(struct engine *engine, struct client *client) {
     struct deciding deciding;
     struct page_state *page = &query_client_of(client)->page;
+    struct text_index_scan types = {.store = engine->store, .where = types_where, .wanted = page};
     uint64_t turn = page->looked + TURN_ITEMS;
     bool fits = true;
     enum err err = OK;
@@ -277,7 +288,7 @@ void query_page_pump(struct engine *engine, struct client *client) {
             fits = hit_take(engine, client, &deciding, cursor);
             continue;
         }
-        err = page_next(engine, page, &stored);
+        err = page_next(engine, page, &types, &stored);
         if (err == ERR_BUSY) continue;
         if (err != OK) break;
         fits = page_take(engine, client, &deciding, &stored);

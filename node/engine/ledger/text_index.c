@@ -1,0 +1,69 @@
+#include "node/engine/ledger/text_index.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/formats/stix/comparison_keys.h"
+
+#include <string.h>
+
+#define STRETCHES_MAX 128 /* passed over in one call */
+
+LAYOUT(text_index_head, U64(version), U64(unkeyed), FIXED(texts));
+
+uint64_t text_index_version(void) { return (uint64_t)TEXT_KEYS_VERSION << 32 | COMPARISON_VERSION << 16 | latin_version(); }
+
+bool text_index_head_load(struct store *store, uint64_t stretch, struct text_index_head *out) {
+    struct buf part = {0};
+    const bool read = store_stretch(store, (struct stretch_part){stretch, TEXT_INDEX_HEAD}, &part) == OK &&
+                      text_index_head_read(out, bytes_of_buf(&part));
+    buf_free(&part);
+    return read && out->version == text_index_version();
+}
+
+struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_INDEX_TYPE_BYTES]) {
+    room[0] = 0; /* no key of a text begins so */
+    if (type.size > 0) memcpy(room + 1, type.data, type.size);
+    return bytes_of(room, 1 + type.size);
+}
+
+struct shelves {
+    struct store *store;
+    uint64_t stretch;
+    struct buf shelf;
+};
+
+/* A shelf that cannot be read rules nothing out. */
+static uint64_t key_places(void *context, struct bytes key) {
+    struct shelves *shelves = context;
+    const uint64_t hash = store_id_mark(shelves->store, key);
+    const uint32_t first = text_index_row(hash, 0);
+    uint64_t slices = 0;
+    buf_clear(&shelves->shelf);
+    if (store_stretch(shelves->store, (struct stretch_part){shelves->stretch, text_index_shelf(hash)}, &shelves->shelf) != OK) return UINT64_MAX;
+    for (size_t at = 0; at + 4 <= shelves->shelf.size; at += 4) {
+        const uint32_t slice = get_be32(shelves->shelf.data + at) - first;
+        if (slice < TEXT_INDEX_SLICES) slices |= 1ull << slice;
+    }
+    return slices;
+}
+
+static void stretch_enter(struct text_index_scan *scan, uint64_t stretch) {
+    struct shelves shelves = {.store = scan->store, .stretch = stretch};
+    const bool indexed = text_index_head_load(scan->store, stretch, &scan->head);
+    scan->stretch_end = (stretch + 1) * STORE_STRETCH_CURSORS;
+    scan->slices = indexed ? scan->where(scan->wanted, key_places, &shelves) | scan->head.unkeyed : UINT64_MAX;
+    buf_free(&shelves.shelf);
+}
+
+uint64_t text_index_skip(struct text_index_scan *scan, uint64_t cursor) {
+    for (size_t stretches = 0;; cursor = text_index_slice_end(cursor)) {
+        if (cursor >= scan->stretch_end) {
+            if (stretches++ == STRETCHES_MAX) break;
+            stretch_enter(scan, cursor / STORE_STRETCH_CURSORS);
+        }
+        const size_t slice = cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE;
+        if (scan->slices >> slice & 1) break;
+        const bool whole = cursor % TEXT_INDEX_SLICE == 0 || cursor == 1; /* no item has the cursor 0 */
+        if (whole) scan->texts_passed += get_be16(scan->head.texts + 2 * slice);
+    }
+    return cursor;
+}

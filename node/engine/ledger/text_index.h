@@ -1,0 +1,53 @@
+/* text_index: lets a scan for a name, a value or a type pass over the stored objects that cannot match. For each complete stretch of
+   cursors (node/store/store_stretch.h) it knows which of the stretch's 64 slices have a key (node/formats/text/text_keys.h). It is made
+   in the background (query/text_index_make.h), so arriving objects do not wait for it. A stretch without an index is read whole.
+
+   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf: for each key whose keyed
+   hash belongs on that shelf, 26 more bits of the hash and the number of a slice (4 bytes). */
+#ifndef NODE_TEXT_INDEX_H
+#define NODE_TEXT_INDEX_H
+
+#include "gossip/codec/schema.h"
+#include "node/formats/text/text_keys.h"
+#include "node/store/store_stretch.h"
+
+#define TEXT_INDEX_SLICES  64
+#define TEXT_INDEX_SLICE   (STORE_STRETCH_CURSORS / TEXT_INDEX_SLICES) /* cursors */
+#define TEXT_INDEX_SHELVES (STORE_STRETCH_PARTS - 1)
+#define TEXT_INDEX_HEAD    TEXT_INDEX_SHELVES
+
+struct text_index_head {
+    uint64_t version;
+    uint64_t unkeyed;                     /* a bit for each slice that has too many keys, and is always read */
+    uint8_t texts[2 * TEXT_INDEX_SLICES]; /* for each slice, the number of its items with a text */
+};
+SCHEMA_FOR(text_index_head);
+
+uint64_t text_index_version(void);
+/* False: the stretch has no index of today's version. */
+bool text_index_head_load(struct store *store, uint64_t stretch, struct text_index_head *out);
+
+/* The key of a STIX type. A view into `room`. */
+#define TEXT_INDEX_TYPE_BYTES (1 + ITEM_TYPE_BYTES_MAX)
+struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_INDEX_TYPE_BYTES]);
+
+static inline unsigned text_index_shelf(uint64_t hash) { return (unsigned)(hash >> 32) % TEXT_INDEX_SHELVES; }
+static inline uint32_t text_index_row(uint64_t hash, unsigned slice) { return (uint32_t)hash * TEXT_INDEX_SLICES + slice; }
+
+/* One scan within one turn of the engine. Set `store`, `where` and `wanted`, and zero the rest. */
+struct text_index_scan {
+    struct store *store;
+    uint64_t (*where)(const void *wanted, text_key_places *places, void *context); /* as text_keys_where */
+    const void *wanted;
+    uint64_t texts_passed; /* items with a text in the whole slices that the scan has passed over */
+    uint64_t stretch_end;  /* the cursor after the stretch that `head` and `slices` describe */
+    uint64_t slices;       /* a bit for each slice that must be read */
+    struct text_index_head head;
+};
+
+/* Returns the first cursor from `cursor` on that must be read. It stops after a bounded number of stretches, so ask again at the end of
+   that cursor's slice, or at any cursor before. */
+uint64_t text_index_skip(struct text_index_scan *scan, uint64_t cursor);
+static inline uint64_t text_index_slice_end(uint64_t cursor) { return (cursor / TEXT_INDEX_SLICE + 1) * TEXT_INDEX_SLICE; }
+
+#endif

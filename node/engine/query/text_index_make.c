@@ -1,0 +1,177 @@
+#include "node/engine/query/text_index_make.h"
+
+#include "gossip/statements/share.h"
+#include "node/base/moment.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/text_index.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/particulars.h"
+#include "node/formats/stix/references.h"
+
+#include <stdlib.h>
+
+#define TURN_BYTES     (128 * 1024) /* of pages */
+#define TURN_STRETCHES 256          /* that are found to have an index already */
+#define BULK_CURSORS   1000         /* so many new items since the last look: they are arriving in bulk */
+#define BULK_REST_MS   1000
+#define ERASED_REST_MS 60000 /* removals come in series */
+#define SLICE_KEYS_MAX 65536 /* bounds a draft to 16 MiB */
+#define SEEN_SLOTS     8192
+
+struct text_index_draft {
+    struct store *store;
+    uint64_t cursor; /* the next item to read */
+    unsigned slice;  /* of the item being read */
+    size_t slice_keys;
+    struct text_index_head head;
+    struct buf shelves[TEXT_INDEX_SHELVES], words;
+    /* Pieces and keys that the slice has had, as far as they are remembered. Most pieces repeat: the names of properties, times,
+       markings. */
+    uint64_t seen[SEEN_SLOTS];
+};
+
+void text_indexer_free(struct engine *engine) {
+    struct text_indexer *indexer = text_indexer_of(engine);
+    if (!indexer->draft) return;
+    for (size_t i = 0; i < TEXT_INDEX_SHELVES; i++) buf_free(&indexer->draft->shelves[i]);
+    buf_free(&indexer->draft->words);
+    free(indexer->draft);
+    indexer->draft = NULL;
+}
+
+/* --- one item --- */
+
+enum seen { SEEN_KEY, SEEN_PIECE, SEEN_RECORD_PIECE, SEEN_KINDS };
+
+static bool seen_before(struct text_index_draft *draft, uint64_t hash, enum seen kind) {
+    const uint64_t mark = hash + (uint64_t)draft->slice * SEEN_KINDS + kind;
+    uint64_t *slot = &draft->seen[(hash >> 40) % SEEN_SLOTS];
+    const bool seen = *slot == mark;
+    *slot = mark;
+    return seen;
+}
+
+static bool slice_full(const struct text_index_draft *draft) { return draft->head.unkeyed >> draft->slice & 1; }
+
+static void key_add(void *context, struct bytes key) {
+    struct text_index_draft *draft = context;
+    const uint64_t hash = store_id_mark(draft->store, key);
+    if (slice_full(draft) || seen_before(draft, hash, SEEN_KEY)) return;
+    struct buf *shelf = &draft->shelves[text_index_shelf(hash)];
+    buf_put_u32(shelf, text_index_row(hash, draft->slice));
+    if (++draft->slice_keys == SLICE_KEYS_MAX || shelf->failed) draft->head.unkeyed |= 1ull << draft->slice;
+}
+
+static void piece_add(struct text_index_draft *draft, struct bytes piece, bool record) {
+    uint64_t ms;
+    const bool sign = piece.size == 1 && (piece.data[0] == ':' || piece.data[0] == ',');
+    /* A keyed hash covers no more than a value's bytes, so longer pieces are never taken for seen. */
+    if (sign || (piece.size <= ITEM_VALUE_BYTES_MAX &&
+                 seen_before(draft, store_id_mark(draft->store, piece), record ? SEEN_RECORD_PIECE : SEEN_PIECE)))
+        return;
+    if (references_is_id(piece) || moment_parse(&ms, piece))
+        text_keys_literal(piece, key_add, draft);
+    else
+        text_keys_of(piece, record, key_add, draft);
+}
+
+static void on_particular(void *context, const struct particular *particular) {
+    if (particular->kind == PARTICULAR_PERSON) piece_add(context, particular->name, true);
+}
+
+/* Adds the keys of all that ledger_match reads, and of the item's type. */
+static void item_add(struct text_index_draft *draft, uint64_t cursor, const struct item *item) {
+    uint8_t room[TEXT_INDEX_TYPE_BYTES];
+    struct share_facts facts;
+    struct item original;
+    const unsigned slice = (unsigned)(cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE);
+    if (slice != draft->slice) draft->slice_keys = 0;
+    draft->slice = slice;
+    key_add(draft, text_index_type_key(item->type, room));
+    struct bytes words = ledger_words(item, &draft->words);
+    uint8_t *texts = draft->head.texts + 2 * (size_t)slice;
+    put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
+    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
+    const bool record = person_record_type(item->type);
+    while (words.size > 0 && !slice_full(draft)) piece_add(draft, text_keys_piece(&words), record);
+    /* An identity may have the parts of a name in separate properties. */
+    const bool read = !bytes_equal_text(item->type, "identity") || particulars_of_item(item, on_particular, draft);
+    if (!read || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
+}
+
+/* --- one stretch --- */
+
+/* Reads pages for one turn. ERR_BUSY: more are left. */
+static enum err pages_add(struct text_index_draft *draft, uint64_t end) {
+    struct item item;
+    for (size_t bytes = 0; draft->cursor < end;) {
+        struct page page;
+        struct bytes encoded;
+        if (bytes >= TURN_BYTES) return ERR_BUSY;
+        const enum err err = store_page_from(draft->store, draft->cursor, &page);
+        if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
+        struct cursor walk = cursor_of(page.plain);
+        for (uint64_t cursor = page.head.cursor; cursor < end && block_frame_next(&walk, &encoded); cursor++)
+            if (cursor >= draft->cursor && encoded.size > 0 && item_decode(&item, encoded) == OK) item_add(draft, cursor, &item);
+        draft->cursor = page.head.cursor + page.head.item_count;
+        bytes += page.plain.size + 1;
+    }
+    return OK;
+}
+
+static void draft_store(struct engine *engine, const struct text_index_draft *draft, uint64_t stretch) {
+    struct buf head = {0};
+    text_index_head_write(&head, &draft->head);
+    struct store_batch *batch = head.failed ? NULL : store_batch_new(engine->store);
+    if (batch) {
+        for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++)
+            store_batch_stretch(batch, (struct stretch_part){stretch, i}, bytes_of_buf(&draft->shelves[i]));
+        store_batch_stretch(batch, (struct stretch_part){stretch, TEXT_INDEX_HEAD}, bytes_of_buf(&head));
+        store_commit(engine->store, batch, 0);
+    }
+    buf_free(&head);
+}
+
+/* Begins the first of the stretches before `end` that has no index, if it is found in this turn. */
+static void draft_begin(struct engine *engine, struct text_indexer *indexer, uint64_t end) {
+    struct text_index_head head;
+    for (size_t i = 0; text_index_head_load(engine->store, indexer->stretch, &head); i++)
+        if (++indexer->stretch == end || i == TURN_STRETCHES) return;
+    indexer->draft = calloc(1, sizeof *indexer->draft);
+    if (!indexer->draft) {
+        indexer->stretch++;
+        return;
+    }
+    indexer->draft->store = engine->store;
+    indexer->draft->cursor = indexer->stretch * STORE_STRETCH_CURSORS;
+    indexer->draft->head.version = text_index_version();
+}
+
+void text_indexer_work(struct engine *engine) {
+    struct text_indexer *indexer = text_indexer_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine), cursor_end = store_cursor_end(engine->store);
+    const uint64_t end = cursor_end / STORE_STRETCH_CURSORS;
+    uint64_t changed;
+    if (store_stretch_changed(engine->store, &changed) && changed <= indexer->stretch) {
+        text_indexer_free(engine);
+        indexer->stretch = changed;
+        if (indexer->due_ms <= now_ms) indexer->due_ms = now_ms + ERASED_REST_MS;
+    }
+    /* While a removal is being written, the pages still show what it removes. */
+    if (indexer->stretch >= end || recalls_of(engine)->writing || engine->room.full) return;
+    if (now_ms >= indexer->due_ms) {
+        if (cursor_end > indexer->seen_cursor + BULK_CURSORS) indexer->due_ms = now_ms + BULK_REST_MS;
+        indexer->seen_cursor = cursor_end;
+    }
+    engine_wake_at(engine, indexer->due_ms);
+    if (now_ms < indexer->due_ms) return;
+    if (!indexer->draft) draft_begin(engine, indexer, end);
+    if (!indexer->draft) return;
+    const enum err err = pages_add(indexer->draft, (indexer->stretch + 1) * STORE_STRETCH_CURSORS);
+    if (err == ERR_BUSY) return;
+    /* A stretch with a damaged page gets no index, so that a scan meets the damage and reports it. */
+    if (err == OK) draft_store(engine, indexer->draft, indexer->stretch);
+    text_indexer_free(engine);
+    indexer->stretch++;
+}

@@ -1,0 +1,23 @@
+/* text_keys: keys by which an index can tell where person_find (person.h) need not look. A text that matches always has keys that
+   text_keys_where asks for; a text that has them need not match. Pure. */
+#ifndef NODE_TEXT_KEYS_H
+#define NODE_TEXT_KEYS_H
+
+#include "node/formats/text/person.h"
+
+#define TEXT_KEYS_VERSION 1 /* raise it when a text gets other keys, or person_find matches in a new way */
+
+/* Takes the next piece off a text: all up to a quotation mark. No word, name or identifier reaches across one. */
+struct bytes text_keys_piece(struct bytes *text);
+
+/* Visits the keys of one piece, perhaps some twice. `record`: the text is of a type for which person_record_type holds. */
+typedef void text_key_visit(void *context, struct bytes key);
+void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *context);
+/* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or numbers. */
+void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);
+
+/* `places` tells, as a bit for each of 64 sets of texts, which sets have a key. Returns the sets that may have a match. */
+typedef uint64_t text_key_places(void *context, struct bytes key);
+uint64_t text_keys_where(const struct person_wanted *wanted, text_key_places *places, void *context);
+
+#endif

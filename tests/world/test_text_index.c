@@ -1,0 +1,110 @@
+/* In a store with a complete stretch, scans for names, values and types pass over most objects and find the same. */
+#include "node/client/link.h"
+#include "node/control/requests_objects.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/text_index.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define OBJECTS (STORE_STRETCH_CURSORS + 100)
+
+/* The cursors of the objects about the person: around the end of a slice, and behind the stretch. */
+static const unsigned rare[] = {5 * TEXT_INDEX_SLICE - 1, 5 * TEXT_INDEX_SLICE, STORE_STRETCH_CURSORS + 50};
+
+static void fill(struct world *world) {
+    struct buf text = {0};
+    for (unsigned cursor = (unsigned)last_cursor(world->nodes[A].engine) + 1, next = 0; cursor <= OBJECTS; cursor++) {
+        const bool about = next < 3 && cursor == rare[next];
+        const char *type = about ? "x-rare" : "x-usual";
+        next += about;
+        buf_put_format(&text,
+                       "{\"type\":\"%s\",\"id\":\"%s--84e4d88f-44ea-4bcd-bbf3-%012u\",\"created\":\"2026-01-01T00:00:00Z\","
+                       "\"modified\":\"2026-01-01T00:00:00Z\",\"text\":\"%s\"}\n",
+                       type, type, cursor, about ? "Irina Kowalenko rents drop.example" : "nothing");
+    }
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s --tlp green --to-all", world_file(world, "many.json", (const char *)text.data));
+    buf_free(&text);
+}
+
+static void ignore(void *context, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
+    (void)context, (void)head, (void)cursor, (void)encoded;
+}
+
+/* Scans the whole store, asserts the numbers of matches and of texts, and returns the number of steps. */
+static size_t scan(struct world *world, const char *value, uint64_t found, uint64_t texts) {
+    struct buf question = {0};
+    size_t steps = 0;
+    for (uint64_t next = 0; steps == 0 || next != 0; steps++) {
+        struct ledger_scan step = {.take = ignore};
+        buf_clear(&question);
+        buf_put_u64(&question, next);
+        buf_put_text(&question, value);
+        assert_int_equal(ledger_scan_turn(world->nodes[A].engine, bytes_of_buf(&question), &step), OK);
+        next = step.next;
+        found -= step.found;
+        texts -= step.read;
+    }
+    buf_free(&question);
+    assert_int_equal(found, 0);
+    assert_int_equal(texts, 0);
+    return steps;
+}
+
+static enum err pass(void *context, const struct frame *frame) {
+    (void)context, (void)frame;
+    return OK;
+}
+
+static void assert_of_type(struct world *world, const char *type, uint64_t count) {
+    struct buf types = {0};
+    struct link_end end;
+    pack_write_str(&types, bytes_of_text(type));
+    const struct ask_page ask = {.labels = 1u << TLP_GREEN,
+                                 .limit = 10,
+                                 .exit = POLICY_TAXII,
+                                 .scope.any = true,
+                                 .types = {.values = bytes_of_buf(&types), .count = 1}};
+    struct told_page_end told;
+    assert_int_equal(
+        link_once(world_dir(world, A), QUESTION_OF(PAGE, ask_page, &ask, .part = pass, TOLD(told_page_end, &told)), &end), OK);
+    assert_int_equal(end.err, OK);
+    assert_int_equal(told.count, count);
+    buf_free(&types);
+}
+
+static void test_scans(void **state) {
+    struct world *world = *state = world_open(2, 1);
+    world_stop(world, B);
+    struct text_index_head head;
+    struct buf part = {0};
+    fill(world);
+    struct store *store = world->nodes[A].engine->store;
+    assert_true(scan(world, "drop.example", 3, OBJECTS) > 1);
+    world_run(world, 5 * SECOND);
+    assert_int_equal(scan(world, "drop.example", 3, OBJECTS), 1);
+    assert_int_equal(scan(world, "Коваленко Ирина", 3, OBJECTS), 1);
+    assert_int_equal(scan(world, "absent.example", 0, OBJECTS), 1);
+    assert_of_type(world, "x-rare", 3);
+    assert_of_type(world, "x-absent", 0);
+    /* An erasure takes the hashes of the object's words along, and the index is made anew. */
+    world_must(world, A, "recall x-rare--84e4d88f-44ea-4bcd-bbf3-%012u --reason wrong", rare[0]);
+    for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++)
+        assert_int_equal(store_stretch(store, (struct stretch_part){0, i}, &part), ERR_NOT_FOUND);
+    world_run(world, 2 * MINUTE);
+    assert_true(text_index_head_load(store, 0, &head));
+    assert_int_equal(scan(world, "Irina Kovalenko", 2, OBJECTS - 1), 1);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_scans)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
