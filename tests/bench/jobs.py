@@ -6,7 +6,6 @@ import functools
 import json
 import os
 import statistics
-import time
 import uuid
 from typing import Any, Callable
 
@@ -57,15 +56,14 @@ def rare_type(client: Firewall, count: int) -> None:
 
 def erase(node: Node, value: str) -> None:
     """Returns when no file has the object any more."""
-    def files() -> set[str]:
-        return {name for name in os.listdir(os.path.join(node.dir, "store")) if name.endswith(".sst")}
+    def rounds() -> int:
+        with open(node.log, encoding="utf-8", errors="replace") as log:
+            return log.read().count("[recall.erased]")
 
-    before = files()
+    before = rounds()
     node.must("ledger", "erase", value, "--reason", "measured")
-    if not wait_until(lambda: before - files(), 600, 0.2):
-        raise RuntimeError("no file was rewritten")
-    while cost(node, lambda: time.sleep(1)) > 0.02:
-        pass
+    if not wait_until(lambda: rounds() > before, 600, 0.05):
+        raise RuntimeError("the erasure does not end: %s" % node.log_tail())
 
 
 def measure(node: Node, client: Firewall, count: int, persons: int) -> dict[str, float]:
