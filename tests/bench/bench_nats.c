@@ -5,9 +5,11 @@
 #include <nats/nats.h>
 
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -45,6 +47,7 @@ static void connect_to(natsConnection **connection, jsCtx **stream, const char *
     natsOptions_Destroy(options);
     must(jsOptions_Init(&js), "options");
     js.PublishAsync.MaxPending = PENDING_MAX;
+    js.PublishAsync.StallWait = WAIT_MS;
     must(natsConnection_JetStream(stream, *connection, &js), "JetStream");
 }
 
@@ -120,7 +123,8 @@ int main(int argc, char **argv) {
     }
     size_t count = strtoul(argv[4], NULL, 10);
     if (pipe(made) != 0 || pipe(ready) != 0) return 1;
-    pid_t consumer = fork(); /* before the library has threads */
+    pid_t consumer = fork();                                              /* before the library has threads */
+    if (consumer == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) return 1; /* it would wait for ever */
     if (consumer == 0) return read(made[0], &byte, 1) == 1 ? consume(argv[1], argv[2], count, ready[1]) : 1;
     close(ready[1]);
     connect_to(&connection, &stream, argv[1], argv[2]);

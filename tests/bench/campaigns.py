@@ -143,7 +143,10 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
     for run in range(runs):
         say("campaigns, run %d" % (run + 1))
         results.append(run_once(bench, programs, files, last))
-        theirs.append(nats.rate(bench, whole, count))
+        try:
+            theirs.append(nats.rate(bench, whole, count))
+        except RuntimeError:
+            theirs.append(None)
     rates = {name: [count / result[name]["seconds"] for result in results] for name in programs}
     bench.table.add("campaigns to durable and searchable, %d objects" % count, "objects/s", rates["new"],
                     beside=[(RELEASES[-1], statistics.median(rates["old"]))])
@@ -151,7 +154,7 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
     if all(theirs):
         bench.table.add("the same, ratio to NATS JetStream", "times", [new / other for new, other in zip(rates["new"], theirs)])
     else:
-        bench.table.note("NATS: %s" % nats.why_not(bench))
+        bench.table.note("NATS: %s" % (nats.why_not(bench) or "its client failed in every try"))
     for name, label in (("new", "this program"), ("old", RELEASES[-1])):
         used = {part: statistics.median(result[name][part] for result in results) / count * 1e6 for part in ("command", "author", "reader")}
         bench.table.note("campaigns, CPU of %s, us an object: %s; sum %.1f" % (
