@@ -6,8 +6,8 @@
 
 #define ITEMS_PREFIX_BYTES 5 /* size of the prefix before each encoded item: 1 byte of flags, and 4 bytes of length */
 
-/* Item flag: the client has not read its whole input, so a reference that is not marked as `inside` may still be. If that matters, the
-   engine answers with CONTROL_RULE_EARLY and does not count the item, and the client sends it again. */
+/* Item flag: the client has not read its whole input, so a reference that is not marked as `inside` may still be. If that matters,
+   the engine answers with CONTROL_RULE_EARLY and does not count the item, and the client sends it again. */
 #define CONTROL_ITEM_EARLY 32
 #define CONTROL_RULE_EARLY "early"
 /* Item flag: the item's references would not fit into a frame with it, so the engine takes them from its text. */

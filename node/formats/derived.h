@@ -68,7 +68,8 @@ bool derived_containers(const struct derived *derived);
 
 /* Checks whether the item mentions something that the same input marks more strictly. Returns the rule that refuses the item, or
    null. The item's references, if any, are written to `out` in the form in which they are sent to the engine after the item
-   (protocol.h). An unreadable item passes here, because the engine makes the same check. `place` may list the references already. */
+   (protocol.h). An unreadable item passes here, because the engine makes the same check. `place` may list the references
+   already. */
 const char *derived_refuses(struct derived *derived, const struct item *item, const struct intake_place *place, struct buf *out,
                             char reason[static DERIVED_REASON_BYTES]);
 

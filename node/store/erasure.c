@@ -4,9 +4,9 @@
 
 #define GAP_BYTES   (24ull * 1024 * 1024) /* places with less between them are rewritten together: each costs about so much alone */
 #define BOUND_BYTES 32
-/* RocksDB compacts a range only down to the last level that has a key in it, and a deletion that stops above the last level stays in its
-   file. In the index that would keep the hash. So a range there is wide enough to have other keys at every level, and a small index is
-   rewritten whole. */
+/* RocksDB compacts a range only down to the last level that has a key in it, and a deletion that stops above the last level stays
+   in its file. In the index that would keep the hash. So a range there is wide enough to have other keys at every level, and a
+   small index is rewritten whole. */
 #define INDEX_MARGIN      (1ull << 53)
 #define INDEX_SMALL_BYTES (64ull * 1024 * 1024)
 
@@ -109,7 +109,8 @@ static uint64_t bytes_between(struct rocks *rocks, enum rocks_family family, str
     return rocks_err(error, NULL) == OK ? bytes : 0;
 }
 
-/* Null bounds: the whole family. The C call drops the error, and a lack of room does not stop the store at its next write either: only the count tells. */
+/* Null bounds: the whole family. The C call drops the error, and a lack of room does not stop the store at its next write either:
+   only the count tells. */
 static void between_compact(struct rocks *rocks, enum rocks_family family, struct bytes low, struct bytes high) {
     rocksdb_compactoptions_t *compact = rocksdb_compactoptions_create();
     rocksdb_compactoptions_set_exclusive_manual_compaction(compact, 0);
@@ -146,8 +147,8 @@ static bool index_whole(struct rocks *rocks, enum rocks_family family, const str
 static bool ranges_compact(struct rocks *rocks, const struct erasure *erasure) {
     uint64_t failed_before, failed_after;
     if (!failures_count(rocks, &failed_before)) return false;
-    /* ROCKS_DEFAULT comes last. Its files often only move, and where a full disk fails a move, RocksDB takes no more writes; after a
-       failed rewrite it does. */
+    /* ROCKS_DEFAULT comes last. Its files often only move, and where a full disk fails a move, RocksDB takes no more writes; after
+       a failed rewrite it does. */
     for (int turn = 1; turn <= ROCKS_FAMILY_COUNT; turn++) {
         const enum rocks_family family = (enum rocks_family)(turn % ROCKS_FAMILY_COUNT);
         const struct erasure_range *range = &erasure->ranges[family];

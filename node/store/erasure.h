@@ -8,8 +8,8 @@
 #define ERASURE_KEY_BYTES_MAX 64
 #define ERASURE_PLACES_MAX    64
 
-/* The keys taken out of one family, as the range that holds them all. In the families that grow with the store, a key has a place: the
-   number (a hash, cursor or span) with which it begins. While there are few places, the files between them are left alone. */
+/* The keys taken out of one family, as the range that holds them all. In the families that grow with the store, a key has a place:
+   the number (a hash, cursor or span) with which it begins. While there are few places, the files between them are left alone. */
 struct erasure_range {
     bool used;
     uint8_t low[ERASURE_KEY_BYTES_MAX], high[ERASURE_KEY_BYTES_MAX];

@@ -77,8 +77,8 @@ static rocksdb_options_t *family_options_of(const struct rocks *rocks, enum rock
     }
     if (family == ROCKS_INDEX) {
         rocksdb_options_set_prefix_extractor(options, rocksdb_slicetransform_create_fixed_prefix(8));
-        /* In levels of small files, so that erasing a term rewrites a few files and not the whole index. Merging writes about twice as
-           much as it would in runs. Files triple in size from level to level, so that all can stay open. */
+        /* In levels of small files, so that erasing a term rewrites a few files and not the whole index. Merging writes about twice
+           as much as it would in runs. Files triple in size from level to level, so that all can stay open. */
         rocksdb_options_set_level_compaction_dynamic_level_bytes(options, 1);
         rocksdb_options_set_max_bytes_for_level_base(options, INDEX_LEVEL_BYTES);
         rocksdb_options_set_target_file_size_base(options, INDEX_FILE_BYTES);

@@ -1,5 +1,6 @@
 /* store_stretch: sealed data that the caller derives from the pages of one stretch of cursors, in numbered parts. As with a summary
-   (store.h), the batch that changes a page of the stretch erases all parts, so none may be written while such a batch is under way. */
+   (store.h), the batch that changes a page of the stretch erases all parts, so none may be written while such a batch is under
+   way. */
 #ifndef NODE_STORE_STRETCH_H
 #define NODE_STORE_STRETCH_H
 

@@ -1,6 +1,6 @@
-/* store_summary: stores what callers derive from pages: a summary for each span of cursors, and the parts of each stretch. They have the
-   family "default" nearly to themselves, in the order of their cursors. So their files do not overlap, and an erasure rewrites only
-   those around the changed page. */
+/* store_summary: stores what callers derive from pages: a summary for each span of cursors, and the parts of each stretch. They
+   have the family "default" nearly to themselves, in the order of their cursors. So their files do not overlap, and an erasure
+   rewrites only those around the changed page. */
 #include "node/store/store_private.h"
 #include "node/store/store_stretch.h"
 

@@ -1,11 +1,10 @@
-/* bench_control: clients of running nodes' control sockets, for measuring. Prints one line "name value" per figure.
-   bench_control latency DIR-A DIR-B COUNT CURSOR   one indicator at a time, published at A on an open connection, until B's feed
-                                                    (followed from CURSOR on) shows it: microseconds
-   bench_control singles DIR COUNT CONNECTIONS      COUNT publications of one indicator; each connection waits for its acknowledgement
-   bench_control search DIR COUNT FILE              look-ups, 64 on the way: values of FILE ("KIND VALUE" lines, KIND as in
-                                                    gossip/records/item.h), or values that nobody has when FILE is -
-   bench_control turns DIR COUNT FILE               one publication, then one look-up, COUNT times, each alone on an open connection:
-                                                    microseconds until it is acknowledged and answered */
+/* bench_control: clients of running nodes' control sockets, for measuring. Prints one line "name value" per figure. bench_control
+   latency DIR-A DIR-B COUNT CURSOR one indicator at a time, published at A on an open connection, until B's feed (followed from
+   CURSOR on) shows it: microseconds bench_control singles DIR COUNT CONNECTIONS COUNT publications of one indicator; each
+   connection waits for its acknowledgement bench_control search DIR COUNT FILE look-ups, 64 on the way: values of FILE ("KIND
+   VALUE" lines, KIND as in gossip/records/item.h), or values that nobody has when FILE is - bench_control turns DIR COUNT FILE one
+   publication, then one look-up, COUNT times, each alone on an open connection: microseconds until it is acknowledged and
+   answered */
 #include "gossip/records/item.h"
 #include "gossip/codec/pack.h"
 #include "node/control/answer.h"

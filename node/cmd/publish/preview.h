@@ -11,8 +11,8 @@
    failure the reason has been printed, and nothing was published. */
 enum outcome preview(struct derived *derived, const struct invocation *invocation, const struct intake_options *options,
                      struct source *source, const char *path, bool may_put_off) MUST_USE;
-/* Makes the full pass that was put off (derived_put_off), whatever the source's position. After an error, references to objects that it
-   has not reached count as leading outside the input. */
+/* Makes the full pass that was put off (derived_put_off), whatever the source's position. After an error, references to objects
+   that it has not reached count as leading outside the input. */
 enum err preview_whole(struct derived *derived, const struct source *source);
 
 #endif

@@ -28,8 +28,8 @@ void publication_ask_again(struct publication *publication, publication_again *a
 /* Of a dry run (FRAME_ASK_LINT): also tell of those that may go. */
 void publication_tell_allowed(struct publication *publication, publication_refused *allowed);
 
-/* The facts that the whole input gives about its objects (borrowed, as is the source): an object that tells of a stricter one is refused here, and its
-   references go to the engine with it. */
+/* The facts that the whole input gives about its objects (borrowed, as is the source): an object that tells of a stricter one is
+   refused here, and its references go to the engine with it. */
 void publication_input_begin(struct publication *publication, struct derived *derived, const struct source *source);
 /* Call before the source is closed: the engine's answers may still make a second pass over it necessary. */
 void publication_input_end(struct publication *publication);

@@ -38,7 +38,8 @@ static uint64_t key_places(void *context, struct bytes key) {
     const uint32_t first = text_index_row(hash, 0);
     uint64_t slices = 0;
     buf_clear(&shelves->shelf);
-    if (store_stretch(shelves->store, (struct stretch_part){shelves->stretch, text_index_shelf(hash)}, &shelves->shelf) != OK) return UINT64_MAX;
+    if (store_stretch(shelves->store, (struct stretch_part){shelves->stretch, text_index_shelf(hash)}, &shelves->shelf) != OK)
+        return UINT64_MAX;
     for (size_t at = 0; at + 4 <= shelves->shelf.size; at += 4) {
         const uint32_t slice = get_be32(shelves->shelf.data + at) - first;
         if (slice < TEXT_INDEX_SLICES) slices |= 1ull << slice;

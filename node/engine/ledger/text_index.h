@@ -1,9 +1,10 @@
-/* text_index: lets a scan for a name, a value or a type pass over the stored objects that cannot match. For each complete stretch of
-   cursors (node/store/store_stretch.h) it knows which of the stretch's 64 slices have a key (node/formats/text/text_keys.h). It is made
-   in the background (query/text_index_make.h), so arriving objects do not wait for it. A stretch without an index is read whole.
+/* text_index: lets a scan for a name, a value or a type pass over the stored objects that cannot match. For each complete stretch
+   of cursors (node/store/store_stretch.h) it knows which of the stretch's 64 slices have a key (node/formats/text/text_keys.h). It
+   is made in the background (query/text_index_make.h), so arriving objects do not wait for it. A stretch without an index is read
+   whole.
 
-   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf: for each key whose keyed
-   hash belongs on that shelf, 26 more bits of the hash and the number of a slice (4 bytes). */
+   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf: for each key whose keyed hash belongs on that
+   shelf, 26 more bits of the hash and the number of a slice (4 bytes). */
 #ifndef NODE_TEXT_INDEX_H
 #define NODE_TEXT_INDEX_H
 
@@ -45,8 +46,8 @@ struct text_index_scan {
     struct text_index_head head;
 };
 
-/* Returns the first cursor from `cursor` on that must be read. It stops after a bounded number of stretches, so ask again at the end of
-   that cursor's slice, or at any cursor before. */
+/* Returns the first cursor from `cursor` on that must be read. It stops after a bounded number of stretches, so ask again at the
+   end of that cursor's slice, or at any cursor before. */
 uint64_t text_index_skip(struct text_index_scan *scan, uint64_t cursor);
 static inline uint64_t text_index_slice_end(uint64_t cursor) { return (cursor / TEXT_INDEX_SLICE + 1) * TEXT_INDEX_SLICE; }
 

@@ -1,8 +1,8 @@
 /* outbox: acknowledged publications that wait in the store to become blocks. They wait while this node's log cannot be written, and
    while its pace (pace.h) allows no further small block; in that case the outbox *flows*. Those that waited together share blocks.
 
-   Each record (outbox_record.h) is synced before the client gets its answer, and deleted when its blocks are durable. After a crash in
-   between, its objects are published again, and the index recognises them. */
+   Each record (outbox_record.h) is synced before the client gets its answer, and deleted when its blocks are durable. After a crash
+   in between, its objects are published again, and the index recognises them. */
 #ifndef NODE_OUTBOX_H
 #define NODE_OUTBOX_H
 

@@ -1,5 +1,5 @@
-/* Turns the outbox's records into blocks, in rounds. A round gathers consecutive records, joins those with equal heads into one part,
-   publishes the parts in turn, and deletes the records when all their blocks are durable. */
+/* Turns the outbox's records into blocks, in rounds. A round gathers consecutive records, joins those with equal heads into one
+   part, publishes the parts in turn, and deletes the records when all their blocks are durable. */
 #include "node/control/items_body.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/sealing.h"
@@ -92,8 +92,8 @@ void outbox_round_close(struct engine *engine) {
     *round = (struct outbox_round){0};
 }
 
-/* Adds the ids of the items to `ids`, unless one of them is there already. A new version must be compared with the stored one, so it
-   belongs to the next round. */
+/* Adds the ids of the items to `ids`, unless one of them is there already. A new version must be compared with the stored one, so
+   it belongs to the next round. */
 static bool ids_new(struct inflight *ids, struct bytes items) {
     struct cursor cursor = cursor_of(items);
     struct buf marks = {0};

@@ -1,5 +1,5 @@
-/* outbox_recent: which objects wait in the outbox. The store's index does not have them yet, so the checks of a later publication would
-   miss them. Holds keyed hashes. Pure. */
+/* outbox_recent: which objects wait in the outbox. The store's index does not have them yet, so the checks of a later publication
+   would miss them. Holds keyed hashes. Pure. */
 #ifndef NODE_OUTBOX_RECENT_H
 #define NODE_OUTBOX_RECENT_H
 

@@ -1,5 +1,5 @@
-/* outbox_record: one record of the outbox: the items of one client frame, after a head that says who publishes them to whom. Records
-   with equal heads can share a block. Pure. */
+/* outbox_record: one record of the outbox: the items of one client frame, after a head that says who publishes them to whom.
+   Records with equal heads can share a block. Pure. */
 #ifndef NODE_OUTBOX_RECORD_H
 #define NODE_OUTBOX_RECORD_H
 

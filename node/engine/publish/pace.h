@@ -1,6 +1,6 @@
-/* pace: how soon this node may write the next block that is not full. Each block is an entry of its log, and partners limit entries:
-   500 a second on a link, and by default 64 MiB a day for an agency (PROTOCOL.md 9). The first PACE_FREE blocks need no pause. After
-   them the pause grows with the share of PACE_PER_DAY that is used, from 11 ms to one second. Pure. */
+/* pace: how soon this node may write the next block that is not full. Each block is an entry of its log, and partners limit
+   entries: 500 a second on a link, and by default 64 MiB a day for an agency (PROTOCOL.md 9). The first PACE_FREE blocks need no
+   pause. After them the pause grows with the share of PACE_PER_DAY that is used, from 11 ms to one second. Pure. */
 #ifndef NODE_PACE_H
 #define NODE_PACE_H
 

@@ -1,5 +1,5 @@
-/* route: decides whether a client's items go straight into a block or through the outbox, and what must wait for the outbox. While the
-   outbox flows, a request is answered as if all that was acknowledged before it were in the store already. */
+/* route: decides whether a client's items go straight into a block or through the outbox, and what must wait for the outbox. While
+   the outbox flows, a request is answered as if all that was acknowledged before it were in the store already. */
 #ifndef NODE_ROUTE_H
 #define NODE_ROUTE_H
 
@@ -10,8 +10,8 @@ void route_open(struct engine *engine, struct client *client); /* call when the 
 void route_frame(struct engine *engine, struct client *client, size_t bytes); /* call when a frame of items has come */
 /* Decides the route of the frame's items, if that is still to do. False: the client must wait. */
 bool route_ready(struct engine *engine, struct client *client);
-/* Compares an item with those that wait in the outbox. ERR_EXISTS: it waits there already. ERR_BUSY: it cannot be judged before they
-   are stored. */
+/* Compares an item with those that wait in the outbox. ERR_EXISTS: it waits there already. ERR_BUSY: it cannot be judged before
+   they are stored. */
 enum err route_item(struct engine *engine, struct client *client, struct bytes encoded) MUST_USE;
 /* Must this request be put off until the next round? A recall waits for the outbox, and so does the first question of a command. */
 bool route_holds(struct engine *engine, struct client *client, const struct request *request);

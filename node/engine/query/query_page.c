@@ -217,7 +217,8 @@ static uint64_t types_where(const void *wanted, text_key_places *places, void *c
     const struct page_state *page = wanted;
     uint8_t room[TEXT_INDEX_TYPE_BYTES];
     uint64_t slices = 0;
-    for (size_t i = 0; i < page->type_count; i++) slices |= places(context, text_index_type_key(bytes_of_text(page->types[i]), room));
+    for (size_t i = 0; i < page->type_count; i++)
+        slices |= places(context, text_index_type_key(bytes_of_text(page->types[i]), room));
     return slices;
 }
 

@@ -46,8 +46,8 @@ typedef void references_visit(void *context, struct bytes id, enum reference_kin
 /* Visits every string of the text that is an id. Returns the errors of jsonwalk_run; ids before the error were visited. */
 enum err references_each(struct bytes text, references_visit *visit, void *context) MUST_USE;
 
-/* The state of a search for ids in the events of a jsonwalk. references_events needs it as its context; a reader that walks the text
-   anyway passes its events on, and so saves a second walk. Zero-initialise all but the first three members. */
+/* The state of a search for ids in the events of a jsonwalk. references_events needs it as its context; a reader that walks the
+   text anyway passes its events on, and so saves a second walk. Zero-initialise all but the first three members. */
 struct references_walk {
     references_visit *visit;
     void *context;
@@ -58,8 +58,8 @@ struct references_walk {
 };
 extern const struct jsonwalk_events references_events;
 
-/* A references_visit that appends the id and its kind to the struct buf `list`, and the function that reads such a list. An id that is
-   longer than any item's is left out. */
+/* A references_visit that appends the id and its kind to the struct buf `list`, and the function that reads such a list. An id that
+   is longer than any item's is left out. */
 void references_list_add(void *list, struct bytes id, enum reference_kind kind);
 void references_list_each(struct bytes list, references_visit *visit, void *context);
 

@@ -95,8 +95,8 @@ static size_t digits_in(const struct name_word *word) {
     return count;
 }
 
-/* Any word may match by its spelling. One that may be part of a name also matches by its sound, and joined to the word before it. The
-   search decides which minor words it passes over, so that word is one of three. */
+/* Any word may match by its spelling. One that may be part of a name also matches by its sound, and joined to the word before it.
+   The search decides which minor words it passes over, so that word is one of three. */
 static void name_keys_tell(const struct keys *keys, struct bytes text, bool record) {
     enum { MAJOR, MINOR, CAPITAL_MINOR, BEFORE_COUNT };
     struct name_word word, before[BEFORE_COUNT];

@@ -13,7 +13,8 @@ struct bytes text_keys_piece(struct bytes *text);
 /* Visits the keys of one piece, perhaps some twice. `record`: the text is of a type for which person_record_type holds. */
 typedef void text_key_visit(void *context, struct bytes key);
 void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *context);
-/* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or numbers. */
+/* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or
+   numbers. */
 void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);
 
 /* `places` tells, as a bit for each of 64 sets of texts, which sets have a key. Returns the sets that may have a match. */
