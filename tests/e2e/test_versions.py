@@ -199,6 +199,30 @@ def older_own_nodes(place):
 
 
 @story
+def hits_and_older_nodes(place):
+    """A partner of 0.2.0 signs an agreement with hit/no-hit and is asked nothing. An own node of 0.2.0 gets no such policy."""
+    program = builds([commits.RELEASES[1]])[0]
+    newest = Version(place, "newest", COMITY)
+    older, partner = Version(place, "older", program, newest), Version(place, "partner", program)
+    for node, other in (newest, partner), (older, partner), (partner, newest):
+        node("trust", "add", place.path(other.name + ".card", other("card").text), "--as", other.name, "--yes")
+    with open(os.path.join(newest.dir, "policy.yaml"), "w") as file:
+        file.write("version: 1\nagencies: {partner: {hit_no_hit: yes}}\n")
+    for node in (newest, older, partner):
+        node.start()
+    text = ("agreement: Hits\nparties: [self, partner]\nclauses: [{from: any, to: any, label_max: TLP:AMBER}]\n"
+            "hit_no_hit: {kinds: [domain]}\n")
+    made = newest("agreement", "propose", place.path("hits.yaml", text), "--json").value["id"]
+    must(lambda: partner("agreement", "sign", made).code == OK, 60, "the partner signs", partner.log_tail)
+    must(lambda: all("in-force" in node("agreement", "list").text for node in (newest, older)), 60, "it is in force at both nodes")
+    newest("case", "open", "K-1")
+    asked = newest("hit", "ask", "K-1", "suspect.example", "--json")
+    check("release" in asked.value["unanswered"][0]["why"] and not asked.value["waiting"], "the partner is not asked", asked)
+    must(lambda: "hit_no_hit" in newest("matter").text, 60, "a matter names the own node")
+    check(not os.path.exists(os.path.join(older.dir, "policy.yaml")), "which has not got the policy")
+
+
+@story
 def codes_and_an_older_node(place):
     """A node of 0.2.0 knows no one-time codes, so it must not admit a user who has them."""
     try:

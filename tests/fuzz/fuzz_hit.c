@@ -1,5 +1,5 @@
-/* The messages of hit/no-hit from a partner. One that decodes encodes to the same bytes. A question is answered exactly if its points
-   are valid, with a proof that holds; an answer is verified and unblinded; a part of a filter is searched. */
+/* The messages of hit/no-hit from a partner. One that decodes encodes to the same bytes. A question is answered exactly if its
+   points are valid, with a proof that holds; an answer is verified and unblinded; a part of a filter is searched. */
 #include "gossip/statements/hit.h"
 
 static void check(bool holds) {

@@ -193,7 +193,8 @@ static void test_nothing_is_disclosed(void **state) {
     for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) assert_false(said(world, asked[i]));
 }
 
-/* Each of these is needed: both policies, an agreement with the kind and the use, a budget, a list, and a release that knows how. */
+/* Each of these is needed: both policies, an agreement with the kind and the use, a budget, a list, and a release that knows
+   how. */
 static void test_nothing_unless_allowed(void **state) {
     struct world *world = *state = pair_open(3, 373, "yes");
     assert_int_equal(ask(world, A, IBAN), HIT);
@@ -393,7 +394,8 @@ static void test_keys(void **state) {
 
 static const char *heard(struct world *world) { return world_file(world, "heard.txt", world_must(world, B, "hit heard a")); }
 
-/* The holder's file passes. Points that no case explains do not. Values and blinding factors go with an erasure, or with the case. */
+/* The holder's file passes. Points that no case explains do not. Values and blinding factors go with an erasure, or with the
+   case. */
 static void test_audit(void **state) {
     struct world *world = *state = pair_open(2, 379, "{phone: 64}");
     world_must(world, A, "case add lark --value 'Quirin Zwetschke 1971-07-09'");

@@ -1,7 +1,7 @@
 /* deconflict: the answering node regularly asks partners about the values of the cases that are listed for deconfliction, or are
-   covert. It passes through a case once a week for each partner and kind, asks about additions at once, and begins again when the
-   partner says that its list has grown. It leaves a part of each day's budget to people. Its progress is not stored: it follows from
-   the questions and results that lie with the case. */
+   covert. It passes through a case once a week for each partner and kind, asks about additions at once, and begins again when
+   the partner says that its list has grown. It leaves a part of each day's budget to people. Its progress is not stored: it
+   follows from the questions and results that lie with the case. */
 #ifndef NODE_DECONFLICT_H
 #define NODE_DECONFLICT_H
 

@@ -1,4 +1,5 @@
-/* filters: the asker's copies of partners' filters. They are in memory only. Of a filter that has grown, only the end is fetched. */
+/* filters: the asker's copies of partners' filters. They are in memory only. Of a filter that has grown, only the end is
+   fetched. */
 #ifndef NODE_FILTERS_H
 #define NODE_FILTERS_H
 

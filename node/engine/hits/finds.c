@@ -90,7 +90,8 @@ static size_t pair_first(const struct finds *finds, const struct find_place *pai
     return low;
 }
 
-/* Compares the partner's earlier hits with its new result. Sets *news to the points whose hits are not on record with that grade. */
+/* Compares the partner's earlier hits with its new result. Sets *news to the points whose hits are not on record with that
+   grade. */
 static enum err earlier_settle(struct engine *engine, struct store_batch *batch, const struct find_place *pair,
                                const struct hit_points *points, const struct hit_result *result, uint64_t *news) {
     const struct finds *finds = finds_of(engine);
