@@ -3,6 +3,7 @@
 #include "node/web/console/console.h"
 
 #include "node/access/users.h"
+#include "node/base/clock.h"
 #include "node/control/requests_console.h"
 #include "node/control/requests_login.h"
 #include "node/formats/json/document.h"
@@ -82,10 +83,14 @@ void console_session_set(struct console_ask *ask, struct buf *done, struct buf *
     if (done->data) sodium_memzero(done->data, done->size);
 }
 
+/* A stranger's connection is cut when its time is over, and a browser then sends its request again, whose link or code would be
+   used up. So the connection counts as known while the attempt runs. */
 static void enter(struct console_ask *ask, const uint8_t *link, struct buf *out) {
     uint8_t key[USERS_SECRET_BYTES];
     struct buf done = {0};
+    web_request_known(ask->request, web_address_key(ask->request));
     if (key_derive(ask, link, "passphrase", key, out) && question(ask, link, key, &done, out)) console_session_set(ask, &done, out);
+    web_limiter_doubt(ask->web->door, web_guest_of(ask->request), clock_monotonic_ms());
     sodium_memzero(key, sizeof key);
     buf_free(&done);
 }

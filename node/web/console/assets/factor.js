@@ -51,7 +51,7 @@ export async function credentials_change(name, /** @type {object} */ fields) {
   await refresh();
 }
 
-/** Sets up one-time codes. False: the user cancelled. @param {any} user @param {string} [known] the passphrase, if it was just typed */
+/** Sets up one-time codes. False: the user cancelled. @param {any} user @param {string} [known] the passphrase, if just typed */
 export async function enrol(user, known = undefined) {
   const [{ key, uri }] = (await request("factor offer", {})).documents;
   const how = el("div", {}, el("p", {}, t("factor.scan")), handover(t("factor.key"), key.match(/.{4}/g).join(" ")));
