@@ -7,7 +7,8 @@
 
 #define TOKEN_FILE_WHY_BYTES 700
 
-/* Reads all tokens; `text` may be null, or receives the file. ERR_CORRUPT, ERR_IO, ERR_MEMORY. Release both, also after an error. */
+/* Reads all tokens; `text` may be null, or receives the file. ERR_CORRUPT, ERR_IO, ERR_MEMORY. Release both, also after an
+   error. */
 enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
 
 /* The caller of these two holds the lock on the access files. After an error nothing is changed. */

@@ -20,13 +20,13 @@ struct totp_guard {
 /* The code of a time step, with `digits` digits (6 to 8). */
 uint32_t totp_code(const uint8_t secret[static TOTP_SECRET_BYTES], uint64_t step, unsigned digits);
 
-/* How long the next attempt has to wait. After TOTP_WRONG_FREE wrong codes the pause is 30 seconds, and each further one doubles it,
-   up to a day. */
+/* How long the next attempt has to wait. After TOTP_WRONG_FREE wrong codes the pause is 30 seconds, and each further one doubles
+   it, up to a day. */
 uint64_t totp_wait_ms(const struct totp_guard *guard, uint64_t now_ms);
 
-/* Judges a typed code, which may contain spaces, and updates the guard. The codes of the step before and after the present one count
-   too. ERR_LIMIT: the attempt has to wait, and was not judged. ERR_EXISTS: the code is right, but was used already. ERR_SIGNATURE:
-   it is wrong. */
+/* Judges a typed code, which may contain spaces, and updates the guard. The codes of the step before and after the present one
+   count too. ERR_LIMIT: the attempt has to wait, and was not judged. ERR_EXISTS: the code is right, but was used already.
+   ERR_SIGNATURE: it is wrong. */
 enum err totp_check(struct totp_guard *guard, const uint8_t secret[static TOTP_SECRET_BYTES], struct bytes typed,
                     uint64_t now_ms) MUST_USE;
 

@@ -28,14 +28,15 @@ VERB(ASK_SSO, "found", "sso found", TABLE(ask_named), BY_SSO, 0, sso_ask_found)
 VERB(ASK_SSO, "next", "sso next", TABLE(ask_verb), BY_SSO, 0, sso_ask_next)
 VERB(ASK_SSO, "token", "sso token", TABLE(ask_sso_token), BY_SSO, 0, sso_ask_token)
 
-/* The tokens of the web process. "add" and "remove" end like ASK_TOKENS. ERR_TIMEOUT: a command holds the lock on the access files. */
+/* The tokens of the web process. "add" and "remove" end like ASK_TOKENS. ERR_TIMEOUT: a command holds the lock on the access
+   files. */
 VERBS(217, ASK_TOKEN)
 /* Reply: a document {settings, token}. */
 VERB(ASK_TOKEN, "add", "token add", TABLE(ask_token), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), tokens_ask_add)
 VERB(ASK_TOKEN, "remove", "token remove", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS),
      tokens_ask_remove)
-/* Reply: a document {started, tokens: [{certificate, collections, expires, label, name, publish_to, read, sightings, used, within: the
-   asker may remove it, write}...]}. */
+/* Reply: a document {started, tokens: [{certificate, collections, expires, label, name, publish_to, read, sightings, used,
+   within: the asker may remove it, write}...]}. */
 VERB(ASK_TOKEN, "list", "token list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEEDS_TO_READ(ACCOUNTS), tokens_ask_list)
 /* Counts the values of the indicators that the asker may see, by the reason for which the token's block lists have or lack them.
    Reply: a document {after: where the next request goes on, or 0; end; reasons: [{count, reason}...]; unseen}. */

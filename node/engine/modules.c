@@ -24,6 +24,7 @@
 #include "node/engine/matters/matters.h"
 #include "node/engine/misp/catch_up.h"
 #include "node/engine/misp/feed_ask.h"
+#include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/admin/sso_logins.h"
@@ -291,6 +292,7 @@ static const struct module list[] = {
      .work = questions_work,
      .due_ms = questions_due_ms,
      .matters = questions_matters},
+    {.name = "ledger check for the console", CLIENT(own_check), .left = own_check_left},
     {.name = "hooks", STATE(hook_desk), CLIENT(hook_client), .left = hooks_leave},
     {.name = "turns", STATE(turns), .busy = turns_busy},
     {.name = "principals", LATE_STATE(principals), .free = principals_free},

@@ -1,5 +1,6 @@
-/* A provider's answers, and the file that names it. The input's first line is a token, and the rest a key set; each is also tried as
-   the token's claims, and the whole as sso.yaml. Whatever is accepted has a subject and stays within the file's roles and caps. */
+/* A provider's answers, and the file that names it. The input's first line is a token, and the rest a key set; each is also
+   tried as the token's claims, and the whole as sso.yaml. Whatever is accepted has a subject and stays within the file's roles
+   and caps. */
 #include "node/sso/rules/id_token.h"
 
 #include <stdlib.h>

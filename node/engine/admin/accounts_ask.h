@@ -22,8 +22,8 @@ enum err accounts_credentials_set(struct engine *engine, struct client *client, 
 /* Charges a login attempt without a name to its address, and refunds one that succeeded. */
 enum err accounts_attempt_charge(struct engine *engine, struct client *client, struct bytes address) MUST_USE;
 void accounts_attempt_refund(struct engine *engine, struct bytes address);
-/* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. `factor_ms`: when the user showed a second
-   factor; 0: not at all. */
+/* Starts a session for the user, and answers with [session bin, device bin, ends_ms uint]. `factor_ms`: when the user showed a
+   second factor; 0: not at all. */
 enum err accounts_let_in(struct engine *engine, struct client *client, const struct frame *frame, const struct user *user,
                          struct bytes address, uint64_t factor_ms);
 

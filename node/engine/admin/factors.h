@@ -24,8 +24,9 @@ struct factor {
 SCHEMA_FOR(totp_guard);
 SCHEMA_FOR(factor);
 
-/* Checks that a console user has shown a second factor in this session; with `fresh`, in the last FACTOR_FRESH_MS. Refuses the client
-   with ERR_PASSPHRASE if not. Other principals pass, and so does everybody where comity.yaml makes the second factor optional. */
+/* Checks that a console user has shown a second factor in this session; with `fresh`, in the last FACTOR_FRESH_MS. Refuses the
+   client with ERR_PASSPHRASE if not. Other principals pass, and so does everybody where comity.yaml makes the second factor
+   optional. */
 enum err second_factor_check(struct engine *engine, struct client *client, bool fresh) MUST_USE;
 bool factor_fresh(const struct engine *engine, uint64_t shown_ms);
 

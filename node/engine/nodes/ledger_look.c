@@ -4,6 +4,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/control/requests_ledger.h"
 
+#include <stdlib.h>
+
 #define ENTRIES_MAX 4096 /* most entries of this node's log that are checked against the ledger in one step */
 #define ROWS_MAX    2048
 
@@ -84,4 +86,12 @@ enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) {
     case LEDGER_ROWS: return rows_turn(engine, look);
     }
     return err == OK ? ERR_BUSY : err;
+}
+
+void own_check_left(struct engine *engine, struct client *client) {
+    struct own_check *own = own_check_of(client);
+    (void)engine;
+    if (own->look) ledger_check_free(&own->look->check);
+    free(own->look);
+    own->look = NULL;
 }

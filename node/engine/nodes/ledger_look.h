@@ -5,6 +5,7 @@
 
 #include "node/engine/ledger/ledger_check.h"
 #include "node/control/requests_ledger.h"
+#include "node/engine/runtime/state.h"
 
 struct engine;
 
@@ -21,5 +22,12 @@ struct ledger_look {
 void ledger_look_begin(const struct engine *engine, struct ledger_look *look);
 /* Runs one step of the ledger check. ERR_BUSY: there is more to do. */
 enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) MUST_USE;
+
+/* The check of this node's ledger that a console user waits for. */
+struct own_check {
+    struct ledger_look *look; /* null: none */
+};
+CLIENT_STATE(own_check);
+void own_check_left(struct engine *engine, struct client *client);
 
 #endif

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
+#include "node/engine/nodes/ledger_look.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/admin/second_person.h"
@@ -373,8 +374,31 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     return server_refuse(client, err, "this agency's other nodes cannot be asked: %s", err_text(err));
 }
 
+/* Sends the result of this node's own check once it is complete, and then asks the other nodes. */
+static enum err own_check_go_on(struct engine *engine, struct client *client) {
+    struct buf document = {0};
+    enum err err = ledger_look_turn(engine, own_check_of(client)->look);
+    engine_wake_at(engine, engine_monotonic_ms(engine));
+    if (err == ERR_BUSY) return OK;
+    if (err == OK) ledger_check_document(&document, &own_check_of(client)->look->check);
+    if (err == OK) err = buf_result(&document);
+    if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
+    buf_free(&document);
+    own_check_left(engine, client);
+    if (err != OK) return server_refuse(client, err, "the ledger cannot be checked: %s", err_text(err));
+    server_later(client, client->tag, NULL);
+    return nodes_ask(engine, client, &(struct frame){.tag = client->tag}, (struct node_question){.what = QUESTION_LEDGER});
+}
+
+/* The command line checks this node's ledger itself. For a console user the engine does, and its result comes first. */
 enum err nodes_ask_verify(struct engine *engine, struct client *client, const struct frame *frame) {
-    return nodes_ask(engine, client, frame, (struct node_question){.what = QUESTION_LEDGER});
+    if (client->principal.role == BY_LOGIN)
+        return nodes_ask(engine, client, frame, (struct node_question){.what = QUESTION_LEDGER});
+    own_check_of(client)->look = calloc(1, sizeof *own_check_of(client)->look);
+    if (!own_check_of(client)->look) return ERR_MEMORY;
+    ledger_look_begin(engine, own_check_of(client)->look);
+    server_later(client, frame->tag, own_check_go_on);
+    return own_check_go_on(engine, client);
 }
 
 enum err nodes_ask_subject(struct engine *engine, struct client *client, const struct frame *frame) {

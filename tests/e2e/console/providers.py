@@ -72,7 +72,7 @@ def number(value, size=0):
 
 
 class Mock:
-    """Logs in whoever comes. `claims` and `head` are merged into the next tokens (None leaves a member out), and `signer` signs them.
+    """Logs in whoever comes. `claims` and `head` are merged into the next tokens (None leaves a member out); `signer` signs them.
     It takes a code any number of times, so that the node's own guard against replays is what a story sees."""
 
     secret = SECRET
@@ -115,7 +115,8 @@ class Mock:
         threading.Thread(target=self.server.serve_forever, daemon=True).start()
 
     def described(self):
-        return {"issuer": self.issuer, "authorization_endpoint": self.issuer + "/authorize", "token_endpoint": self.issuer + "/token",
+        return {"issuer": self.issuer, "authorization_endpoint": self.issuer + "/authorize",
+                "token_endpoint": self.issuer + "/token",
                 "jwks_uri": self.issuer + "/keys", **self.discovery}
 
     def jwk(self, name):

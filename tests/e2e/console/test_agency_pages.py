@@ -208,7 +208,8 @@ def german(page, node):
                        ("users", "Konto anlegen"), ("ledger", "meldete sich mit Einmalcode an"), ("account", "Zweiter Faktor")):
         page.open(node, "#" + name)
         page.sees(text)
-        check_equal(re.findall(r"\b(?:agency\.(?![a-d]\b)|(?:tools|users|groups|ledger|partners|factor)\.)[a-z]\S*|\{\w+\}", page.text()),
+        check_equal(re.findall(r"\b(?:agency\.(?![a-d]\b)|(?:tools|users|groups|ledger|partners|factor)\.)[a-z]\S*|\{\w+\}",
+                               page.text()),
                     [], "%s has all its German words" % name)
         page.picture("de-" + name.partition("?")[0])
     page.driver.execute_script("localStorage.setItem('language', 'en')")

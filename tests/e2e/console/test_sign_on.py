@@ -59,7 +59,8 @@ def real(place):
         node("user", "change", "sso.anna", "--may", "groups")
         check_equal(anna("do", request="group create", body='{"name": "nightfall", "ceiling": 2, "threshold": 1}')[0], 200,
                     "she acts, for the provider names a method that counts as a second factor here")
-        check_equal(log_in(node, lambda url: provider.authorize(url, "bert"))[1], (403, "ERR_DENIED"), "one without a group is refused")
+        check_equal(log_in(node, lambda url: provider.authorize(url, "bert"))[1], (403, "ERR_DENIED"),
+                    "one without a group is refused")
         thief = Asker(node)
         state = providers.query_of(thief("sso-begin")[1]["url"])["state"]
         stolen = provider.authorize(Asker(node)("sso-begin")[1]["url"], "anna")
@@ -98,7 +99,8 @@ def bad_returns(node, mock):
     check_equal(finish(victim, returned), (403, "ERR_EXPIRED"), "a browser that began no login is not logged in by a link")
     victim("sso-begin")
     check_equal(finish(victim, returned), (403, "ERR_EXPIRED"), "nor is one that began another")
-    check_equal(finish(asker, dict(returned, iss="https://other.example")), (403, "ERR_EXPIRED"), "another provider's answer is refused")
+    check_equal(finish(asker, dict(returned, iss="https://other.example")), (403, "ERR_EXPIRED"),
+                "another provider's answer is refused")
     for origin in ("https://localhost:%d" % node.web_port, "https://127.0.0.1", "null"):
         check_equal(finish(asker, returned, origin), (403, "ERR_EXPIRED"), "and so is the origin " + origin)
     asker.headers["Sec-Fetch-Site"] = "cross-site"

@@ -46,7 +46,7 @@ async function create() {
     const body = { name, purpose, ceiling: labels.indexOf(label) + 1, ends_ms: day_end(until), threshold: 1 };
     const group = await send("group create", { ...body, hidden: Boolean(hidden), history: history ? 1 : 0 });
     // The group exists by now, so the form must not be sent again, whatever becomes of its members.
-    if (ticked(form).length > 0) await send("group add", { name: group.id, agencies: ticked(form) }).catch(toast);
+    if (ticked(form).length > 0) await send("group add", { name, agencies: ticked(form) }).catch(toast);
     return group;
   });
   if (made) location.hash = address("groups", { name: made.id.slice(0, 16) });
@@ -74,9 +74,8 @@ async function all_show({ main, signal, user, tell }) {
 
 // --- one group ---
 
-function changes(group, { user, reload }) {
-  const name = group.id,
-    within = labels.includes(group.tlp_max) && labels.indexOf(group.tlp_max) <= labels.indexOf(user.label),
+function changes(group, name, { user, reload }) {
+  const within = labels.includes(group.tlp_max) && labels.indexOf(group.tlp_max) <= labels.indexOf(user.label),
     open = may("groups") && group.state !== "over";
   const after = (work) => async () => (await work()) && reload();
   const sure = (verb, body, shown = group.name) =>
@@ -148,7 +147,9 @@ function members(group, remove) {
 
 async function one_show(page) {
   const [group] = (await explained("groups.one", request("group show", { name: page.fields.name }, page.signal))).documents;
-  const { buttons, remove } = changes(group, page);
+  // The ledger records a group as it was named, so the id is used only where the name would mean another group.
+  const namesake = await send("group show", { name: group.name }).catch(() => null);
+  const { buttons, remove } = changes(group, namesake?.id === group.id ? group.name : group.id, page);
   const about = facts([
     [t("label"), tlp(group.tlp_max)],
     [t("groups.starts"), when(group.starts)],

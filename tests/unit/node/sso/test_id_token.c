@@ -1,5 +1,5 @@
-/* The claims of a provider's token, and the file that maps its groups to roles. Signatures are tried by e2e/console/test_sign_on.py,
-   whose tokens another library signs. */
+/* The claims of a provider's token, and the file that maps its groups to roles. Signatures are tried by
+   e2e/console/test_sign_on.py, whose tokens another library signs. */
 #include "node/base/dir.h"
 #include "node/sso/rules/id_token.h"
 
