@@ -65,7 +65,8 @@ static void list_renew(struct engine *engine, struct hit_lists *lists, struct hi
     list_empty(lists, list);
     list->week = engine_wall_ms(engine) / HIT_WEEK_MS;
     list->stale = false;
-    for (uint8_t kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
+    for (size_t number = 1; number < COMPARISON_KIND_COUNT; number++) {
+        const uint8_t kind = (uint8_t)number;
         random_bytes(&engine->random, seed, sizeof seed);
         if (voprf_key_derive(&list->keys[kind], seed, bytes_of(&kind, 1)) != OK) engine_fail(engine, "no key for hit/no-hit");
         list->filters[kind].head = (struct hit_filter){.kind = kind, .week = list->week};
