@@ -16,7 +16,7 @@ const door = (agency, title, ...children) =>
     el(
       "header",
       {},
-      el("img", { src: "icon.svg", alt: "" }),
+      el("img", { src: "icon.svg", alt: "Comity" }),
       el("p", {}, el("strong", {}, "Comity"), el("span", { class: "quiet" }, foreign(agency, 80))),
     ),
     el("h1", { tabindex: "-1" }, title),
