@@ -3,7 +3,6 @@
 
 tests/bench/dossiers.py [OBJECTS]     prints JSON: the seconds of each run, over HTTPS, and the node's processor time"""
 import json
-import os
 import random
 import sys
 import time

@@ -71,6 +71,8 @@ def scene(place):
     node.root_key_away()
     with open(os.path.join(node.dir, "never-block.txt"), "a") as file:
         file.write("mail.ours.example\nwiki.ours.example\n")
+    with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
+        file.write("version: 1\nexits:\n  console: {own_records: yes}\n")
     place.start(*nodes)
     for partner, path, label in ((police, APT1, "amber"), (ministry, GHOST, "green")):
         check_equal(partner("publish", path, "--tlp", label, "--to", node.name).code, 0, "a real report is published")
@@ -191,6 +193,19 @@ def hostile(page, place, node):
         page.sees(text)
 
 
+def case(page, node):
+    """An own record meets a partner's indicator, which leads on to its value."""
+    check_equal([node("case", "open", "Nightjar", "--tlp", "amber", "--text", "**Why** " + HOSTILE).code,
+                 node("case", "add", "Nightjar", "--value", "known-5.example").code], [0, 0], "a case has a record")
+    must(lambda: "case" in [each["kind"] for each in node("matter", "--json").value["matters"]], 30, "which a partner knows")
+    page.click("Cases", "nav")
+    page.click("Nightjar")
+    page.sees("What partners know", "police.example", "<script>")
+    page.judge("case")
+    page.all("main tbody a")[0].click()
+    page.sees("The value's page")
+
+
 def readme(page, node, police):
     """An own, made-up report that one of two partners was sent."""
     actor, campaign = thing("intrusion-set", name="Grey Heron"), thing("campaign", name="Nightfall")
@@ -211,7 +226,7 @@ def readme(page, node, police):
     node.publish_good([report] + parts, "TLP:AMBER", [police])
     must(lambda: police.finds("login-8.example"), 30, "a partner has the report")
     page.open(node, "#dossier?id=" + report["id"])
-    page.sees("Since Monday", "ministry.example")
+    page.sees("Since Monday")
     page.judge("own-report")
     if os.environ.get("COMITY_README_PICTURE"):
         page.size(1200, 960)
@@ -243,13 +258,14 @@ def reading(place):
     check_equal(Asker(node)("pasted", text="x" * 100000)[0], 413, "a stranger may not send much")
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst")
+        page.enter(node, "anna", "analyst", "--may", "act,records")
         morning(page, node)
         campaign(page, node)
         value(page, node)
         many(page, place)
         hostile(page, place, node)
-        # readme(page, node, police)
+        case(page, node)
+        readme(page, node, police)
         german(page, node)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:

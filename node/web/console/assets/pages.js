@@ -17,6 +17,7 @@ export const pages = {
   search: { section: "read", title: ["Look up", "Nachschlagen"] },
   dossiers: { section: "read", title: ["Dossiers", "Dossiers"] },
   dossier: { title: ["Dossier", "Dossier"], under: "dossiers" },
+  cases: { section: "read", may: (user) => user.rights.includes("records"), title: ["Cases", "Vorgänge"] },
   feed: { section: "read", title: ["Feed", "Feed"] },
 
   // Exchange with partners

@@ -1,0 +1,63 @@
+// Cases: this agency's own records as dossiers, with the partners' objects that meet them.
+import "./cases.words.js";
+import { request } from "./act.js";
+import { markdown } from "./markdown.js";
+import { address, badge, card, command, el, empty, facts, foreign, head, put, section, table, tlp, when } from "./show.js";
+import { cut, link_to, long_table, type_name } from "./terms.js";
+import { number, t, t_or } from "./words.js";
+
+const state = (file) => badge(t_or("case." + file.state, file.state), file.state === "open" ? "info" : "");
+const hint = (...words) => el("code", {}, command("case", ...words));
+
+function list({ cases }) {
+  const columns = [
+    { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.name }) }, cut(row.name, 80)) },
+    { head: t("state"), cell: state, class: "tight" },
+    { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
+    { head: t("case.records"), cell: (row) => number(row.records), class: "number" },
+    { head: t("case.until"), cell: (row) => when(row.retain_until), class: "tight" },
+  ];
+  const none = empty(t("case.none"), t("case.none.next"), " ", hint("open", "NAME"));
+  return [head(t("page.cases")), cases.length > 0 ? table(t("page.cases"), columns, cases) : none];
+}
+
+// The node sends the first rows of a long list.
+function part(title, columns, rows, count, none) {
+  const rest = count > rows.length && el("p", { class: "quiet" }, t("case.rest", { count: count - rows.length }));
+  return section([title, el("small", {}, number(count))], rows.length > 0 ? long_table(title, columns, rows) : none, rest);
+}
+
+function dossier(file) {
+  const theirs = (row) => link_to({ id: row.object, title: row.object_summary, type: row.object.split("--")[0] });
+  const meetings = [
+    { head: t("case.theirs"), cell: (row) => [theirs(row), row.new && [" ", badge(t("new"), "info")]] },
+    { head: t("case.ours"), cell: (row) => foreign(row.record_summary, 120) },
+    { head: t("case.match"), cell: (row) => t_or("case.match." + row.match, row.match) },
+    { head: t("source"), cell: (row) => foreign(row.agency, 60), class: "name" },
+    { head: t("time"), cell: (row) => when(row.arrived), class: "tight" },
+  ];
+  const records = [
+    { head: t("case.ours"), cell: (row) => foreign(row.summary || type_name(row.type), 160) },
+    { head: t("kind"), cell: (row) => type_name(row.type), class: "tight" },
+    { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
+  ];
+  const about = facts([
+    [t("case.purpose"), file.purpose && foreign(file.purpose)],
+    [t("case.basis"), file.legal_basis && foreign(file.legal_basis)],
+    [t("case.opened"), [when(file.opened), " · ", foreign(file.by, 60)]],
+    [t("case.until"), file.retain_until && when(file.retain_until)],
+  ]);
+  return [
+    el("div", { class: "title" }, el("p", { class: "eyebrow" }, t("case")), head(foreign(file.name), tlp(file.tlp), state(file))),
+    card(file.text && markdown(file.text), about),
+    part(t("case.meetings"), meetings, file.meetings, file.meeting_count, empty(t("case.meetings.none"))),
+    part(t("case.records"), records, file.records, file.record_count, empty(t("case.empty"), hint("add", file.name, "FILE"))),
+  ];
+}
+
+/** @param {import("./app.js").Page} page */
+export async function show({ main, fields: { name }, signal, tell }) {
+  const { documents } = await request(name ? "case show" : "case list", name ? { name } : {}, signal);
+  put(main, (name ? dossier : list)(documents[0]));
+  tell("case", name ? "show" : "list", name);
+}
