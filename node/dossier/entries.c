@@ -86,7 +86,10 @@ static struct dossier_entry *entry_new(struct dossier *dossier, const struct ans
     if (dossier->count == dossier->capacity) {
         const size_t capacity = 2 * dossier->capacity + 64;
         struct dossier_entry *grown = realloc(dossier->entries, capacity * sizeof *grown);
-        if (grown) dossier->entries = grown, dossier->capacity = capacity;
+        if (grown) {
+            dossier->entries = grown;
+            dossier->capacity = capacity;
+        }
     }
     if (dossier->count == dossier->capacity || dossier->count == DOSSIER_ENTRIES_MAX) {
         dossier->cut = true;

@@ -123,7 +123,8 @@ class Browser:
                      "--user-data-dir=" + self.profile,
                      "--disable-background-networking", "--disable-component-update", "--no-first-run",
                      "--force-device-scale-factor=1",
-                     "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=%d,%d" % (width, height)):
+                     "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                     "--window-size=%d,%d" % (width, height)):
             options.add_argument(each)
         options.binary_location = shutil.which("chromium")
         options.set_capability("acceptInsecureCerts", True)
@@ -156,7 +157,7 @@ class Browser:
         """The first such element in sight whose text begins so. An open dialog hides the rest of the page."""
         script = """const [selector, text] = arguments, root = [...document.querySelectorAll("dialog[open]")].pop() || document;
             return [...root.querySelectorAll(selector)].find(
-                (each) => each.checkVisibility() && each.innerText.trim().startsWith(text))"""
+                (each) => each.checkVisibility() && (each.innerText ?? each.textContent).trim().startsWith(text))"""
         must(lambda: self.driver.execute_script(script, selector, text), 20, "the page offers '%s'" % text[:60], self.text)
         return self.driver.execute_script(script, selector, text)
 

@@ -215,7 +215,7 @@ def readme(page, node, police):
              for code, name, tactic in (("T1566.002", "Spearphishing Link", "initial-access"),
                                         ("T1485", "Data Destruction", "impact"))]
     values = [dated("login-%d.example" % number, 1) for number in range(9)]
-    values += [dated(str(number), 1, pattern="[ipv4-addr:value = '45.9.%d.7']" % number) for number in range(3)]
+    values += [dated(str(number), 1, pattern="[ipv4-addr:value = '198.51.100.%d']" % number) for number in range(3)]
     links = [relation(campaign, "attributed-to", actor)] + [relation(campaign, "uses", each) for each in [loader, wiper] + steps]
     links += [relation(each, "indicates", loader if number < 9 else wiper) for number, each in enumerate(values)]
     parts = [actor, campaign, loader, wiper] + steps + values + links
@@ -226,7 +226,7 @@ def readme(page, node, police):
     node.publish_good([report] + parts, "TLP:AMBER", [police])
     must(lambda: police.finds("login-8.example"), 30, "a partner has the report")
     page.open(node, "#dossier?id=" + report["id"])
-    page.sees("Since Monday")
+    page.sees("Since Monday", "ministry.example")
     page.judge("own-report")
     if os.environ.get("COMITY_README_PICTURE"):
         page.size(1200, 960)

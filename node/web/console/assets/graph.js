@@ -132,7 +132,7 @@ function path(line, wide) {
 function box_draw(box, wide, subject) {
   const [title, below] = label(box),
     [part] = box.parts,
-    letters = Math.floor((wide - 18) / 7.2),
+    letters = Math.floor((wide - 18) / 7.7),
     top = box.y - HIGH / 2;
   const shape = [
     svg("rect", { x: box.x, y: top, width: wide, height: HIGH, rx: 6 }),
