@@ -156,7 +156,8 @@ def value(page, node):
     page.judge("value")
     for text in ("mail.ours.example", "wiki.ours.example"):
         search(page, text)
-        must(lambda: page.all("h1")[0].text == text and page.all("#verdict")[0].text == "Never block", 20, "the list protects it")
+        must(lambda: page.driver.title.startswith(text), 20, "the value's page is there")
+        check_equal(page.all("#verdict")[0].text, "Never block", "the list protects it, reported or not")
 
 
 def many(page, place):
