@@ -1,7 +1,7 @@
-/* request_json: builds a request of the control socket from its name and a JSON object, so that the console's pages make the same
-   requests as commands do. The object's keys are the members of the request's body (requests.h). A missing member is empty or zero,
-   and the verb is filled in. Enums are numbers, lists are arrays, and records are objects. Binary data is a text, or {"hex": "..."};
-   ids of a fixed size are hexadecimal. Whether the asker may make the request is for the engine to decide. Pure. */
+/* request_json: builds a request of the control socket from its name and a JSON object, so that the console's pages make the
+   same requests as commands do. The object's keys are the members of the request's body (requests.h). A missing member is empty
+   or zero, and the verb is filled in. Enums are numbers, lists are arrays, and records are objects. Binary data is a text, or
+   {"hex": "..."}; ids of a fixed size are hexadecimal. The engine decides whether the asker may make the request. Pure. */
 #ifndef NODE_REQUEST_JSON_H
 #define NODE_REQUEST_JSON_H
 

@@ -1,8 +1,8 @@
-"""campaigns: what agencies send. Five authors take turns to publish campaigns of 100 objects to one reader: a report, three pieces of
-malware, 60 indicators and 36 relationships. The last release and NATS JetStream get the same objects in the same run.
+"""campaigns: what agencies send. Five authors take turns to publish campaigns of 100 objects to one reader: a report, three pieces
+of malware, 60 indicators and 36 relationships. The last release and NATS JetStream get the same objects in the same run.
 
-BENCH_CAMPAIGN_OBJECTS gives another number of objects. BENCH_BESIDE names the program to compare with; by default the last release is
-built."""
+BENCH_CAMPAIGN_OBJECTS gives another number of objects. BENCH_BESIDE names the program to compare with; by default the last release
+is built."""
 import hashlib
 import json
 import os
@@ -24,8 +24,8 @@ from commits import RELEASES, program  # noqa: E402
 AUTHORS = 5
 OBJECTS, INDICATORS, RELATIONSHIPS, MALWARE = 100, 60, 36, 3
 WHEN = "2026-01-05T00:00:00.000Z"
-STORY = ("The operators sent invoices with a link to a look-alike portal. The loader fetched its second stage from rotating hosts, and "
-         "kept its access through a scheduled task. ")
+STORY = ("The operators sent invoices with a link to a look-alike portal. The loader fetched its second stage from rotating "
+         "hosts, and kept its access through a scheduled task. ")
 
 Value = tuple[str, str, str]  # the path in a pattern, the value, the family of malware
 
@@ -34,7 +34,8 @@ def campaign(number: int, values: list[Value]) -> list[str]:
     """The texts of one campaign about INDICATORS values. The report is the last."""
     def made(kind: str, index: int, **more: Any) -> dict[str, Any]:
         name = uuid.UUID(bytes=hashlib.md5(b"%s/%d/%d" % (kind.encode(), number, index)).digest(), version=4)
-        return {"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, name), "created_by_ref": make_stix.AUTHOR, "created": WHEN,
+        return {"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, name), "created_by_ref": make_stix.AUTHOR,
+                "created": WHEN,
                 "modified": WHEN, **more, "object_marking_refs": [make_stix.GREEN]}
 
     family = values[0][2]
@@ -43,7 +44,8 @@ def campaign(number: int, values: list[Value]) -> list[str]:
     indicators = [made("indicator", i, name="%s: %s" % (family, value), indicator_types=["malicious-activity"],
                        pattern="[%s = '%s']" % (path, value), pattern_type="stix", valid_from=WHEN, confidence=70, labels=[family])
                   for i, (path, value, _) in enumerate(values)]
-    links = [made("relationship", i, relationship_type="indicates", source_ref=indicators[i]["id"], target_ref=malware[i % MALWARE]["id"])
+    links = [made("relationship", i, relationship_type="indicates", source_ref=indicators[i]["id"],
+                  target_ref=malware[i % MALWARE]["id"])
              for i in range(RELATIONSHIPS)]
     objects = malware + indicators + links
     objects.append(made("report", 0, name="Campaign %d of %s" % (number, family), description=3 * STORY, report_types=["campaign"],
@@ -121,7 +123,8 @@ def beside(bench: Any, say: Callable[[str], None]) -> str:
 def run_once(bench: Any, programs: dict[str, str], files: list[str], last: str) -> dict[str, dict[str, float]]:
     """The programs take turns with each file, and the one that begins changes. Returns each program's sums."""
     sums: dict[str, dict[str, float]] = {name: {} for name in programs}
-    with Community(programs["old"], bench.path("campaigns-old")) as old, Community(programs["new"], bench.path("campaigns-new")) as new:
+    with Community(programs["old"], bench.path("campaigns-old")) as old, Community(programs["new"],
+                                                                                   bench.path("campaigns-new")) as new:
         turns = [("old", old.start()), ("new", new.start())]
         for number, path in enumerate(files):
             for name, community in turns[::1 if number % 2 else -1]:
@@ -135,7 +138,8 @@ def run_once(bench: Any, programs: dict[str, str], files: list[str], last: str) 
 def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> None:
     each = count // OBJECTS // AUTHORS
     count = each * AUTHORS * OBJECTS
-    files = [bundle(bench.path("campaigns-%d.json" % i), texts(bench.values, range(i * each, (i + 1) * each))) for i in range(AUTHORS)]
+    files = [bundle(bench.path("campaigns-%d.json" % i),
+                    texts(bench.values, range(i * each, (i + 1) * each))) for i in range(AUTHORS)]
     whole = bundle(bench.path("campaigns.json"), texts(bench.values, range(AUTHORS * each)))
     last = json.loads(list(texts(bench.values, [AUTHORS * each - 1]))[MALWARE])["pattern"].split("'")[1]
     programs = {"old": beside(bench, say), "new": bench.comity}
@@ -150,13 +154,15 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
     rates = {name: [count / result[name]["seconds"] for result in results] for name in programs}
     bench.table.add("campaigns to durable and searchable, %d objects" % count, "objects/s", rates["new"],
                     beside=[(RELEASES[-1], statistics.median(rates["old"]))])
-    bench.table.add("the same, ratio to %s" % RELEASES[-1], "times", [new / old for new, old in zip(rates["new"], rates["old"])], at_least=2)
+    bench.table.add("the same, ratio to %s" % RELEASES[-1], "times", [new / old for new, old in zip(rates["new"], rates["old"])],
+                    at_least=2)
     if all(theirs):
         bench.table.add("the same, ratio to NATS JetStream", "times", [new / other for new, other in zip(rates["new"], theirs)])
     else:
         bench.table.note("NATS: %s" % (nats.why_not(bench) or "its client failed in every try"))
     for name, label in (("new", "this program"), ("old", RELEASES[-1])):
-        used = {part: statistics.median(result[name][part] for result in results) / count * 1e6 for part in ("command", "author", "reader")}
+        used = {part: statistics.median(result[name][part] for result in results) / count * 1e6 for part in ("command", "author",
+                                                                                                             "reader")}
         bench.table.note("campaigns, CPU of %s, us an object: %s; sum %.1f" % (
             label, ", ".join("%s %.1f" % each for each in used.items()), sum(used.values())))
     bench.table.note("campaigns: objects of %.0f bytes" % (os.path.getsize(whole) / count))

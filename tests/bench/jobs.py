@@ -1,5 +1,5 @@
-"""jobs: what four small jobs cost in a store of campaigns, and in one that is ten times as large: `ledger subject` for a value, a search
-for a name, a TAXII filter for a rare type, and erasing one object. Also the disk and memory that the objects take.
+"""jobs: what four small jobs cost in a store of campaigns, and in one that is ten times as large: `ledger subject` for a value, a
+search for a name, a TAXII filter for a rare type, and erasing one object. Also the disk and memory that the objects take.
 
 BENCH_JOB_OBJECTS gives the two sizes, with a comma between them."""
 import functools
@@ -19,13 +19,15 @@ ERASURES = 3
 
 
 def person(number: int) -> str:
-    return json.dumps({"type": "threat-actor", "spec_version": "2.1", "id": "threat-actor--%s" % uuid.uuid4(), "created": campaigns.WHEN,
+    return json.dumps({"type": "threat-actor", "spec_version": "2.1", "id": "threat-actor--%s" % uuid.uuid4(),
+                       "created": campaigns.WHEN,
                        "modified": campaigns.WHEN, "name": "Group %d" % number, "description": "Led by Irina Kowalenko."})
 
 
 def fill(bench: Any, pair: Pair, first: int, end: int) -> None:
     for start in range(first, end, FILE_CAMPAIGNS):
-        pair.a.publish(campaigns.bundle(bench.path("jobs.json"), campaigns.texts([], range(start, min(end, start + FILE_CAMPAIGNS)))))
+        pair.a.publish(campaigns.bundle(bench.path("jobs.json"),
+                                        campaigns.texts([], range(start, min(end, start + FILE_CAMPAIGNS)))))
         if start == first:
             pair.a.publish(campaigns.bundle(bench.path("jobs.json"), [person(first)]))
     if not wait_until(pair.caught_up, 1800, 0.2):
@@ -99,9 +101,10 @@ def figure(bench: Any, sizes: list[int], say: Callable[[str], None]) -> None:
             fill(bench, pair, held, count)
             later_s = cost(pair.b, lambda: settle(pair.b))
             results.append(measure(pair.b, client, count, persons))
-            bench.table.note("jobs, %d objects: the reader has %.0f bytes on disk for each, %.0f of them payloads, and %.0f MB of memory; "
-                             "its work after the arrival took %.1f us for each" % (
-                                 size, pair.b.disk_bytes() / size, pair.b.status()["payload_bytes"] / size, pair.b.memory_bytes() / 1e6,
+            bench.table.note("jobs, %d objects: the reader has %.0f bytes on disk for each, %.0f of them payloads, and "
+                             "%.0f MB of memory; its work after the arrival took %.1f us for each" % (
+                                 size, pair.b.disk_bytes() / size, pair.b.status()["payload_bytes"] / size,
+                                                                                   pair.b.memory_bytes() / 1e6,
                                  later_s / (size - held * campaigns.OBJECTS) * 1e6))
             held = count
     for job, small in results[0].items():

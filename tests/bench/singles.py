@@ -1,5 +1,5 @@
-"""singles: publications of one indicator over eight connections, each of which waits for its acknowledgement. The reader is the last
-release in all runs, and the author is this program or that release. BENCH_SINGLES gives another number of publications."""
+"""singles: publications of one indicator over eight connections, each of which waits for its acknowledgement. The reader is the
+last release in all runs, and the author is this program or that release. BENCH_SINGLES gives another number of publications."""
 import os
 import shutil
 import statistics

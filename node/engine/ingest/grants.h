@@ -77,8 +77,8 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
 /* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules
    asking its author for the secret. */
 void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-/* Call when an epoch has been tried. If it did not open and may depend on ML-KEM ciphertexts that this node missed, schedules asking
-   its author for the secret. */
+/* Call when an epoch has been tried. If it did not open and may depend on ML-KEM ciphertexts that this node missed, schedules
+   asking its author for the secret. */
 void grants_epoch_known(struct engine *engine, const struct epoch *epoch);
 /* Asks a newly pinned agency for the secrets of epochs that it may have sealed to prekeys that this node has since deleted. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

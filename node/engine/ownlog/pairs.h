@@ -15,8 +15,8 @@
 
 #define PAIRS_MAX 2048 /* most recipient nodes with an ML-KEM shared secret; for further ones we encrypt with X25519 alone */
 
-/* How long a payload with ML-KEM ciphertexts is kept: as long as blocks are, so that a reader that catches up with blocks from relays
-   gets their ciphertexts there too. No prekey is sealed to for that long, so no new epoch depends on an expired payload. */
+/* How long a payload with ML-KEM ciphertexts is kept: as long as blocks are, so that a reader that catches up with blocks from
+   relays gets their ciphertexts there too. No prekey is sealed to for that long, so no new epoch depends on an expired payload. */
 #define PAIRS_PAYLOAD_KEPT_MS PREKEY_KEEP_MS
 
 /* Where ML-KEM ciphertexts travel: in a KEM_TEXTS entry, which every node keeps for ever, or in a payload that expires. */

@@ -23,8 +23,8 @@ enum request_flags {
     /* the ledger also records the names that the request is about: all strings at the start of its body, or after its verb, such as
        "add" */
     REQUEST_NAMES = 8,
-    /* The ledger records every request in which a console user acts, as with REQUEST_CHANGES, unless this flag says that the handler
-       writes the row. */
+    /* The ledger records every request in which a console user acts, as with REQUEST_CHANGES, unless this flag says that the
+       handler writes the row. */
     REQUEST_OWN_ROW = 1 << 13,
     REQUEST_OWN_ACCOUNT = 1 << 14, /* changes nothing but the console user's own account, and so needs no right */
     REQUEST_TO_READ = 1 << 15,     /* only reads, so the right that it needs comes without a second factor */

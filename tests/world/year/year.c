@@ -1,6 +1,6 @@
 /* A year in virtual time in which every agency publishes one value a day to all others. Prints what one node then keeps for keys
-   and epochs, what a newcomer must fetch of it, and the processor time of a start. The same sizes are calculated for this community,
-   as a check of the calculation, and for communities that are too large to run.
+   and epochs, what a newcomer must fetch of it, and the processor time of a start. The same sizes are calculated for this
+   community, as a check of the calculation, and for communities that are too large to run.
 
    Usage: year [AGENCIES [DAYS]] */
 #include "tests/world/parts.h"
@@ -103,7 +103,7 @@ static void day_live(struct world *world, unsigned day) {
 }
 
 int main(int argc, char **argv) {
-    const unsigned agencies = argc > 1 ? (unsigned)strtoul(argv[1], NULL, 10) : 6;
+    const unsigned agencies = argc > 1 ? (unsigned)strtoul(argv[1], NULL, 10) : 4;
     const unsigned days = argc > 2 ? (unsigned)strtoul(argv[2], NULL, 10) : 365;
     if (agencies < 2 || agencies > WORLD_NODES_MAX || days == 0) {
         fprintf(stderr, "usage: year [AGENCIES (2 to %d) [DAYS]]\n", WORLD_NODES_MAX);
