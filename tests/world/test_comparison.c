@@ -192,8 +192,8 @@ static void secrets(const struct story *story) {
     world_must(world, A, "case open covert-case --tlp %s", story->above);
     world_must(world, A, "case add covert-case --value common.example --value asked.example");
     world_must(world, A, "case add open-case --value day.example --tlp %s", story->above);
-    world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name'");
-    world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name'");
+    world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name' --own-source sensor");
+    world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name' --own-source sensor");
     char how[40];
     snprintf(how, sizeof how, "--tlp %s --to a", story->above);
     request_send(world, secret_request, "suspect.example", story->above);
@@ -210,7 +210,7 @@ static void open_after(const struct story *story) {
     publish(world, A, ID(b), "mistake.example", 1, "--tlp green --to b");
     world_run(world, 5 * SECOND);
     world_must(world, A, "recall " ID(b) " --reason 'a typing error'");
-    world_must(world, B, "correct " ID(1) " --set name=common --reason 'it had no name'");
+    world_must(world, B, "correct " ID(1) " --set name=common --reason 'it had no name' --own-source sensor");
 }
 
 /* --- generating requests --- */

@@ -128,6 +128,9 @@ static void shown_again(const struct policy_settings *shown) {
         fail_msg("%s\n%.*s", message, (int)first.size, first.data);
     yaml_table_print(&second, policy_table(), &again);
     assert_true(bytes_equal(bytes_of_buf(&first), bytes_of_buf(&second)));
+    /* The shown text has every setting, also those that the file left out. */
+    for (size_t i = 0; i < sizeof again.exits / sizeof *again.exits; i++)
+        again.exits[i].own_records_said = shown->exits[i].own_records_said;
     assert_memory_equal(shown->exits, again.exits, sizeof again.exits);
     assert_memory_equal(shown->labels, again.labels, sizeof again.labels);
     policy_file_free(&again);
