@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""bench: measures what issue 2 promises, on real processes, and prints one table with what the machine does without us beside it.
+"""bench: measures the product on real processes, and prints one table with each figure beside its target and a reference.
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
