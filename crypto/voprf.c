@@ -6,7 +6,7 @@
 
 #define CONTEXT     "OPRFV1-\x01-ristretto255-SHA512" /* RFC 9497 3.1; the byte 1 is the verifiable mode */
 #define WIDE_BYTES  crypto_hash_sha512_BYTES
-#define BLOCK_BYTES 128   /* of SHA-512 */
+#define BLOCK_BYTES 128   /* SHA-512's block size */
 #define BATCH_MAX   65536 /* a point's index is hashed as two bytes */
 
 typedef crypto_hash_sha512_state transcript;
@@ -137,7 +137,8 @@ struct proof_points {
     uint8_t of_generator[VOPRF_POINT_BYTES], of_blinded[VOPRF_POINT_BYTES];
 };
 
-/* ComputeComposites. The owner of the key gets the second sum more cheaply by one multiplication, and passes `both` as false. */
+/* ComputeComposites of RFC 9497: the weighted sums of the blinded points and of the evaluated points. The key's owner gets the
+   second sum more cheaply by one multiplication, and passes `both` as false. */
 static bool sums_make(struct proof_points *out, const uint8_t *public_key, struct bytes blinded, const uint8_t *evaluated,
                       bool both) {
     transcript state;

@@ -11,7 +11,8 @@ enum delivery {
        acknowledged the block if that goes direct */
     DELIVERY_CONFIRMED
 };
-/* With `seq` 0 the answer only tells whether a link is open. */
+/* Tells whether the agency has the block `seq` of this node's log, as far as the open links show. With `seq` 0 it only tells
+   whether a link is open. */
 enum delivery gossip_delivery(struct gossip *gossip, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t seq);
 
 #endif

@@ -22,13 +22,13 @@
 #define HIT_LISTS_MAX       32        /* lists that one holder offers to one asker */
 #define HIT_TAG_BYTES       8
 #define HIT_FILTER_TAGS_MAX (1u << 20)
-#define HIT_PART_TAGS       1000 /* in one message */
+#define HIT_PART_TAGS       1000 /* most tags of a filter in one message */
 #define HIT_FETCH_TAGS      (32 * HIT_PART_TAGS)
 
 struct hit_question {
     uint8_t id[HIT_ID_BYTES];
     uint8_t kind;
-    uint64_t keys_version; /* of the rules that turn a value into keys */
+    uint64_t keys_version; /* the version of the rules that turn a value into comparison keys */
     struct bytes points;
 };
 SCHEMA_FOR(hit_question);
@@ -46,7 +46,8 @@ SCHEMA_FOR(hit_filter);
 
 enum hit_refusal {
     HIT_NOT_REFUSED,
-    HIT_NOT_ALLOWED, /* by the holder's policy, or by the agreements as it knows them */
+    /* the question is not allowed by the answering agency's policy, or by the agreements as that agency knows them */
+    HIT_NOT_ALLOWED,
     HIT_NO_LIST,
     HIT_BUDGET_SPENT,
     HIT_NOT_READY,
@@ -59,7 +60,7 @@ struct hit_answer {
     uint8_t id[HIT_ID_BYTES];
     enum hit_refusal refusal;
     uint32_t budget, budget_left; /* points of this kind a day */
-    /* All others are left out of a refusal. */
+    /* This field and the following ones are left out if the answer is a refusal. */
     uint8_t list, list_count;
     struct hit_filter filter;
     struct bytes points;

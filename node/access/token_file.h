@@ -11,7 +11,7 @@
    error. */
 enum err token_file_read(struct tokens *out, struct buf *text, const char *dir, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
 
-/* The caller of these two holds the lock on the access files. After an error nothing is changed. */
+/* The caller of token_file_add and token_file_remove must hold the lock on the access files. After an error nothing is changed. */
 /* ERR_EXISTS: this node has issued a token of that name. ERR_LIMIT. */
 enum err token_file_add(const char *dir, const struct token *token, char why[static TOKEN_FILE_WHY_BYTES]) MUST_USE;
 /* Removes all tokens of this name. ERR_NOT_FOUND: there is none. */

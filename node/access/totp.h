@@ -13,7 +13,7 @@
 /* What is remembered between the attempts of one user. */
 struct totp_guard {
     uint64_t step;     /* the time step of the last accepted code; no code of this or an earlier step is accepted again */
-    uint64_t wrong;    /* wrong codes since then */
+    uint64_t wrong;    /* wrong codes since the last accepted one */
     uint64_t wrong_ms; /* the time of the last wrong code */
 };
 

@@ -40,7 +40,7 @@ struct user {
     uint8_t link[HASH_BYTES]; /* hash (user_link_hash) of the one-time login link */
     uint64_t link_ends_ms;
     unsigned rights;                      /* bits of enum user_right */
-    char set_up_by[USER_SET_UP_BY_BYTES]; /* see user_set_up_note */
+    char set_up_by[USER_SET_UP_BY_BYTES]; /* the persons who created the account or reset its credentials (user_set_up_note) */
 };
 
 /* All console users, sorted by name. Zero-initialise. */

@@ -40,7 +40,8 @@ static enum err object_put(struct evidence_file *file, struct bytes document) {
     json_out_key(json, "object");
     enum err err = answer_of_item(&file->reader, 0, bytes_of(NULL, 0), TLP_NONE, 0, encoded);
     if (err != OK) return err;
-    if (answer_text_is_json(answer) && json != &file->parts_json) /* the proof has a part's content already */
+    /* the content of a file's part is not written again, because its proof already contains it */
+    if (answer_text_is_json(answer) && json != &file->parts_json)
         json_out_raw(json, answer->item.text);
     else
         json_out_null(json);

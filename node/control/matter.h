@@ -55,7 +55,8 @@ struct matter {
     uint64_t since_ms, deadline_ms;     /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
     char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
     char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type */
-    /* What a partner wrote: its beginning, or the cursor of the object whose description it is. Only the console shows it. */
+    /* The beginning of a text that a partner wrote; or else `text_cursor` is the cursor of the object whose description is that
+       text. Only the console shows it. */
     char text[MATTER_TEXT_BYTES];
     uint64_t text_cursor;
 };

@@ -42,7 +42,7 @@ SCHEMA_FOR(ask_case_open);
 
 struct ask_case_add {
     struct bytes name;
-    struct schema_list items; /* encoded */
+    struct schema_list items; /* the records to add, each an encoded item */
 };
 SCHEMA_FOR(ask_case_add);
 

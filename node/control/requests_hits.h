@@ -44,15 +44,17 @@ SCHEMA_FOR(ask_hit);
 /* What a case does towards one partner. */
 enum listing_mode {
     LISTING_NONE,
-    LISTING_OFFERED,    /* the partner's questions can hit its values */
-    LISTING_DECONFLICT, /* likewise, and this agency regularly asks the partner about them */
-    LISTING_COVERT,     /* this agency asks regularly, and the partner's questions cannot hit */
+    LISTING_OFFERED, /* the partner's questions can hit its values */
+    /* the partner's questions can hit the case's values, and this agency regularly asks the partner about them */
+    LISTING_DECONFLICT,
+    /* this agency regularly asks the partner about the case's values, but the partner's own questions get no hit on them */
+    LISTING_COVERT,
 };
 
 struct ask_hit_list {
     struct bytes case_name;
     enum listing_mode mode;
-    struct schema_list partners; /* names; none, with LISTING_NONE: all */
+    struct schema_list partners; /* the partners' names; an empty list with the mode LISTING_NONE means all partners */
 };
 SCHEMA_FOR(ask_hit_list);
 

@@ -113,7 +113,7 @@ struct told_erased {
     uint64_t rows;
     uint64_t waited;
     uint64_t statuses;
-    uint64_t records; /* own records */
+    uint64_t records; /* the number of own records that were erased */
 };
 SCHEMA_FOR(told_erased);
 

@@ -104,7 +104,7 @@ struct ask_token {
     struct bytes name, label, collections, recipients;
     bool read, write, misp_published, sightings;
     uint64_t expires_ms;
-    unsigned rate;            /* 0: the default */
+    unsigned rate;            /* the token's rate limit; 0: the default */
     struct bytes certificate; /* its fingerprint; empty: the token needs none */
     struct bytes tool, address;
 };

@@ -35,14 +35,16 @@ const char *dossier_section_name(enum dossier_section section);
 /* What one agency says in one object, or in one of its tags. Views point into the dossier's arena. */
 struct dossier_entry {
     enum dossier_section section;
-    struct bytes id, type, title, author; /* a tag has no id */
+    struct bytes id, type, title, author; /* `id` is empty if the entry comes from an object's tag */
     struct bytes key;                     /* entries of one section with one key are one part */
-    struct bytes text;                    /* whole for a head, else its beginning */
-    struct bytes value;                   /* if it has exactly one */
-    const char *kind;                     /* of its first value; "": it has none */
-    struct bytes code, tactics;           /* of a technique; tactics are separated by spaces */
-    struct bytes source, target;          /* the ids that a relationship joins; its title is the verb */
-    struct bytes json;                    /* of a head: the object as answer_json writes it */
+    /* the object's descriptive text: whole if the dossier is about this object, otherwise only its beginning */
+    struct bytes text;
+    struct bytes value; /* the object's value, if it has exactly one */
+    const char *kind;   /* the kind of the object's first value; "": it has no value */
+    /* for a technique: its number in a catalogue such as ATT&CK, and its tactics, separated by spaces */
+    struct bytes code, tactics;
+    struct bytes source, target; /* the ids that a relationship joins; its title is the verb */
+    struct bytes json;           /* only for an object that the dossier is about: the object as answer_json writes it */
     enum tlp tlp;
     enum verdict_reason verdict;
     uint64_t cursor, modified_ms, seen, false_positive;

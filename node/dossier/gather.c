@@ -19,12 +19,14 @@ struct gathering {
     struct answer_reader reader;
     struct jsontree tree;
     struct bytes id;
-    enum subject_class class;                /* of the first head */
-    size_t places[DOSSIER_HEADS_MAX], heads; /* where the heads stand among the entries */
+    enum subject_class class; /* the class of the first object that the dossier is about */
+    /* the indices, among the dossier's entries, of the objects that the dossier is about, and their number */
+    size_t places[DOSSIER_HEADS_MAX], heads;
     size_t requests;
     size_t room; /* no request is sent once the dossier has so many entries */
     struct dossier_tags tags;
-    /* Arrays of struct bytes: the terms of the heads' names; the ids that are still wanted; those that were asked for. */
+    /* Arrays of struct bytes. `names`: the index terms for the names of the dossier's subject; `wanted`: ids of objects still to
+       fetch; `asked`: ids that were requested already. */
     struct buf names, wanted, asked;
     enum err err;
 };
@@ -135,7 +137,8 @@ static void on_compared(void *context, struct bytes name) {
     comparing->same |= comparing->term.size > 0 && bytes_equal(subject_name_term(room, name), comparing->term);
 }
 
-/* One's name must be the other's name or alias. A shared alias alone is too weak: vendors draw groups differently. */
+/* Adds an object to those that the dossier is about if it names the same subject: the main name of one must be the name or an alias
+   of the other. A shared alias alone is too weak, because vendors delimit threat groups differently. */
 static void namesake_take(struct gathering *gathering, const struct dossier_object *object) {
     const struct subject *subject = object->subject;
     char own[SUBJECT_TERM_BYTES], other[SUBJECT_TERM_BYTES];
@@ -184,7 +187,8 @@ static void listed_take(struct gathering *gathering, const struct dossier_object
     part_add(gathering, object, entries_section(object));
 }
 
-/* A tag has neither id nor tactics. The node may have them from a catalogue such as ATT&CK, which is no source of the statement. */
+/* Fills in the id and the tactics of dossier entries that come from tags, which have neither, from a stored object of a catalogue
+   such as ATT&CK. The catalogue's author does not become a source of the entry. */
 static void catalogue_take(struct gathering *gathering, const struct dossier_object *object) {
     const struct subject *subject = object->subject;
     char room[SUBJECT_TERM_BYTES];
@@ -240,7 +244,8 @@ static void gather(struct gathering *gathering) {
         fetch(gathering, OBSERVABLE_TEXT, list_items(&gathering->names), list_count(&gathering->names), namesake_take);
         list_sort(&gathering->asked);
         for (size_t i = 0; i < gathering->heads; i++) heads[i] = gathering->dossier->entries[gathering->places[i]].id;
-        /* Half of the dossier's room is left for the other ends of the relationships. */
+        /* Objects that refer to the subject may fill only half of the dossier, to leave room for the objects at the other ends of
+           relationships. */
         gathering->room = DOSSIER_ENTRIES_MAX / 2;
         fetch(gathering, OBSERVABLE_TEXT, heads, gathering->heads, referrer_take);
         gathering->room = DOSSIER_ENTRIES_MAX;

@@ -19,7 +19,8 @@ static int part_compare(const struct dossier_entry *x, const struct dossier_entr
     return entries_bytes_compare(&x->key, &y->key);
 }
 
-/* The first entry of a part gives its title, so those in force and with an id come first. Heads stay as they were gathered. */
+/* Sorts entries by the part of the dossier that they belong to. A part's first entry gives its title, so entries that are not
+   revoked and have an id come first. The objects that the dossier is about keep the order in which they were gathered. */
 static int entry_compare(const void *a, const void *b) {
     const struct dossier_entry *x = a, *y = b;
     const int order = part_compare(x, y);
@@ -28,7 +29,8 @@ static int entry_compare(const void *a, const void *b) {
     return !x->id.size != !y->id.size ? ORDER(y->id.size, x->id.size) : ORDER(x->cursor, y->cursor);
 }
 
-/* Also drops the objects that were gathered twice. */
+/* Sorts the dossier's entries, and gives those that describe the same thing one part number. Also drops the objects that were
+   gathered twice. */
 static void parts_number(struct dossier *dossier) {
     struct dossier_entry *entries = dossier->entries;
     size_t kept = 1;
@@ -49,7 +51,8 @@ struct end {
     const struct dossier_entry *entry;
 };
 
-/* If two agencies mean different things by one id, the relationship's own author decides. */
+/* Finds the entry for the id at one end of a relationship. If several agencies have an object with that id, the one by the
+   relationship's `author` is preferred. */
 static const struct dossier_entry *end_find(const struct end *ends, size_t count, struct bytes id, struct bytes author) {
     const struct end *found = id.size > 0 ? bsearch(&id, ends, count, sizeof *ends, entries_bytes_compare) : NULL;
     while (found && found > ends && bytes_equal(found[-1].id, id)) found--;

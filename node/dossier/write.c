@@ -73,7 +73,7 @@ static void head_json(struct json_out *json, const struct dossier_entry *head) {
     json_out_object_end(json);
 }
 
-/* `text` is that of the first source. */
+/* Writes one merged part of a dossier as JSON. Its member `text` is the text of the part's first source. */
 static void part_json(struct json_out *json, const struct part *part) {
     const struct dossier_entry *sum = &part->sum;
     json_out_object(json);
@@ -152,7 +152,8 @@ static void head_text(struct buf *out, const struct dossier_entry *head) {
     lines_put(out, head->text, "  ");
 }
 
-/* `firsts`: for each part, its first entry. */
+/* Writes one merged part of a dossier as text. `firsts` has the index of each part's first entry, to name the ends of a
+   relationship. */
 static void part_text(struct buf *out, const struct part *part, const struct dossier *dossier, const size_t *firsts) {
     const struct dossier_entry *sum = &part->sum;
     buf_put_text(out, "  ");

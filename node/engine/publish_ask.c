@@ -103,7 +103,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     return err;
 }
 
-/* The client will send the item again. */
+/* Was the item refused only because the client had not read its whole input yet? The client then sends it again. */
 static bool item_early(const struct item_verdict *verdict) {
     return verdict->err == ERR_DENIED && verdict->rule && strcmp(verdict->rule, CONTROL_RULE_EARLY) == 0;
 }

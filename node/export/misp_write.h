@@ -23,7 +23,8 @@ struct misp_written {
     enum tlp tlp;
     const struct misp_back *back; /* the original MISP attribute from which the item was converted; null: none */
     struct bytes type, category, value;
-    const char *relation; /* in a MISP object that is made here; null: none */
+    /* the attribute's object_relation, if this export puts it into a MISP object of its own making; null: none */
+    const char *relation;
     bool to_ids;
     uint64_t time_s;
     unsigned distribution; /* the widest MISP distribution level that the reader asks for, 0 to 3 */

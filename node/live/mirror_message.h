@@ -19,10 +19,11 @@ struct mirror_put {
     struct fetch_position position;
     struct bytes agency, id; /* together they name the object */
     struct bytes author, label, type, text;
-    bool personal;                /* it is marked as personal or police data */
-    struct bytes verdict, reason; /* the strongest of its values; empty: it is no indicator */
-    uint64_t from_ms, until_ms;   /* an indicator's period of validity; 0: open */
-    struct schema_list values;    /* of struct mirror_value */
+    bool personal; /* it is marked as personal or police data */
+    /* the strongest verdict among the indicator's values, and its reason; empty: the object is no indicator */
+    struct bytes verdict, reason;
+    uint64_t from_ms, until_ms; /* an indicator's period of validity; 0: open */
+    struct schema_list values;  /* of struct mirror_value */
 };
 SCHEMA_FOR(mirror_put);
 
@@ -33,16 +34,17 @@ struct mirror_drop {
 };
 SCHEMA_FOR(mirror_drop);
 
-/* Follows each page of messages. */
+/* The message that the live feed sends to a mirroring client after each page of updates. */
 struct mirror_page {
     struct fetch_position position;
     bool more;
-    uint64_t terms;     /* another number than before: what was sent earlier may be judged differently now */
-    uint64_t review_ms; /* the same holds from this time on; 0: no such time is known */
+    /* changes when objects that were sent earlier may now be judged differently, so that the mirror must read them again */
+    uint64_t terms;
+    uint64_t review_ms; /* from this time on, objects that were sent earlier may be judged differently; 0: no such time is known */
 };
 SCHEMA_FOR(mirror_page);
 
-/* Writes the `put` of an object. `blockable`: what the item's text says. */
+/* Writes the message `put`, which gives a mirror an object. `blockable`: what the item's text says about blocking its values. */
 void mirror_object_write(struct buf *out, const struct live_object *object, const struct page_record *record,
                          const struct item *item, const struct blockable *blockable);
 

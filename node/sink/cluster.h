@@ -8,14 +8,15 @@
 #include "node/sink/sink_settings.h"
 
 #define CLUSTER_WHY_BYTES   1024
-#define CLUSTER_CHANGES_MAX 1000 /* in one call */
+#define CLUSTER_CHANGES_MAX 1000 /* most changes in one call to a cluster's `write` */
 
 struct cluster_change {
     uint8_t key[SINK_KEY_BYTES];
-    char cause[16];  /* of a removal; empty: a document is written */
-    size_t at, size; /* of the document, among those of the call */
-    uint64_t handle; /* given with a removal; returned with a document */
-    bool rejected;   /* returned: the cluster will never take this document, and `why` has the reason */
+    char cause[16];  /* why the document is removed; empty if this change writes a document */
+    size_t at, size; /* offset and size of this change's document in the `documents` of the call to `write` */
+    /* the cluster's own reference to the document: the caller gives it for a removal, and gets it back after a write */
+    uint64_t handle;
+    bool rejected; /* returned: the cluster will never take this document, and `why` has the reason */
 };
 
 struct cluster_found {
@@ -34,21 +35,23 @@ struct cluster {
     /* Called for each document of a listing. False: give up. *surplus: the handle of an earlier document with this key, or 0. */
     bool (*found)(void *context, const struct cluster_found *found, uint64_t *surplus);
     uint64_t foreign; /* entries of the last listing that no sink wrote; they are left alone */
-    size_t server;    /* the one that is tried first */
-    void *state;      /* of the kind; null while it is closed */
+    size_t server;    /* the index of the cluster's server that is tried first */
+    void *state;      /* private state of the cluster's kind (OpenSearch or JetStream); null while the cluster is closed */
     char why[CLUSTER_WHY_BYTES];
 };
 
-/* False comes with cluster->why. */
+/* The operations of one kind of cluster. If one returns false, cluster->why has the reason. */
 struct cluster_kind {
     void (*document)(struct buf *out, const struct sink_object *object);
-    bool ages; /* its readers ignore documents that were written a month ago */
+    bool ages; /* the tools that read this kind of cluster ignore documents written a month ago, so documents must be renewed */
     /* Connects, and creates what is missing unless it is read-only. Close it after a failure, too. */
     bool (*open)(struct cluster *cluster);
     bool (*list)(struct cluster *cluster);
     /* No key stands twice among the changes. */
     bool (*write)(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents);
-    bool (*alive)(struct cluster *cluster); /* without waiting; null: only a call shows it */
+    /* tells without waiting whether the connection to the cluster still stands; null: only a failing call shows a lost
+       connection */
+    bool (*alive)(struct cluster *cluster);
     void (*close)(struct cluster *cluster);
 };
 

@@ -121,8 +121,8 @@ void document_message(struct buf *out, const struct sink_object *object) {
 struct ecs {
     struct json_out json;
     const struct sink_object *object;
-    unsigned fields;  /* that have a value */
-    const char *type; /* of the first value, in STIX; null: none */
+    unsigned fields;  /* a bit for each enum field for which the object has a value */
+    const char *type; /* the STIX type of the object's first value; null: none */
 };
 
 static void section(struct ecs *ecs, const char *name) {
@@ -246,7 +246,8 @@ void document_ecs(struct buf *out, const struct sink_object *object) {
     json_out_object_end(&ecs.json);
 }
 
-/* The tree's depth is limited by JSON_DEPTH_MAX. Own documents have only texts, so other scalars need only differ from those. */
+/* Writes a node of the JSON tree as text again; JSON_DEPTH_MAX bounds the recursion. The sink's own documents have no scalars but
+   strings, so any other scalar is written as null, which is enough to make the document differ. */
 static void node_write(struct json_out *json, const struct jsontree *tree, uint32_t at, bool top) {
     const struct jsontree_node *node = jsontree_at(tree, at);
     const bool object = node->kind == JSONTREE_OBJECT;

@@ -8,7 +8,7 @@
 
 struct sink_object {
     const struct mirror_put *put;
-    const char *key;             /* in hexadecimal */
+    const char *key;             /* the object's name in the cluster (sink_key_of), in hexadecimal */
     const struct jsontree *tree; /* has the object's text at `root` */
     uint32_t root;
 };
@@ -18,7 +18,7 @@ bool document_wanted(const struct mirror_put *put, uint64_t now_ms);
 /* Is it marked as personal data, or does it describe a person? */
 bool document_personal(const struct sink_object *object);
 
-/* One JSON object each. Only values that may be acted on alone are listed. */
+/* Writes an object as one JSON document for a stream. Only values that may be acted on alone are listed. */
 void document_message(struct buf *out, const struct sink_object *object);
 /* In the Elastic Common Schema, without "@timestamp". */
 void document_ecs(struct buf *out, const struct sink_object *object);

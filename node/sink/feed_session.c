@@ -6,11 +6,12 @@
 #include <errno.h>
 #include <stdio.h>
 
-#define CREDIT            2000
-#define CREDIT_STEP       250
-#define WELCOME_MS        5000
-#define STILL_MS          2000
-#define MESSAGE_BYTES_MAX (8 * 1024 * 1024) /* an object, and its values once more */
+#define CREDIT      2000
+#define CREDIT_STEP 250
+#define WELCOME_MS  5000
+#define STILL_MS    2000
+/* the largest message from the node: it has an object, and a separate list of the object's values */
+#define MESSAGE_BYTES_MAX (8 * 1024 * 1024)
 
 static bool number_set(void *socket, int option, int value) { return zmq_setsockopt(socket, option, &value, sizeof value) == 0; }
 

@@ -11,11 +11,11 @@
 
 struct feed_session {
     void *socket; /* null: it is closed */
-    size_t node;  /* among those of the settings */
+    size_t node;  /* the index of the session's node in the settings' list of nodes */
     const char *subscription;
     zmq_msg_t frame; /* the last message */
     bool greeted, welcomed;
-    uint64_t taken; /* messages since the last credit */
+    uint64_t taken; /* messages received since this client last gave the node credit to send more */
     uint64_t heard_ms, said_ms;
     char why[FEED_WHY_BYTES];
 };
@@ -26,7 +26,7 @@ enum feed_news {
     FEED_DROP,
     FEED_PAGE,
     FEED_RESET, /* the client's permissions have changed */
-    FEED_ENDED  /* session->why has the reason */
+    FEED_ENDED  /* the session has ended; session->why has the reason */
 };
 
 /* Views are valid until the next message. */
@@ -36,7 +36,8 @@ union feed_message {
     struct mirror_page page;
 };
 
-/* `keys`: the client's, public and secret. After a failure, the first message is FEED_ENDED. */
+/* Connects to a node's live feed. `keys` is the client's public and secret key. If that fails, the first call of feed_session_next
+   returns FEED_ENDED. */
 void feed_session_open(struct feed_session *session, void *zmq, const struct sink_settings *settings, size_t node,
                        const uint8_t keys[static 2 * CURVE_KEY_BYTES]);
 void feed_session_close(struct feed_session *session);

@@ -6,14 +6,15 @@
 #include <inttypes.h>
 #include <sodium.h>
 
-#define TURN_MESSAGES    256 /* of one session, before the other has its turn */
+#define TURN_MESSAGES    256 /* most messages that are read from one feed session before the other session has its turn */
 #define POLL_MS          200
-#define GATHER_MS        200 /* the longest that a change waits for others while the node has more */
+#define GATHER_MS        200 /* the longest that a change waits to be batched with others while the node is still sending */
 #define RETRY_MS         250
-#define NODE_RETRY_MS    8000 /* the longest pauses */
+#define NODE_RETRY_MS    8000 /* the longest pause before a node that failed is tried again */
 #define CLUSTER_RETRY_MS 30000
 #define PASSES_APART_MS  500
-#define OPINION_MS       10000 /* until the next node is asked whether it lacks those objects, too */
+/* when a node lacks most of the cluster's objects: the pause before the next node is asked whether it lacks them too */
+#define OPINION_MS 10000
 
 static bool on_waiting(void *context) {
     struct follower *follower = context;
@@ -79,7 +80,8 @@ static void pass_begin(struct follower *follower) {
     feed_session_open(&follower->pass, follower->zmq, follower->settings, follower->node, follower->keys);
 }
 
-/* Another node may be new, restored or far behind. That it lacks most objects counts only if all nodes do. */
+/* Must the removal of the `unnamed` documents, which the node's feed lacked, be put off? A node other than the one used last may be
+   new, restored or far behind. So if it lacks most of the cluster's objects, they are removed only once all nodes do. */
 static bool sweep_waits(struct follower *follower, uint64_t unnamed) {
     const size_t node = follower->tail.node;
     if (follower->replica.differs || node == follower->swept_node || 2 * unnamed <= follower->replica.counts.stored) return false;
@@ -134,7 +136,8 @@ static void session_lost(struct follower *follower, struct feed_session *session
     retry_later(&follower->node_retry, NODE_RETRY_MS);
 }
 
-/* `earlier`: as for replica_put. */
+/* Handles the message that ends a page of the feed. `earlier`: it came over the older session, which stays open during a new pass
+   over the feed. */
 static bool page_take(struct follower *follower, struct feed_session *session, const struct mirror_page *page, bool earlier) {
     if (session == &follower->tail) follower->current = !page->more;
     if (earlier) return true;
@@ -171,7 +174,7 @@ static bool message_take(struct follower *follower, struct feed_session *session
     }
 }
 
-/* Sets *busy if the session may have more. */
+/* Handles up to TURN_MESSAGES messages of one feed session. Sets *busy if more may be waiting. */
 static bool session_turn(struct follower *follower, struct feed_session *session, bool *busy) {
     union feed_message message;
     for (int i = 0; i < TURN_MESSAGES && session->socket; i++) {
@@ -228,7 +231,7 @@ static void gauges_set(struct follower *follower) {
         behind(follower, clock_monotonic_ms());
 }
 
-/* False: the cluster failed. */
+/* One round of the sink's loop: takes the node's messages, and writes the changes that are due. False: the cluster failed. */
 static bool turn(struct follower *follower) {
     struct cluster *cluster = &follower->cluster;
     struct replica *replica = &follower->replica;
@@ -242,7 +245,8 @@ static bool turn(struct follower *follower) {
     if (!session_turn(follower, &follower->tail, &busy) || !session_turn(follower, &follower->pass, &busy)) return false;
     if (!replica_expire(replica, clock_wall_ms())) return false;
     const uint64_t now_ms = clock_monotonic_ms();
-    /* The interval counts from the end of the pass, so that a long one is never cut short. */
+    /* The time until the next full comparison counts from the end of a pass over the feed, so that a long pass is never cut
+       short. */
     if (follower->compare_ms == UINT64_MAX && follower->gauges.passes > passes)
         follower->compare_ms = now_ms + follower->settings->compare_ms;
     const bool all_said = !follower->pass.socket && follower->current;

@@ -24,34 +24,41 @@ struct retry {
 
 struct follower {
     const struct sink_settings *settings;
-    const uint8_t *keys; /* of the client */
+    const uint8_t *keys; /* the sink's CURVE key pair as a client of the live feed */
     void *zmq;
     const volatile sig_atomic_t *stopped;
     struct cluster cluster;
     struct replica replica;
     struct sink_gauges gauges;
 
-    struct feed_session pass, tail; /* a pass that has reached the end of the feed becomes the tail */
-    bool current;                   /* the tail has no more to say */
+    /* two sessions with a node: `pass` reads the feed from its start, and on reaching the end becomes `tail`, which follows new
+       changes */
+    struct feed_session pass, tail;
+    bool current; /* the session that follows the live feed has received everything that the node has */
     bool terms_known;
-    uint64_t terms;     /* of the newest session's first page */
-    bool doubt;         /* another pass is needed */
-    uint64_t review_ms; /* wall time from which one is needed; 0: none */
-    size_t node;        /* at which the next pass begins */
-    size_t swept_node;  /* at which the last sweep was made; SIZE_MAX: none */
-    unsigned agreeing;  /* a bit for each node that lacks most of the cluster's objects */
+    /* mirror_page.terms from the first page of the newest session; when the node's number changes, earlier objects may be judged
+       differently */
+    uint64_t terms;
+    bool doubt;         /* another pass over the whole feed is needed to be sure that the cluster is right */
+    uint64_t review_ms; /* the wall-clock time from which another pass over the whole feed is needed; 0: none */
+    size_t node;        /* the index of the node from which the next pass over the whole feed will read */
+    /* the node after whose feed the sink last removed the documents that the feed did not name; SIZE_MAX: none */
+    size_t swept_node;
+    unsigned agreeing; /* a bit for each node that lacks most of the cluster's objects */
     uint64_t began_ms, compare_ms, gathered_ms;
     struct retry node_retry, cluster_retry;
 };
 
-/* False: follower->cluster.why. Release it with follower_free in both cases. */
+/* Prepares the sink's loop. On failure it returns false, with the reason in follower->cluster.why. Call follower_free in both
+   cases. */
 bool follower_init(struct follower *follower, const struct sink_settings *settings, const struct cluster_kind *kind,
                    const uint8_t keys[static 2 * CURVE_KEY_BYTES], const volatile sig_atomic_t *stopped) MUST_USE;
 void follower_free(struct follower *follower);
 
 /* Runs until it is stopped. */
 void follower_run(struct follower *follower);
-/* Reads the cluster and takes one pass. False: it was stopped, or the cluster or all nodes failed, which the log says. */
+/* Lists the cluster's documents and makes one pass over the whole feed. False: the sink was stopped, or the cluster or all nodes
+   failed, which the log says. */
 bool follower_once(struct follower *follower) MUST_USE;
 
 #endif

@@ -10,23 +10,23 @@
 
 struct holding {
     uint8_t key[SINK_KEY_BYTES];
-    uint64_t digest;   /* of the document that the cluster has */
+    uint64_t digest;   /* a hash of the object's document as the cluster has it */
     uint64_t handle;   /* by which the cluster removes that document, if it needs one */
-    uint64_t cursor;   /* of the version that the node sent last */
-    uint64_t until_ms; /* when it stops being an indicator to act on; 0: never */
-    uint32_t pass;     /* the last one that the node told of it; 0: none */
-    uint32_t batch;    /* the last one that changed it */
-    uint32_t day;      /* on which its document was written, since 1970 */
+    uint64_t cursor;   /* the cursor of the object's version that the node sent last */
+    uint64_t until_ms; /* when the object stops being an indicator to act on; 0: never */
+    uint32_t pass;     /* the number of the last pass over the feed in which the node sent this object; 0: none */
+    uint32_t batch;    /* the number of the last batch of changes that included this object */
+    uint32_t day;      /* the day on which the object's document was written to the cluster, in days since 1970 */
     bool used, stored;
-    bool withheld; /* as personal data */
-    bool rejected; /* by the cluster */
+    bool withheld; /* the object is kept out of the cluster because it is personal data */
+    bool rejected; /* the cluster has refused the object's document */
 };
 
-/* Zero-initialise it. */
+/* A hash table with a row for each object that the sink knows. Zero-initialise it. */
 struct holdings {
     struct holding *rows;
     size_t count, capacity;
-    uint8_t secret[16]; /* so that no author can choose ids that crowd one place */
+    uint8_t secret[16]; /* key of the table's hash function, so that no author can choose ids that collide */
 };
 
 void holdings_free(struct holdings *holdings);

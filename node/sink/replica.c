@@ -52,7 +52,8 @@ bool replica_found(struct replica *replica, const struct cluster_found *found, u
 
 /* --- changes --- */
 
-/* An older version must not stay in the place of one that the cluster rejects. Returns the number of such removals. */
+/* Records the cluster's results for the changes just written. For each rejected document it prepares a removal, so that no older
+   version stays in its place. Returns the number of these removals. */
 static size_t results_take(struct replica *replica, size_t count) {
     size_t removals = 0;
     for (size_t i = 0; i < count; i++) {
@@ -86,7 +87,7 @@ bool replica_flush(struct replica *replica) {
     return true;
 }
 
-/* Makes room for a change of this row. Rows do not move meanwhile. */
+/* Flushes the batch of changes if it is full or already has a change of this row. Pointers to rows stay valid. */
 static bool room_make(struct replica *replica, const struct holding *row) {
     const bool full = replica->change_count == CLUSTER_CHANGES_MAX || replica->documents.size >= BATCH_BYTES;
     return (!full && row->batch != replica->batch) || replica_flush(replica);
@@ -209,7 +210,7 @@ bool replica_expire(struct replica *replica, uint64_t now_ms) {
         else if (!row_remove(replica, row, bytes_of_text("expiry"), bytes_of(NULL, 0)))
             return false;
     }
-    /* Each turn reads all rows. */
+    /* Each check for expiry reads all rows, so the next one waits for at least a second. */
     if (replica->expiry_ms != 0 && replica->expiry_ms < now_ms + 1000) replica->expiry_ms = now_ms + 1000;
     return true;
 }

@@ -9,8 +9,9 @@
 #include "node/sink/cluster.h"
 
 struct replica_counts {
-    uint64_t stored, withheld, rejected; /* objects now */
-    uint64_t writes, removals;           /* since the start */
+    /* how many objects are now in the cluster, kept out as personal data, and rejected by the cluster */
+    uint64_t stored, withheld, rejected;
+    uint64_t writes, removals; /* since the start */
 };
 
 enum replica_difference { REPLICA_MISSING, REPLICA_DIFFERENT, REPLICA_EXTRA, REPLICA_DIFFERENCE_COUNT };
@@ -24,16 +25,16 @@ struct replica {
 
     struct holdings holdings;
     struct replica_counts counts;
-    uint32_t pass;      /* the number of the newest */
-    uint64_t expiry_ms; /* the first until_ms among the holdings; 0: none */
-    uint32_t batch;     /* the number of the one that is gathered */
+    uint32_t pass;      /* the number of the latest pass over the node's whole feed */
+    uint64_t expiry_ms; /* the earliest time at which an indicator in the cluster expires; 0: none does */
+    uint32_t batch;     /* the number of the batch of changes that is being gathered */
     struct cluster_change changes[CLUSTER_CHANGES_MAX];
     size_t change_count;
     struct buf documents, document;
     struct jsontree tree;
 };
 
-/* False comes with cluster->why; then only replica_forget makes the replica usable again. */
+/* If a function below returns false, cluster->why has the reason, and only replica_forget makes the replica usable again. */
 
 bool replica_init(struct replica *replica, struct cluster *cluster, bool personal) MUST_USE;
 void replica_free(struct replica *replica);
@@ -43,14 +44,15 @@ void replica_forget(struct replica *replica);
 bool replica_found(struct replica *replica, const struct cluster_found *found, uint64_t *surplus) MUST_USE;
 
 void replica_pass_begin(struct replica *replica);
-/* `earlier`: the message is from the session before the pass, which goes on meanwhile so that recalls need not wait. It counts only
-   for objects that the pass has not reached. */
+/* Applies an object that the node sent. `earlier`: it came over the older session, which stays open during a new pass over the feed
+   so that recalls need not wait; it then counts only if the pass has not reached that object yet. */
 bool replica_put(struct replica *replica, const struct mirror_put *put, bool earlier, uint64_t now_ms) MUST_USE;
-/* Sets *doubt if only a new pass can show which version counts now. */
+/* Applies the node's message that an object, or one of its versions, is gone. Sets *doubt if only a new pass over the whole feed
+   can show which version counts now. */
 bool replica_drop(struct replica *replica, const struct mirror_drop *drop, bool earlier, bool *doubt) MUST_USE;
-/* The number of documents that the pass did not name. */
+/* Returns the number of documents in the cluster that the node did not send in the latest pass over its feed. */
 uint64_t replica_unnamed(const struct replica *replica);
-/* Removes them. */
+/* Removes from the cluster the documents that the node did not send in the latest pass over its feed. */
 bool replica_sweep(struct replica *replica) MUST_USE;
 
 /* Removes the indicators whose validity has ended. */

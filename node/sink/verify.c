@@ -13,7 +13,8 @@ static const char *const names[] = {[REPLICA_MISSING] = "missing", [REPLICA_DIFF
 
 struct rounds {
     struct verification *out;
-    struct holdings suspects; /* of the first round; `stored` until they are counted */
+    /* the objects that differed in the first comparison; a row's `stored` stays true until the second comparison has counted it */
+    struct holdings suspects;
     bool second, failed;
 };
 

@@ -11,7 +11,7 @@ struct verification {
     struct verify_named {
         enum replica_difference difference;
         uint8_t key[SINK_KEY_BYTES];
-        char id[ITEM_ID_BYTES_MAX + 1]; /* empty: the node does not show it */
+        char id[ITEM_ID_BYTES_MAX + 1]; /* the id of the object that differs; empty: the node does not show that object */
     } named[VERIFY_NAMED_MAX];
     size_t named_count;
 };

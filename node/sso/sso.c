@@ -25,7 +25,7 @@
 
 struct sso {
     struct proc_child child;
-    struct link jobs, reports; /* the engine's reply on the first one may take any time */
+    struct link jobs, reports; /* two connections to the engine, because a request on `jobs` waits for as long as there is no job */
     struct sso_file file;
     struct buf user,
         password; /* for HTTP Basic, encoded as RFC 6749, 2.3.1 asks, and ending in zero; empty: the client is public */

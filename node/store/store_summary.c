@@ -16,7 +16,8 @@ static struct bytes key_of(uint8_t out[static KEY_BYTES], uint64_t span) {
     return bytes_of(out, SPAN_BYTES);
 }
 
-/* A stretch's parts follow the summary of its first span. */
+/* Makes the store key for a part of the data derived from a stretch of cursors. It sorts right after the key of the summary of the
+   stretch's first span. */
 static struct bytes part_key_of(uint8_t out[static KEY_BYTES], struct stretch_part place) {
     (void)key_of(out, place.stretch * (STORE_STRETCH_CURSORS / STORE_SPAN_CURSORS));
     out[SPAN_BYTES] = (uint8_t)place.part;

@@ -123,7 +123,8 @@ enum err store_usage_open(struct store *store) {
     /* The per-node usage counters do not add up to the store's totals, as when an earlier release wrote this store, so recount them
        from zero. Index entries name no author, and stay uncounted. */
     for (size_t i = 0; i < store->usage.count; i++) store->usage.list[i].usage = (struct store_usage){0};
-    store->totals.payloads = 0; /* earlier releases also counted payloads with ML-KEM ciphertexts, which they relayed */
+    /* the total is recounted too, because earlier releases included relayed payloads with ML-KEM ciphertexts in it */
+    store->totals.payloads = 0;
     store->usage_recounted = true;
     enum err error = family_count(store, ROCKS_ENTRIES);
     if (error == OK) error = family_count(store, ROCKS_PLACES);

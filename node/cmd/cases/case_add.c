@@ -105,7 +105,7 @@ static enum outcome input_add(struct adding *adding, int fd, struct bytes data) 
 struct typed {
     struct particular particular; /* its views are no longer valid */
     struct buf text, name;
-    const char *keyless; /* why it cannot meet a partner's object; null: it can */
+    const char *keyless; /* why the typed value has no comparison key, and so can match no partner's object; null: it has one */
 };
 
 static void key_pass(void *context, const struct comparison_key *key) {

@@ -163,7 +163,8 @@ struct onward {
     struct buf words;
 };
 
-/* A permission that was withdrawn may have been used before. */
+/* Adds to the letter the recipient of one permission to pass the object on. Withdrawn permissions are listed too, because they may
+   have been used before. */
 static void onward_add(void *context, struct bytes row) {
     struct onward *onward = context;
     const struct bytes state = document_string(row, "state"), reader = document_string(row, "reader");
@@ -190,7 +191,8 @@ static void readers_put(struct letter *letter, const struct held *held, const st
     for (size_t i = 0; i < subject->held_count && !held->own_record; i++)
         if (subject->held[i].readers.size > 0 && passes_on(letter, &subject->held[i], item))
             names_add(letter, &readers, &ids, bytes_of_buf(&subject->held[i].readers));
-    /* What was sent from an own record is an object of its own, which is listed with its recipients, or is gone. */
+    /* An own record gets the line "given to" only if no agency got any data on the subject. What was sent from the record is a
+       separate object, which is listed with its own recipients, or has been erased. */
     if (!held->own_record || subject->readers.size == 0)
         line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), letter->reason);
     if (!held->own_record && is_ours(letter, held))

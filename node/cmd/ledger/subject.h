@@ -19,7 +19,7 @@ struct held {
     bool personal;                 /* the object is marked as personal or police data */
     bool by_text;                  /* found by the text scan, not by the index */
     bool named;                    /* the object contains the value itself, not just a similar name */
-    struct particular_match match; /* how close it is, if the text scan found it */
+    struct particular_match match; /* how closely the object matches the searched value or name, if the text scan found it */
     bool on_hold;                  /* a court order will keep a copy even after an erasure */
     bool kept;                     /* no longer searchable, but kept under a court order */
     bool own_record;               /* it is kept under a case, and has no log entry */

@@ -21,7 +21,9 @@ struct match_held {
         struct buf text; /* what to print about the value's objects; empty: none of them may be shown */
         struct value_verdict verdict;
         struct buf particular; /* for a term (term.h): the identifier or person that it stands for, as particular_text writes it */
-        bool recorded;         /* for a term: a person's record or an attribute without to_ids has it; that is a hit too */
+        /* for an identifier or a person (term.h): it occurs in a person's record, or in a MISP attribute without to_ids; that
+           counts as a hit too */
+        bool recorded;
     } * answers;
     size_t answer_count;
     struct match_answer *asked[MATCH_ASKED_MAX];

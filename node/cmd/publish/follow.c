@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #define CHUNK_BYTES  (64 * 1024)
-#define GATHER_BYTES (1024 * 1024) /* so many are published without waiting for more */
+#define GATHER_BYTES (1024 * 1024) /* once this many bytes of lines wait, they are published without waiting for more */
 #define GATHER_MS    200           /* from one publication to the next, so that a steady stream fills blocks */
 #define IDLE_MS      500           /* bounds the delay of a signal that comes just before poll */
 #define RETRY_MS     250
@@ -43,7 +43,8 @@ static void signals_take(void) {
     sigaction(SIGTERM, &action, NULL);
 }
 
-/* Reports a part that the node is not asked about. `reason` null: it is blank. */
+/* Reports lines of the stream that are skipped without being sent to the node. `reason` says why they are refused; null: they are
+   blank. */
 static void passed_over(struct follow *follow, const struct stream_part *part, const char *reason) {
     const uint64_t last = follow->lines.lines_before + part->lines, byte = follow->lines.bytes_before;
     const unsigned refused = reason != NULL;
@@ -69,7 +70,8 @@ static void passed_over(struct follow *follow, const struct stream_part *part, c
     buf_free(&out);
 }
 
-/* *durable false after success: a fault in one line ended the reading of several. */
+/* Publishes consecutive lines of the stream. If it succeeds but *durable is false, a fault in one line stopped the reading of the
+   others. */
 static enum outcome part_publish(struct follow *follow, const struct stream_part *part, bool *durable) {
     struct publish_part place = {.format = part->format,
                                  .lines = part->lines,

@@ -50,13 +50,13 @@ static struct bytes trimmed(struct bytes text) {
     return text;
 }
 
-/* "[2001:db8::1]" is a value. */
+/* Does the line look like JSON? A leading '[' is not enough, because "[2001:db8::1]" is an address. */
 static bool json_begins(struct bytes line) {
     const struct bytes rest = trimmed(bytes_of(line.data + 1, line.size - 1));
     return line.data[0] == '{' || (line.data[0] == '[' && rest.size > 0 && strchr("{]", rest.data[0]));
 }
 
-/* `whole` has its line end, if it has one. */
+/* Classifies one line of the stream, and sets its *format. `whole` includes the line end, if there is one. */
 static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, enum intake_format *format) {
     const struct bytes line = trimmed(whole);
     struct jsonwalk_fault fault;

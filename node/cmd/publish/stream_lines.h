@@ -12,10 +12,10 @@ enum stream_kind {
     STREAM_VALUES,
     STREAM_STIX,
     STREAM_MISP,     /* one event */
-    STREAM_BROKEN,   /* one line of faulty JSON, which would take the following lines with it */
+    STREAM_BROKEN,   /* one line of faulty JSON; it is a part of its own, so that the following lines do not fail with it */
     STREAM_TOO_LONG, /* one line; its text is not kept */
     STREAM_CUT,      /* a last line of values without a line end: its writer may have died inside a value */
-    STREAM_HEADING   /* one line that would give the following lines a marking or a kind */
+    STREAM_HEADING   /* a heading line, which in a file would set the marking or the kind of the lines after it */
 };
 
 /* Consecutive lines of one kind. */

@@ -78,7 +78,7 @@ static enum err subjects_words(struct buf *out, struct bytes document) {
     return OK;
 }
 
-/* The row that a name means. */
+/* The choice of the listed dossier that fits a typed name best. */
 struct choice {
     struct bytes name, first;
     enum { FIT_NONE, FIT_WORDS, FIT_ALIAS, FIT_NAME } fit;
@@ -107,7 +107,8 @@ static void choose(void *context, struct bytes row) {
                        !same_member(row, choice->first, coded ? "code" : "title");
 }
 
-/* `value`: the document to print if nothing has this name; may be empty. */
+/* Prints the dossier that has this name. If there is none, prints `value`, a document that describes the name as a value, unless
+   that is empty. */
 static enum outcome named_print(struct showing *showing, struct bytes name, struct bytes value) {
     const struct invocation *invocation = showing->client.invocation;
     struct choice choice = {.name = name};
@@ -136,7 +137,7 @@ static enum outcome show(struct showing *showing, struct bytes text) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct bytes value = bytes_of_buf(&showing->value);
     if (document_number(value, "found") == 0) return named_print(showing, text, bytes_of(NULL, 0));
-    /* A word may be both a name and, say, the name of a file. */
+    /* The typed word is a stored text value, such as a file's name, but may also name a dossier, which is then preferred. */
     if (bytes_equal_text(document_string(value, "kind"), "text")) return named_print(showing, text, value);
     return client_document_print(showing->client.invocation, value, value_words);
 }

@@ -224,7 +224,7 @@ struct asking {
         ASKING_URLS
     } wants;
     struct bytes host;
-    uint32_t except;                    /* the node of the object that is being looked up; 0: none */
+    uint32_t except;                    /* the graph vertex of the object that is being looked up; 0: none */
     const struct person_wanted *person; /* only records of this person count; null: all objects do */
 };
 

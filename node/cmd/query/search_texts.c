@@ -141,7 +141,8 @@ static enum outcome requests_ask(struct search_texts *search) {
 
 /* --- own records --- */
 
-/* They are no objects, so they change neither the count nor the exit code. */
+/* Prints the own records that mention the searched value. They are no stored objects, so they change neither the count of results
+   nor the exit code. */
 static enum outcome records_ask(struct search_texts *search) {
     const struct bytes value = asked_text(search->value);
     struct document_rows rows = {0};

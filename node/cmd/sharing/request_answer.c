@@ -119,7 +119,8 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
     if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, path ? path : "", &file);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "record")) outcome = records_collect(invocation, &records);
-    /* Words travel under the request's label and marks. Long ones, and those that the options protect further, become an object. */
+    /* The answer's text normally travels in the reply message, under the request's label and marks. If it is long, or the options
+       give it a stricter label or any marks, it is published as an object instead. */
     const bool protected = outcome == OUTCOME_SUCCESS && (request.tlp > answered.tlp || !marks_empty(&marks));
     const bool worded = command_has(invocation, "text") || command_has(invocation, "none") || (!path && records.size == 0);
     if (outcome == OUTCOME_SUCCESS && worded && (protected || out->words.size > INQUIRY_WORD_BYTES_MAX)) {

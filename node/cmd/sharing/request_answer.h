@@ -6,7 +6,7 @@
 
 /* What the message that closes the request has to say. */
 struct request_answer_made {
-    struct bytes words;     /* at the start: the value of --reason */
+    struct bytes words;     /* the text of the answer; initially the value of --reason */
     struct publish_ids ids; /* the objects that were published to the requester */
 };
 

@@ -42,7 +42,7 @@ static enum err user_to_change(struct engine *engine, struct client *client, str
     return beyond ? server_refuse(client, ERR_DENIED, "the account has %s", beyond) : err;
 }
 
-/* Like user_to_change, for what only an account with a passphrase has. */
+/* Like user_to_change, but refuses a user who logs in by single sign-on, whose credentials and role come from the provider. */
 static enum err local_user(struct engine *engine, struct client *client, struct bytes name, struct user **out) {
     enum err err = user_to_change(engine, client, name, out);
     if (err != OK || !user_is_provided(*out)) return err;

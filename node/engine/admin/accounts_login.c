@@ -155,7 +155,8 @@ enum err accounts_ask_login(struct engine *engine, struct client *client, const 
     return accounts_let_in(engine, client, frame, user, told->address, coded ? engine_wall_ms(engine) : 0);
 }
 
-/* The link ends even where only codes are added, for a node of a release without codes would accept it without one. */
+/* The user's login link is cancelled even if only one-time codes are added, because a node of a release without codes would accept
+   the link without a code. */
 enum err accounts_credentials_set(struct engine *engine, struct client *client, struct user *user, const uint8_t *key,
                                   struct factor *factor) {
     const struct user before = *user;

@@ -15,7 +15,7 @@
 #include <string.h>
 
 #define BATCH_ROWS  256 /* rows that are read from the store at a time */
-#define BATCHES_MAX 32  /* for one request */
+#define BATCHES_MAX 32  /* most batches of ledger rows that one request reads */
 #define ROWS_MAX    100
 #define PART_BYTES  (512 * 1024) /* a part of an export ends with the row that passes this size */
 
@@ -24,7 +24,8 @@
 struct reading {
     struct engine *engine;
     const struct ask_rows *ask;
-    uint8_t partner[AGENCY_ID_BYTES]; /* zeros: the name is not pinned */
+    /* the id of the partner by which the rows are filtered; zeros: no agency is pinned under the given name */
+    uint8_t partner[AGENCY_ID_BYTES];
     uint64_t from;
     struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
 };
@@ -109,7 +110,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
 
 struct exporting {
     struct ledger_export export;
-    struct disclosure_head head; /* the signed end */
+    struct disclosure_head head; /* the signed head of the ledger, with which the export ends */
     uint64_t next;
     struct buf text;
 };

@@ -261,7 +261,7 @@ static void token_judge(struct engine *engine, struct sso_attempt *attempt, cons
     log_escape(problem, sizeof problem, told->problem);
     const char *fault = told->problem.size > 0 ? problem : id_token_check(&attempt->token, told->token, &expected);
     attempt->state = fault ? SSO_BAD : SSO_GOOD;
-    /* The attempts of each address are limited, and so are these lines. */
+    /* Login attempts are limited for each address, so these warnings cannot flood the log. */
     if (fault)
         log_event(LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", "")), "a single sign-on was refused: %s: %s",
                   fault == problem ? "no token" : "the token is bad", fault);

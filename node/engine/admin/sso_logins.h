@@ -21,7 +21,7 @@
 struct sso_attempt {
     enum { SSO_FREE, SSO_QUEUED, SSO_SENT, SSO_GOOD, SSO_BAD } state;
     uint64_t number;
-    uint64_t ends_ms; /* monotonic */
+    uint64_t ends_ms; /* the monotonic time at which this login attempt expires */
     uint8_t secret[SSO_SECRET_BYTES];
     char code[SSO_CODE_BYTES_MAX + 1];
     struct id_token token;
@@ -36,7 +36,7 @@ struct sso_logins {
     /* A ring of the secrets of successful logins, which must not succeed again. */
     struct {
         uint8_t secret[SSO_SECRET_BYTES];
-        uint64_t ends_ms; /* monotonic */
+        uint64_t ends_ms; /* the monotonic time until which this secret must not be used again */
     } used[SSO_USED_MAX];
     size_t used_next;
 };

@@ -14,7 +14,7 @@
 
 #include <sodium.h>
 
-#define REACH_SPANS 16 /* spans of the store whose indicators one request "token reach" weighs */
+#define REACH_SPANS 16 /* how many spans (ranges of cursors) of the store one request "token reach" examines for indicators */
 
 static enum err tokens_of(struct engine *engine, struct client *client, struct tokens *out) {
     char why[TOKEN_FILE_WHY_BYTES];

@@ -11,8 +11,8 @@
 struct engine;
 
 struct quarantine_seen {
-    uint64_t objects; /* those that the principal may see */
-    bool hidden;      /* the entry also holds others */
+    uint64_t objects; /* how many of the quarantine entry's objects the principal may see */
+    bool hidden;      /* the quarantine entry also holds objects that the principal may not see */
     bool counted;     /* all of the entry's objects were counted */
 };
 /* Counts up to *budget further items of the entry, and subtracts them from the budget. Reads pages. */

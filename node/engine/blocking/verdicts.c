@@ -345,8 +345,8 @@ static const struct claim *claim_stored(struct verdict_reader *reader, const str
     return claims->view.cursor == cursor ? &claims->claim : NULL;
 }
 
-/* The reason of an indicator that says nothing of single values. `claim`: as read from its JSON; null: it is read here, because a
-   stored summary does not have what the object says as a whole. */
+/* Returns the verdict's reason for an indicator that makes no claim about single values. `claim` is what was read from its JSON; if
+   it is null, the JSON is read here, because a stored summary lacks what the object says as a whole. */
 static enum verdict_reason whole_reason(const struct verdict_reader *reader, const struct object_view *view,
                                         const struct claim *claim) {
     struct claim read;

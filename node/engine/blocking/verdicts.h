@@ -71,8 +71,9 @@ bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view
    returns false if the object has a later version. */
 bool verdict_weigh_here(struct engine *engine, const struct object_view *view, uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 
-/* Like verdict_weigh, and returns the strongest reason, or that of a pattern without values. VERDICT_UNREPORTED: the object is no
-   indicator that the reader sees, and `reasons` is not set. */
+/* Sets in `reasons` what this one indicator justifies for each of its values, like verdict_weigh, and returns the strongest of
+   these reasons, or the pattern's reason if it has no values. VERDICT_UNREPORTED: the object is no indicator that the reader sees,
+   and `reasons` is not set. */
 enum verdict_reason verdict_of_report(struct verdict_reader *reader, const struct object_view *view,
                                       uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 

@@ -14,7 +14,7 @@
 /* A row that is dated further ahead is refused: with the highest time, no later change could replace it. */
 #define AHEAD_MS   (366ull * 24 * 3600 * 1000)
 #define ALL_CASES  0 /* the hash under which the index lists every case */
-#define KIND_ABOUT 0 /* in the index: the rows that are about the record with this key */
+#define KIND_ABOUT 0 /* a pseudo-kind under which the index lists the rows that belong to the record with a given key */
 
 static const uint8_t NO_KEY[CASE_KEY_BYTES];
 
@@ -237,7 +237,8 @@ static bool has_case(const struct engine *engine, const struct case_row *row) {
            case_entry_find(engine, row->case_id, CASE_ROW_CASE, NULL);
 }
 
-/* Stores a row that has won, and draws the consequences. */
+/* Stores a row that replaces any earlier one. If it erases a case or removes a record, the rows that depend on that case or record
+   go too. */
 static enum err row_take(struct engine *engine, struct store_batch *batch, struct case_row row, uint8_t from) {
     const struct case_entry *record =
         row.about.size > 0 ? case_entry_find(engine, row.case_id, CASE_ROW_RECORD, row.about.data) : NULL;
@@ -277,7 +278,7 @@ enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const
     return row_take(engine, batch, erasure, 0);
 }
 
-/* At the same time a removal wins, and otherwise the greater body. */
+/* Does `row` replace `held`? The later change wins. With equal times a removal wins, and otherwise the body that sorts later. */
 static bool wins(const struct case_row *row, const struct case_row *held) {
     if (row->changed_ms != held->changed_ms) return row->changed_ms > held->changed_ms;
     if (row->body.size == 0 || held->body.size == 0) return held->body.size > 0;
@@ -304,7 +305,8 @@ enum err case_rows_load(struct engine *engine) {
     struct case_rows *rows = case_rows_of(engine);
     rows->next = 1;
     enum err err = meta_load(engine->store, META_CASE_ROW, row_load, engine);
-    /* The last run may have ended between a removal and the rewriting of the files. Each removal leaves a gap in the numbers. */
+    /* The last run may have ended after a row was removed but before the store's files were rewritten without it. A removal leaves
+       a gap in the row numbers, so any gap causes a rewrite. */
     rows->scrub = rows->live + 1 < rows->next;
     return err;
 }
@@ -334,7 +336,8 @@ void case_rows_work(struct engine *engine) {
     if (rows->count > 2 * rows->live + 64) compact(engine);
     struct store_batch *batch = rows->scrub && !recalls_of(engine)->writing ? store_batch_new(engine->store) : NULL;
     if (!batch) return;
-    /* A row also passed through the queue of messages for the agency's other nodes. */
+    /* The erased range also covers the queue of messages for the agency's other nodes, because a removed row passed through that
+       queue too. */
     store_batch_erase_between(batch, META_CASE_ROW, META_LINK_STATEMENT "~");
     withdraw_commit(engine, batch);
     rows->scrub = false;

@@ -20,7 +20,8 @@
 
 struct store_batch;
 
-/* The numbers are stored and sent, and never change. The key of the first and the third kind is all zeros. */
+/* The kinds of case rows. The numbers are stored and sent, and never change. Rows of CASE_ROW_CASE and CASE_ROW_ERASURE have a key
+   of all zeros. */
 enum case_row_kind {
     CASE_ROW_CASE = 1,    /* the body is a struct case_file */
     CASE_ROW_RECORD = 2,  /* an own record: the body is an encoded item */

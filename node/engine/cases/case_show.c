@@ -34,7 +34,8 @@ static bool is_listed(const struct item *item) { return !bytes_equal_text(item->
 
 static const char *match_name(enum subject_match match) { return match == SUBJECT_EXACT ? "exact" : "similar-name"; }
 
-/* `match`: SUBJECT_ABSENT if nothing was looked for. */
+/* Appends an own record as a map for a reply. `match` says how it matches the value that was searched for; SUBJECT_ABSENT if there
+   was no search. */
 static void record_put(struct buf *out, const struct case_row *row, const struct own_record *record, enum subject_match match,
                        bool whole) {
     struct buf summary = {0}, conditions = {0};
@@ -200,7 +201,8 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
     if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
         err = server_refuse(client, ERR_FORMAT, "the value is blank, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
-    /* Only the records that the client may see count towards the end of a step, which would otherwise tell of the others. */
+    /* Only the records that the client may see count towards the limit of one request; otherwise a short reply would reveal that
+       hidden records exist. */
     for (size_t looked = 0; err == OK && looked < TURN_RECORDS && bytes < TURN_BYTES;) {
         if (!(more = case_row_next(engine, ask->name.size > 0 ? file.id : NULL, CASE_ROW_RECORD, &after, &row))) break;
         if (!record_seen_by(engine, client, &row, &record)) continue;

@@ -80,7 +80,8 @@ static bool row_mentions(const struct case_row *row, const struct schema_list *v
     for (uint32_t i = 0; i < values->count && ledger_asked_read(&value, &reader); i++) {
         if (ledger_asked_tells(&item, value)) return true;
         const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(&item, value.value) : SUBJECT_ABSENT;
-        /* A person can read a record with a similar name, and decide. Nobody reads notes. */
+        /* An own record is erased only on an exact match, because a person can review those with a similar name. Nobody reviews
+           notes, so a similar name is enough to erase one. */
         if (match == SUBJECT_EXACT || (match != SUBJECT_ABSENT && row->kind != CASE_ROW_RECORD)) return true;
     }
     return false;

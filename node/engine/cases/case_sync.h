@@ -28,13 +28,16 @@ SCHEMA_FOR(case_part);
 
 /* The exchange with one other node. Times are monotonic. */
 struct case_sibling {
-    uint64_t sent;     /* the rows up to this number were sent, or are left to the next comparison */
-    uint64_t repaired; /* while `repairing`: the rows up to this number were sent if their bucket differs */
+    /* the case rows up to this number were sent to the sibling, or are left until the two nodes next compare checksums */
+    uint64_t sent;
+    /* while `repairing`: the case rows up to this number were sent again if the two nodes' checksums of their bucket differ */
+    uint64_t repaired;
     bool differs[CASE_SUMS];
     bool linked, repairing;
-    bool compares;      /* the sums are to be sent once the rows have rested */
-    uint64_t repair_ms; /* the next repair begins no earlier */
-    uint64_t pause_ms;  /* between repairs; doubles while they do not help */
+    bool compares;      /* the checksums of the case rows are to be sent to the sibling once no row has changed for a while */
+    uint64_t repair_ms; /* rows that differ between the two nodes are not sent again before this time */
+    /* the pause between two rounds of sending differing rows again; it doubles while the nodes' rows still differ */
+    uint64_t pause_ms;
     uint64_t dial_ms;
     uint64_t equal_at;  /* 1 + cases_changes when both nodes last had the same rows; 0: not since the start */
     uint64_t behind_ms; /* since when the node is not known to have this node's rows; 0: it has them */

@@ -176,7 +176,7 @@ void cases_expire(struct engine *engine) {
     struct case_expiry *expiry = case_expiry_of(engine);
     for (const struct case_entry *entry; (entry = case_entry_after(engine, expiry->after)); expiry->after = entry->number)
         expiry->due_ms = earlier(expiry->due_ms, end_ms_of(&entry->row));
-    /* The expiry of stored objects wakes the loop regularly. */
+    /* No timer is needed here, because the expiry of stored objects wakes the loop regularly. */
     if (expiry->due_ms == 0 || expiry->due_ms > engine_wall_ms(engine)) return;
     const uint64_t erase_ms = clock_erase_ms(engine);
     if (erase_ms >= expiry->due_ms) expired_erase(engine, erase_ms);

@@ -17,7 +17,7 @@ enum case_state { CASE_OPEN = 1, CASE_CLOSED = 2 };
 struct case_file {
     uint8_t id[CASE_ID_BYTES]; /* a hash of the agency's id and the name; not part of the encoding */
     enum case_state state;
-    enum tlp tlp; /* of the case, and the least that its records have */
+    enum tlp tlp; /* the case's label; its records have this label or a stricter one */
     struct bytes name, text, purpose, legal_basis;
     struct bytes by; /* who opened it */
     uint64_t opened_ms;
@@ -27,7 +27,7 @@ SCHEMA_FOR(case_file);
 
 /* When cases and records are next due for erasure. */
 struct case_expiry {
-    uint64_t after;  /* the rows up to this number are counted in `due_ms` */
+    uint64_t after;  /* the case rows up to this number have been considered for `due_ms`, the time of the next erasure */
     uint64_t due_ms; /* by the wall clock; 0: never */
 };
 MODULE_STATE(case_expiry);

@@ -11,7 +11,8 @@
 #define TURN_OBJECTS 2048
 #define TURN_CHECKS  128
 #define HITS_MAX     4096
-#define STALE_MIN    1024 /* with more stale entries than this, and than fresh ones, everything is derived anew */
+/* the meetings are rebuilt from scratch when the outdated index entries exceed both this number and the valid ones */
+#define STALE_MIN 1024
 
 static void must(struct engine *engine, bool done) {
     if (!done) engine_fail(engine, "out of memory while own records are compared with partners' objects");
@@ -23,12 +24,15 @@ struct keying {
     struct engine *engine;
     void (*take)(struct keying *keying, const struct comparison_key *key, uint64_t hash);
     const struct particular *particular;
-    uint64_t number; /* of the record or object whose keys are visited; for key_confirm, the hash to look for */
+    /* the row number of the own record, or the cursor of the object, whose comparison keys are visited; for key_confirm, the hash
+       to look for */
+    uint64_t number;
     bool confirmed;
     struct buf *found; /* struct candidate values */
 };
 
-/* A record and an object that have a key with this hash. With the row 0: the meeting with the index `cursor` is to be checked. */
+/* A possible meeting: an own record (`row`) and a partner's object (`cursor`) that both have a comparison key with this hash. If
+   `row` is 0, `cursor` is instead the index of an existing meeting to check again. */
 struct candidate {
     uint64_t row, cursor, hash;
     enum comparison_grade grade;
@@ -81,8 +85,8 @@ static void meeting_check(struct engine *engine, struct meeting *meeting) {
     meeting->hidden = !egress_policy(engine, &facts, &leaving, NULL) || versions_superseded(engine, &view);
 }
 
-/* Finds the place for a meeting: that of another version of the object, that of the partner's oldest, or a new one. Null: the
-   meeting adds nothing. */
+/* Finds the slot in which to store a meeting: that of the meeting with another version of the same object, that of the record's
+   oldest meeting with this partner, or a new one. Null: the meeting adds nothing. */
 static struct meeting *place_for(struct engine *engine, const struct meeting *meeting) {
     struct meetings *meetings = meetings_of(engine);
     const uint64_t hash = pair_hash(engine, meeting->row, meeting->author);
@@ -109,7 +113,8 @@ static void key_confirm(struct keying *keying, const struct comparison_key *key,
     keying->confirmed |= hash == keying->number;
 }
 
-/* The store's index also gives networks around an address, and rare collisions. */
+/* Confirms that the item has a comparison key with this hash. The store's index also returns networks that contain an address, and
+   rare hash collisions. */
 static bool has_key(struct engine *engine, const struct item *item, uint64_t hash) {
     struct keying keying = {.engine = engine, .take = key_confirm, .number = hash};
     keys_each(&keying, item);
@@ -166,7 +171,8 @@ static void record_key_take(struct keying *keying, const struct comparison_key *
     }
 }
 
-/* True if there may be more to do. */
+/* Indexes the comparison keys of the next own records, and looks for partners' objects that have them. True if there may be more to
+   do. */
 static bool records_index(struct engine *engine) {
     struct meetings *meetings = meetings_of(engine);
     struct buf found = {0};

@@ -15,9 +15,9 @@ struct meeting {
     uint64_t row; /* the record's number (case_rows.h); 0: the meeting is over */
     uint64_t cursor, id_mark, arrived_ms;
     uint8_t author[AGENCY_ID_BYTES];
-    uint8_t seen_key[CASE_KEY_BYTES]; /* the key of the row that says that it was seen */
+    uint8_t seen_key[CASE_KEY_BYTES]; /* the key of the case row that records that a person has seen this meeting */
     enum comparison_grade grade;
-    struct secrecy secrecy; /* of both sides */
+    struct secrecy secrecy; /* who may see the meeting: combines the secrecy of the own record and of the partner's object */
     bool hidden;            /* the object is replaced by a later version, or the policy hides it */
 };
 
@@ -29,9 +29,10 @@ struct meetings {
     struct multimap objects; /* from a key that the store's index lacks to the cursors of the partners' objects that have it */
     uint64_t indexed;        /* the records up to this number are in `records` */
     uint64_t scanned;        /* the objects before this cursor were compared */
-    uint64_t losses;         /* cases_losses when all this was begun */
-    uint64_t facts;          /* the engine's facts_changes when the last check of all meetings began */
-    size_t checked;          /* the meetings before this index have passed that check */
+    /* the value of cases_losses (a counter of removed or replaced cases and records) when these tables were begun */
+    uint64_t losses;
+    uint64_t facts; /* the engine's facts_changes when the last check of all meetings began */
+    size_t checked; /* in the current re-check of all meetings, those before this index are done */
     bool busy;
 };
 MODULE_STATE(meetings);

@@ -56,7 +56,8 @@ static void end_add(struct leads *leads, struct reading *reading, const char *id
     }
 }
 
-/* An observable leads on through its observation: `observation` gets the id of one. */
+/* Adds the dossiers that are reached through the objects that refer to `id`. If one of those objects is an observation, it is
+   returned in `observation` (may be null), so that the caller can follow it further. */
 static void referrers_add(struct leads *leads, struct reading *reading, const char *id, struct lead *observation) {
     uint64_t cursors[REFERRERS_MAX];
     size_t count = reading_find(reading, reading_text(bytes_of_text(id)), cursors, REFERRERS_MAX);

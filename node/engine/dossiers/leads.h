@@ -9,7 +9,7 @@
 #define LEADS_MAX    24
 #define LEADS_CACHED 509
 
-/* What one object means to the search. */
+/* What one stored object gives the search for dossiers: a subject, a relationship or an observation to follow, or nothing. */
 struct lead {
     uint64_t cursor;
     enum { LEAD_NOTHING, LEAD_SUBJECT, LEAD_RELATIONSHIP, LEAD_OBSERVATION } kind;
@@ -19,8 +19,8 @@ struct lead {
 
 /* Zero it, and keep it for the whole request: thousands of values may lead to one large report, which is then parsed once. */
 struct leads {
-    struct document_rows rows; /* {id, title, type} */
-    uint64_t marks[LEADS_MAX]; /* of the ids in `rows` */
+    struct document_rows rows; /* the dossiers found so far, each as {id, title, type} */
+    uint64_t marks[LEADS_MAX]; /* keyed hashes of the dossiers' ids in `rows` */
     size_t most;
     struct lead cache[LEADS_CACHED];
 };

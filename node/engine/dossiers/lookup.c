@@ -15,8 +15,9 @@
 
 #define HITS_MAX    1024
 #define AUTHORS_MAX 16
-#define LEADS_BRIEF 3  /* dossiers of each of many values */
-#define LED_BRIEF   16 /* objects of such a value whose dossiers are looked for */
+#define LEADS_BRIEF 3 /* when many values are looked up at once: most dossiers that are listed for each */
+/* when many values are looked up at once: for how many of each value's objects the dossiers are looked for */
+#define LED_BRIEF 16
 
 struct lookup {
     struct reading *reading;
@@ -25,7 +26,7 @@ struct lookup {
     struct buf document, normal;
     bool full; /* with all dossiers and the timeline */
 
-    /* of the value in hand */
+    /* This field and the following ones describe the value that is being looked up. */
     struct timeline timeline;
     struct document_rows authors, scores;
     uint8_t author_ids[AUTHORS_MAX][AGENCY_ID_BYTES];
@@ -65,7 +66,7 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX] = {{0}};
     struct value_verdict verdict = {0};
     struct verdict_reader *verdicts = &reading->verdicts;
-    size_t meant = 0; /* the first reading of the text that objects have */
+    size_t meant = 0; /* the index in `values` of the first interpretation of the text for which objects were found */
     arena_reset(&lookup->arena);
     leads_begin(&lookup->leads, lookup->full ? LEADS_MAX : LEADS_BRIEF);
     buf_clear(&lookup->authors.values);

@@ -34,7 +34,8 @@ static inline struct observable reading_text(struct bytes text) { return (struct
 
 /* Reads the object at this cursor into `view`. False: there is none, or the client may not see it. */
 bool reading_version_at(struct reading *reading, uint64_t cursor) MUST_USE;
-/* Likewise, but also false if its author has published a later version. */
+/* Reads the object at this cursor into `view`. False: there is none, the client may not see it, or its author has published a later
+   version. */
 bool reading_at(struct reading *reading, uint64_t cursor) MUST_USE;
 /* Parses `view` into `subject` and `tree`. */
 bool reading_parse(struct reading *reading) MUST_USE;

@@ -17,7 +17,7 @@
 #define ROWS_MAX    50
 #define WORDS_MAX   8
 #define READ_MAX    8192 /* objects for one request, besides the attributes of its last event */
-#define COUNTED_MAX 5000 /* attributes of one event */
+#define COUNTED_MAX 5000 /* most attributes of one MISP event that are counted */
 #define HITS_MAX    (16 * SUBJECT_SPAN)
 #define HOURS_MAX   (100 * 366 * 24)
 
@@ -29,13 +29,15 @@ struct listing {
     struct bytes words[WORDS_MAX];
     size_t word_count, read, limit;
     uint64_t after, before; /* the cursors between which the search goes on */
-    struct buf concerns;    /* see concerns_marks */
+    struct buf concerns;    /* hashed ids of the objects that mention this agency (concerns_marks) */
     struct {
         uint64_t mark;
         uint8_t author[AGENCY_ID_BYTES];
     } listed[ROWS_MAX];
     uint64_t span;
-    uint8_t matches[SUBJECT_SPAN]; /* for each cursor of the span: how many of the terms it has; 0 also if it is dealt with */
+    /* for each cursor in the range being searched: how many of the search terms its object has; set to 0 once the object is dealt
+       with */
+    uint8_t matches[SUBJECT_SPAN];
     uint64_t hits[HITS_MAX];
 };
 
@@ -51,7 +53,7 @@ static void part_count(const struct listing *listing, struct contents *contents,
     contents->concerns += concerns_marked(&listing->concerns, store_id_mark(listing->reading->engine->store, id));
 }
 
-/* A report's contents are told by the ids that it lists, and an event's techniques by its tags. */
+/* Counts a report's contents from the ids that it lists, or a MISP event's techniques from its tags. */
 static void strings_count(const struct listing *listing, struct contents *contents) {
     const struct reading *reading = listing->reading;
     const char *key = reading->subject.event ? "labels" : "object_refs";
@@ -85,7 +87,7 @@ static enum tlp attributes_count(struct listing *listing, struct contents *conte
     return strictest;
 }
 
-/* Takes the further attributes of an event that is listed already out of the search, unread. */
+/* Removes the other attributes of a MISP event that is already listed from the search, without reading them. */
 static void attributes_skip(struct listing *listing, struct bytes event) {
     struct contents full = {.indicators = COUNTED_MAX};
     (void)attributes_count(listing, &full, event, NULL);
@@ -132,7 +134,8 @@ static void exact_list(struct listing *listing, struct bytes name) {
         if (cursors[count] > listing->after) row_add(listing, cursors[count], true);
 }
 
-/* Counts the term for each cursor of the span that has all terms before it. False: none has. */
+/* Intersects one more search term with the earlier ones: raises the count of each cursor in the current range whose object has this
+   term and all `terms_before`. False: there is no such object. */
 static bool term_match(struct listing *listing, struct bytes term, uint8_t terms_before) {
     const size_t count = reading_find(listing->reading, reading_text(term), listing->hits, HITS_MAX);
     bool any = false;
@@ -146,7 +149,8 @@ static bool term_match(struct listing *listing, struct bytes term, uint8_t terms
     return any;
 }
 
-/* Lists the hits in the span below `before`, and moves `before` down. False: the answer is full. */
+/* Lists the matching subjects in the range of cursors just below listing->before, and lowers `before` past them. False: the reply
+   is full. */
 static bool span_list(struct listing *listing) {
     char room[SUBJECT_TERM_BYTES];
     const uint64_t span = listing->span = (listing->before - 1) / SUBJECT_SPAN, first = span * SUBJECT_SPAN;
@@ -207,7 +211,8 @@ enum err dossiers_ask_list(struct engine *engine, struct client *client, const s
     listing->class = class;
     list(listing, ask);
     if (ask->words.size == 0 && ask->hours > 0) {
-        accounts_look(engine, client, "inbox"); /* which pages poll */
+        /* console pages poll the list of recent arrivals, so it is recorded as a look at the inbox, not as a query */
+        accounts_look(engine, client, "inbox");
     } else {
         ledger_access(engine, client, "show");
         if (ask->words.size > 0) ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->words);

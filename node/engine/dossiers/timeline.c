@@ -67,7 +67,7 @@ static void versions_add(const struct adding *adding, struct bytes id, const uin
     const size_t count = reading_find(reading, (struct observable){0, id}, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++) {
         if (!reading_version_at(reading, cursors[i]) || memcmp(view->author, author, AGENCY_ID_BYTES) != 0) continue;
-        if (view->item.modified_ms == before_ms) continue; /* a copy of that version */
+        if (view->item.modified_ms == before_ms) continue; /* another copy of the version that was just added */
         const uint64_t at_ms = view->item.modified_ms ? view->item.modified_ms : view->head.arrived_ms;
         event_add(adding, (struct happening){reading_author(reading), version_word(&view->item, before_ms == UINT64_MAX), at_ms,
                                              cursors[i] == newest ? view->item.valid_until_ms : 0, 1});

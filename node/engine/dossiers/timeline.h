@@ -11,7 +11,7 @@ struct timeline {
     /* {agency, at_ms, count, until_ms, what}; `what` is reported, updated, revoked, harmless, mentioned, logs, or the kind of a
        sighting */
     struct document_rows events;
-    uint64_t last_ms; /* of the latest event that is not in the future */
+    uint64_t last_ms; /* the time of the latest event that is not in the future */
 };
 
 /* Adds the events of the object in reading->view. Reads other objects into it. */

@@ -11,8 +11,9 @@
 
 struct answerer_seen {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t generation; /* of the operator's choice; 0: there is none */
-    uint64_t spent_day;  /* the day since 1970 on which this node last took over; 0: never */
+    /* the generation of the operator's choice of the node that answers hit/no-hit questions; 0: no choice was made */
+    uint64_t generation;
+    uint64_t spent_day; /* the day since 1970 on which this node last took over; 0: never */
 };
 SCHEMA_FOR(answerer_seen);
 

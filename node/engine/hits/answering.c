@@ -12,9 +12,11 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#define WAIT_MS          (HIT_PATIENCE_MS * 3 / 4) /* for a list that is being built */
-#define PARTS_A_DAY      16384                     /* of filters, for one agency: 128 MB */
-#define REFUSALS_NOTED   64                        /* in the ledger, for one agency and day */
+/* the longest that a partner's question waits for a list that is still being built */
+#define WAIT_MS (HIT_PATIENCE_MS * 3 / 4)
+/* most parts of hit/no-hit filters that are sent to one agency in a day: 128 MB */
+#define PARTS_A_DAY      16384
+#define REFUSALS_NOTED   64 /* most refused questions that the ledger records for one agency and day */
 #define NEWS_PAUSE_MS    2000
 #define AGENCY_KEY_BYTES 8
 
@@ -94,7 +96,7 @@ struct hearing {
     struct engine *engine;
     const struct hit_address *from;
     struct hit_question question;
-    size_t count; /* of its points */
+    size_t count; /* the number of blinded points in the question */
     struct hit_list *lists[HIT_LISTS_MAX];
     size_t list_count;
 };
@@ -195,7 +197,7 @@ static void conclude(const struct hearing *hearing, enum hit_refusal refusal) {
                       err_text(err));
 }
 
-/* False: the question has to wait. */
+/* Answers, refuses or ignores a partner's hit/no-hit question. False: the question has to wait, and stays queued. */
 static bool question_take(struct engine *engine, const struct hit_letter *letter) {
     struct hearing hearing = {.engine = engine, .from = &letter->from};
     bool waits;
@@ -292,7 +294,7 @@ static void news_work(struct engine *engine) {
 
 void answering_work(struct engine *engine) {
     struct hit_inbox *questions = &answering_of(engine)->questions;
-    /* Questions wait for the same things, so the oldest stands for all. */
+    /* Only the oldest question is tried: if it has to wait, the others would wait for the same reason. */
     if (questions->count > 0 && question_take(engine, &questions->letters[0])) {
         hit_inbox_drop(questions, 0);
         engine_wake_at(engine, 0);

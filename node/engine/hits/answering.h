@@ -8,7 +8,7 @@
 /* What one agency has had answered on one day, whichever of its nodes asked. It is stored in the batch that queues the answer. */
 struct hit_spent {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t day; /* since 1970, UTC */
+    uint64_t day; /* the day that the counters cover, in days since 1970 (UTC) */
     uint32_t points[HIT_KINDS];
     size_t kind_count;
 };
@@ -26,9 +26,9 @@ SCHEMA_FOR(hit_heard);
 
 struct asker {
     struct hit_spent spent;
-    /* Not stored: */
-    uint32_t parts, refusals; /* sent on that day */
-    uint32_t offered;         /* the kinds that it was last told of */
+    /* The following fields are kept in memory only. */
+    uint32_t parts, refusals; /* the parts of filters, and the refusals, that were sent to this agency on the counted day */
+    uint32_t offered;         /* the kinds of values for which this agency was last told that its questions would be answered */
 };
 
 #define ANSWERED_RECENT 256

@@ -12,7 +12,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LOOK_UPS_A_ROUND 4 /* each reads a whole filter */
+/* most partners' answers that are looked up in one round of the loop; each look-up reads a whole filter */
+#define LOOK_UPS_A_ROUND 4
 
 SCHEMA(hit_trace, IS(1), FIXED(case_id), FIXED(digest), UINT(asked_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES));
 
@@ -38,7 +39,7 @@ static void flight_free(struct flight *flight) {
     free(flight);
 }
 
-/* Reads the flight's question from its case. False: the case was erased. */
+/* Reads a hit/no-hit question that is under way, and its points, from the rows of its case. False: the case was erased. */
 static bool flight_points(struct hit_points *out, struct hit_asked *asked, const struct engine *engine,
                           const struct flight *flight) {
     struct case_row row;
@@ -137,7 +138,8 @@ static enum hit_outcome partner_ask(struct engine *engine, struct store_batch *b
     struct hit_question question = {.kind = (uint8_t)flight->kind,
                                     .keys_version = COMPARISON_VERSION,
                                     .points = {flight->points, flight->count * VOPRF_POINT_BYTES}};
-    /* Which use a regular question has towards each partner was checked when it was planned. */
+    /* An automatic question may be allowed as deconfliction or as covert; which of these applies to each partner was checked when
+       it was planned. */
     const uint32_t uses = flight->regular ? 1u << HIT_DECONFLICTION | 1u << HIT_COVERT : 1u << HIT_QUESTIONS;
     enum hit_outcome why;
     if (!(hit_kinds_agreed(engine, agency_id, uses, &why) >> flight->kind & 1)) return why;
@@ -274,7 +276,8 @@ void asking_answer(struct engine *engine, struct store_batch *batch, const struc
         hit_inbox_add(&asking_of(engine)->answers, engine, seen);
 }
 
-/* Looks up the answers whose filters are here, as long as *look_ups lasts. */
+/* Looks for hits: checks each partner's answer against that partner's filter, if the filter has been fetched. *look_ups is the
+   number of checks that this round still allows. */
 static void answers_look_up(struct engine *engine, struct flight *flight, size_t *look_ups) {
     for (size_t i = flight->answer_count; i-- > 0 && *look_ups > 0;) {
         const struct flight_answer *answer = &flight->answers[i];

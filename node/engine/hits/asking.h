@@ -11,7 +11,7 @@
 struct flight_partner {
     struct hit_result result;
     uint8_t node_id[NODE_ID_BYTES]; /* the node whose answer came first */
-    uint8_t list_count;             /* 0: no answer has come */
+    uint8_t list_count;             /* the number of lists from which the partner answers; 0: no answer has come yet */
     uint32_t lists_heard, lists_done;
 };
 
@@ -28,7 +28,7 @@ struct flight {
     uint8_t id[HIT_ID_BYTES], case_id[CASE_ID_BYTES];
     enum comparison_kind kind;
     bool regular;
-    uint64_t until_ms; /* monotonic */
+    uint64_t until_ms; /* the monotonic time until which the partners' answers are awaited */
     size_t count, real;
     uint8_t points[HIT_POINTS_MAX * VOPRF_POINT_BYTES], blinds[HIT_POINTS_MAX][VOPRF_SCALAR_BYTES];
     struct flight_answer *answers;
@@ -66,14 +66,15 @@ struct question_plan {
    rows of cases change at once. ERR_FULL, ERR_LIMIT (too many questions are under way), ERR_MEMORY. */
 enum err asking_send(struct engine *engine, struct store_batch *batch, struct question_plan *plan) MUST_USE;
 const struct flight *asking_flight(const struct engine *engine, const uint8_t id[static HIT_ID_BYTES]);
-/* Null if the partner has said nothing yet. */
+/* Returns what the partner last said about this agency's daily budget for questions of this kind; null if it has said nothing
+   yet. */
 const struct budget_told *asking_budget(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                                         enum comparison_kind kind);
 
 /* What stays of a question at the node that asked it, when its case is erased. It holds no value. */
 struct hit_trace {
     uint8_t case_id[CASE_ID_BYTES];
-    uint8_t digest[HASH_BYTES]; /* of the points */
+    uint8_t digest[HASH_BYTES]; /* a hash of the question's blinded points */
     uint64_t asked_ms;
     struct bytes by;
 };

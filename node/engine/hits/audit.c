@@ -12,7 +12,7 @@
 #include <sys/param.h>
 
 #define HEARD_A_REPLY   64
-#define AUDITED_A_REPLY 4 /* each takes up to 8 ms */
+#define AUDITED_A_REPLY 4 /* most questions that are audited for one reply; each takes up to 8 ms */
 
 /* --- at the holder --- */
 
@@ -91,7 +91,8 @@ static void row_describe(struct audit_row *row, const struct engine *engine, con
     }
 }
 
-/* Do the subjects give these points? `received` is empty if no holder's copy is at hand; then the stored digest stands for it. */
+/* Checks that the values stored for a hit/no-hit question yield the blinded points that were sent. `received` is the answering
+   partner's copy of those points; if it is empty, only the question's stored digest is compared. */
 static bool points_agree(const struct hit_asked *asked, const struct hit_points *points, struct bytes received) {
     uint8_t made[HIT_POINTS_MAX * VOPRF_POINT_BYTES] = {0}, blind[VOPRF_SCALAR_BYTES], digest[HASH_BYTES];
     const size_t size = points->count * VOPRF_POINT_BYTES;

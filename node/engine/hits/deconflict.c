@@ -13,9 +13,10 @@
 #define LOOK_MS          (HOUR_MS / 6)
 #define SILENT_PAUSE_MS  HOUR_MS
 #define REFUSED_PAUSE_MS HIT_DAY_MS
-#define NEWS_A_DAY       8  /* of one partner, that are acted on at once; further ones wait for the next day */
-#define TURN_RECORDS     64 /* read in one round */
-#define FIRST_POINTS     16 /* in a question to a partner whose budget is not known yet */
+/* how many of one partner's notices to ask again are acted on at once in a day; further ones wait for the next day */
+#define NEWS_A_DAY   8
+#define TURN_RECORDS 64 /* most own records that are read in one round of the loop */
+#define FIRST_POINTS 16 /* in a question to a partner whose budget is not known yet */
 
 static uint64_t tomorrow_ms(const struct engine *engine) { return (engine_wall_ms(engine) / HIT_DAY_MS + 1) * HIT_DAY_MS; }
 
@@ -28,7 +29,7 @@ static struct case_passes *pair_find(const struct deconflict *state, const uint8
     return state->pair_count ? bsearch(key, state->pairs, state->pair_count, sizeof *state->pairs, pair_compare) : NULL;
 }
 
-/* Null without memory. */
+/* Finds or adds the record of when this partner may be asked. Null: out of memory. */
 static struct partner_pace *pace_of(struct deconflict *state, const uint8_t *agency_id) {
     for (size_t i = 0; i < state->partner_count; i++)
         if (memcmp(state->partners[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return &state->partners[i];
@@ -90,7 +91,8 @@ static void results_count(struct engine *engine, struct deconflict *state, const
         struct partner_pace *pace = pair ? pace_of(state, result.agency_id) : NULL;
         if (!pace) continue;
         pace->outcomes[asked.kind] = result.outcome;
-        /* News that came while the question was under way have outdated its refusal. */
+        /* If the partner said after this question was sent that it would answer, its refusal is outdated and causes no pause,
+           unless the budget was spent. */
         const bool outdated = pace->open_ms[asked.kind] > asked.asked_ms && (unsigned)result.outcome != HIT_BUDGET_SPENT;
         pace->paused_ms[asked.kind] = outdated ? 0 : pause_end_ms(result.outcome, asked.asked_ms);
         if (result.outcome != HIT_ANSWERED) continue;
@@ -131,8 +133,8 @@ static bool under_way(const struct engine *engine, const uint8_t *agency_id, enu
     return false;
 }
 
-/* The most points that a regular question to this partner may have now. Values that were never asked leave a quarter of the day's
-   budget, and repetitions leave half of it. */
+/* Returns how many blinded points an automatic question to this partner may have now. Questions about new values leave a quarter of
+   the partner's daily budget unused, and repeated questions leave half. */
 static size_t points_allowed(const struct engine *engine, const uint8_t *agency_id, enum comparison_kind kind, bool repeats) {
     const struct budget_told *told = asking_budget(engine, agency_id, kind);
     if (!told || told->budget == 0) return FIRST_POINTS;
@@ -141,7 +143,8 @@ static size_t points_allowed(const struct engine *engine, const uint8_t *agency_
     return left <= kept ? 0 : MAX(MIN(left - kept, HIT_POINTS_MAX) / HIT_POINTS_STEP, 1) * HIT_POINTS_STEP;
 }
 
-/* Begins the pair's next pass if it is time, and returns the points that it may ask now. */
+/* For one case, partner and kind of value: starts asking from the case's beginning again if that is due, and returns how many
+   blinded points may be asked now. */
 static size_t pass_due(struct engine *engine, struct case_passes *pair, enum comparison_kind kind) {
     const struct partner_pace *pace = pace_of(deconflict_of(engine), pair->agency_id);
     const uint64_t now_ms = engine_wall_ms(engine);
@@ -155,7 +158,7 @@ static size_t pass_due(struct engine *engine, struct case_passes *pair, enum com
 
 /* --- asking --- */
 
-/* The partners of one case that stand at the same place of one kind, and so get the same question. */
+/* The partners that have been asked up to the same position in one case's values of one kind, and so get the same next question. */
 struct group {
     struct engine *engine;
     enum comparison_kind kind;
@@ -163,7 +166,7 @@ struct group {
     size_t count, points_max;
     struct hit_place place;
     struct hit_values values;
-    size_t records; /* that this round may still read */
+    size_t records; /* how many more own records this round may read */
 };
 
 /* Adds the values of one record that fit. False: the question is full. */
@@ -185,7 +188,7 @@ static bool record_add(struct group *group, const struct case_row *row, uint64_t
     return whole;
 }
 
-/* Collects the next values. Returns whether the end of the case was reached. */
+/* Collects the values for the next question from the case's records. Returns whether the end of the case was reached. */
 static bool values_collect(struct group *group) {
     uint64_t after = MAX(group->place.row, 1) - 1;
     struct case_row row;
@@ -221,7 +224,8 @@ static enum err group_ask(struct group *group) {
     return err;
 }
 
-/* Returns whether there may be more to do for this group at once. */
+/* Collects a case's next values of one kind, and asks the partners in `group` about them. Returns whether there may be more to do
+   for these partners at once. */
 static bool group_go_on(struct group *group) {
     const bool ended = values_collect(group), asks = group->values.count > 0 || group->values.failed;
     const enum err err = asks ? group_ask(group) : OK;
@@ -230,7 +234,7 @@ static bool group_go_on(struct group *group) {
         struct pass *pass = &group->pairs[i]->passes[group->kind];
         struct partner_pace *pace = pace_of(deconflict_of(group->engine), group->pairs[i]->agency_id);
         if (err != OK && pace) pace->paused_ms[group->kind] = engine_wall_ms(group->engine) + LOOK_MS;
-        if (asks) continue; /* the answer moves the place */
+        if (asks) continue; /* if a question was due, only its answer advances the position in the case */
         pass->place = group->place;
         newly_ended |= ended && !pass->ended;
         pass->ended |= ended;
@@ -249,8 +253,10 @@ static bool same_place(const struct pass *one, const struct pass *other) {
 struct turn {
     struct case_passes *pairs;
     size_t count;
-    uint32_t *kinds;              /* for each pair: those that it may ask, and that were not looked at yet */
-    struct case_passes **grouped; /* room for a group */
+    /* for each partner of the case: a bit for each kind of value that it may be asked about, and that this round has not handled
+       yet */
+    uint32_t *kinds;
+    struct case_passes **grouped; /* scratch space for the partners that get the same question */
 };
 
 static bool kind_go_on(struct engine *engine, const struct turn *turn, enum comparison_kind kind, size_t first) {

@@ -10,7 +10,7 @@
 /* How far one partner has answered about the values of one kind of one case. */
 struct pass {
     struct hit_place place;
-    uint64_t began_ms; /* of its first question; 0: there was none yet */
+    uint64_t began_ms; /* when the first question of this pass through the case was asked; 0: none was yet */
     bool ended;        /* it has reached the end of the case once; what comes after that are additions */
     bool repeats;      /* an earlier pass has covered the case */
 };
@@ -25,10 +25,12 @@ struct case_passes {
 
 struct partner_pace {
     uint8_t agency_id[AGENCY_ID_BYTES];
-    /* By kind; times are by the wall clock. */
-    uint64_t paused_ms[COMPARISON_KIND_COUNT];        /* nothing is asked before this time */
-    uint64_t open_ms[COMPARISON_KIND_COUNT];          /* the partner last said that it would answer */
-    uint64_t grown_ms[COMPARISON_KIND_COUNT];         /* passes that began before this time are repeated, once it has come */
+    /* These arrays have an element for each kind of value; their times are by the wall clock. */
+    uint64_t paused_ms[COMPARISON_KIND_COUNT]; /* for each kind of value: this partner is not asked before this time */
+    uint64_t open_ms[COMPARISON_KIND_COUNT];   /* for each kind of value: when the partner last said that it would answer */
+    /* set when the partner says that its list has grown: from this time on, cases whose questions began before it are asked about
+       again */
+    uint64_t grown_ms[COMPARISON_KIND_COUNT];
     enum hit_outcome outcomes[COMPARISON_KIND_COUNT]; /* of the last regular question */
     uint64_t news_day;
     unsigned news_count;
@@ -39,11 +41,11 @@ struct deconflict {
     size_t pair_count;
     struct partner_pace *partners;
     size_t partner_count, partner_capacity;
-    size_t at;      /* the first pair of the case that is looked at next */
-    size_t quiet;   /* pairs looked at since anything has changed */
-    uint64_t after; /* the results up to this row are counted */
+    size_t at;      /* the index in `pairs` of the first entry of the case that is examined next */
+    size_t quiet;   /* how many pairs of a case and a partner were examined since the last change */
+    uint64_t after; /* the partners' results in the case rows up to this number have been taken into account */
     uint64_t serial, records, facts_changes;
-    uint64_t due_ms; /* monotonic time of the next look without any change */
+    uint64_t due_ms; /* monotonic time at which the cases are examined again even if nothing changes */
 };
 MODULE_STATE(deconflict);
 

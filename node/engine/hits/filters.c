@@ -22,7 +22,8 @@ static void copy_drop(struct filters *filters, struct filter_copy *copy) {
     *copy = filters->copies[--filters->count];
 }
 
-/* Drops one copy if those of this agency, or (null) of all, are more than their limits. */
+/* Drops the least recently used copy of a partner's filter if the copies from this agency (null: from all agencies) exceed their
+   limits. Returns whether they did. */
 static bool excess_drop(struct filters *filters, const uint8_t *agency_id) {
     struct filter_copy *oldest = NULL;
     size_t count = 0, bytes = 0;

@@ -9,8 +9,9 @@ struct filter_copy {
     struct hit_address holder;
     uint8_t public_key[VOPRF_POINT_BYTES];
     struct buf tags;
-    uint32_t asked_until;       /* the tags before this number were asked for */
-    uint64_t asked_ms, used_ms; /* monotonic */
+    uint32_t asked_until; /* the filter's tags before this index have already been requested from the partner */
+    /* monotonic times at which tags of this filter were last requested, and at which it was last used */
+    uint64_t asked_ms, used_ms;
     bool withdrawn;
 };
 
@@ -25,7 +26,7 @@ MODULE_STATE(filters);
 enum hit_outcome filters_find(struct engine *engine, const struct hit_address *holder, const struct hit_filter *head,
                               struct bytes wanted, uint64_t *found);
 statement_handler filters_part;
-/* Drops the copies that were not used for a week. */
+/* Drops the copies of partners' hit/no-hit filters that were not used for a week. */
 void filters_work(struct engine *engine);
 void filters_free(struct engine *engine);
 

@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#define PAIR_BYTES   (CASE_ID_BYTES + AGENCY_ID_BYTES) /* the beginning of a struct find_place */
+/* size of a case's id and a partner's id, with which a struct find_place begins */
+#define PAIR_BYTES   (CASE_ID_BYTES + AGENCY_ID_BYTES)
 #define REQUEST_TEXT "A hit/no-hit question showed that you list this subject. What can you share about it?"
 
 /* --- the index --- */
@@ -132,7 +133,7 @@ enum err finds_note(struct engine *engine, struct store_batch *batch, const uint
         memcpy(found.subject, point->subject_key, CASE_KEY_BYTES);
         random_bytes(&engine->random, key, sizeof key);
         err = hit_note_put(engine, batch, &(struct hit_note){case_id, key, NOTE_HIT, point->record, hit_found_schema(), &found});
-        /* Two records may have the same value. */
+        /* Two own records may have the same value, which is stored as only one hit. */
         for (size_t k = i; k < points->real; k++)
             if (!points->points[k].erased && bytes_equal(points->points[k].text, point->text)) news &= ~(1ull << k);
     }

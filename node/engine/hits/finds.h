@@ -25,10 +25,11 @@ struct find {
     struct case_file file;
     struct hit_found found;
     struct bytes text;
-    uint8_t key[CASE_KEY_BYTES]; /* of its row */
+    uint8_t key[CASE_KEY_BYTES]; /* the key of the case row that stores this hit */
     struct secrecy secrecy;
 };
-/* Brings the index up to date; finds_at reads one of its places. False: that hit or its value is gone. */
+/* finds_work brings the index of hits up to date. finds_at reads the hit at `index`, and returns false if that hit or its value is
+   gone. */
 void finds_work(struct engine *engine);
 bool finds_at(struct engine *engine, size_t index, struct find *out);
 void finds_free(struct engine *engine);

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-/* These keep one command below a fifth of a second. */
+/* This limit and the following ones keep the engine's work for one `comity hit ask` below a fifth of a second. */
 #define KEYS_MAX      1024
 #define RECORDS_READ  2048
 #define QUESTIONS_MAX (2 * KEYS_MAX / HIT_POINTS_MAX + COMPARISON_KIND_COUNT)

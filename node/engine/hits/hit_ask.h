@@ -8,7 +8,7 @@
 /* A client that waits for the answers to its questions. */
 struct hit_waiting {
     uint8_t case_id[CASE_ID_BYTES], id[HIT_ID_BYTES];
-    uint64_t until_ms; /* monotonic */
+    uint64_t until_ms; /* the monotonic time at which the client stops waiting for answers */
     struct document_rows skipped;
 };
 CLIENT_STATE(hit_waiting);

@@ -10,7 +10,8 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#define LETTERS_OF_ONE_MAX 1024 /* the answers of all lists to the largest command */
+/* most messages from one agency that may wait: enough for the answers from all its lists to the largest `comity hit ask` */
+#define LETTERS_OF_ONE_MAX 1024
 #define LETTERS_MAX        8192
 
 /* --- who may --- */

@@ -7,7 +7,8 @@
 
 #include <stdlib.h>
 
-/* One turn costs about 7 ms: a key takes 0.1 ms, reading a record less than that, and passing over a row next to nothing. */
+/* The work of building lists that one turn may do, in the units of KEY_WORK and RECORD_WORK: about 7 ms. A key takes 0.1 ms,
+   reading a record less than that, and skipping a row next to nothing. */
 #define TURN_WORK     4096
 #define KEY_WORK      64
 #define RECORD_WORK   32
@@ -100,7 +101,8 @@ static void audience_of(struct buf *out, const struct listed_case *listed) {
         if (listing_offers(listed->partners[i].mode)) buf_put_raw(out, listed->partners[i].agency_id, AGENCY_ID_BYTES);
 }
 
-/* Carries a case's progress over from its former membership, which is then marked as continued by having no list. */
+/* Makes the entry that ties a case to a hit/no-hit list. If the case's list and labels are unchanged, the entry keeps the progress
+   of the former one, whose `list` is set to null to show that it was carried over. */
 static struct list_member member_of(struct engine *engine, struct hit_lists *lists, const struct listed_case *listed,
                                     struct hit_list *list) {
     struct case_file file = {0};
@@ -141,7 +143,8 @@ static void members_assign(struct engine *engine, struct hit_lists *lists) {
         else
             list_free(lists, lists->lists[i]);
     }
-    /* Lists that have just gone may have taken the room of new ones. */
+    /* If a case found no room for its list while lists that are now freed still took up room, serial 0 makes the next round assign
+       the cases again. */
     lists->serial = lists->overflow && kept < lists->count ? 0 : listings->serial;
     lists->count = kept;
     free(lists->members);
@@ -188,7 +191,7 @@ bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[stat
 /* --- building --- */
 
 struct reading {
-    struct buf *keys; /* each as its kind 1, its size 2, and its bytes */
+    struct buf *keys; /* the comparison keys of a record, each as its kind (1 byte), its size (2 bytes) and its bytes */
     uint32_t kinds;
 };
 
@@ -288,7 +291,8 @@ enum err hit_list_seal(struct engine *engine, struct hit_list *list, enum compar
     struct sign_subject subject;
     if (filter->fresh.size > 0 || filter->fresh.failed || filter->tags.size == 0) {
         enum err err = hit_filter_append(&filter->tags, &filter->fresh, &engine->random);
-        /* A filter that is full of the padding of many small additions has room again when it is made anew. */
+        /* If the filter is full, the list is marked for rebuilding, which frees the room that the padding of many small additions
+           has taken. */
         if (err != OK) list->stale = err == ERR_MEMORY || filter->tags.size > 0;
         if (err != OK) return err;
         filter->head.tag_count = (uint32_t)(filter->tags.size / HIT_TAG_BYTES);

@@ -10,11 +10,12 @@
 
 struct frame;
 
-/* One list's filter for one kind. New tags join it only when a question needs them, so that many additions share one padding. */
+/* The filter of one hit/no-hit list for one kind of value: the values' tags (keyed hashes), in which askers look for hits. New tags
+   are appended only when a question needs them, so that many additions share one padding of random tags. */
 struct list_filter {
     struct hit_filter head; /* describes `tags` */
     struct buf tags, fresh;
-    uint64_t key_count; /* listed keys, with repetitions */
+    uint64_t key_count; /* the number of comparison keys that were added to the filter, counting repeated ones */
     bool head_signed;
     uint64_t sign_request; /* names the request to the key process; 0: none is under way */
     uint64_t sign_ms;      /* monotonic time of that request */
@@ -22,7 +23,7 @@ struct list_filter {
 
 struct hit_list {
     struct buf partners;    /* their ids, sorted */
-    struct voprf_key *keys; /* by kind; in guarded memory */
+    struct voprf_key *keys; /* the list's secret keys, one for each kind of value; in guarded memory */
     struct list_filter filters[COMPARISON_KIND_COUNT];
     uint64_t week;
     uint32_t grown; /* the kinds that have gained values, of which the partners were not told yet */
@@ -33,8 +34,10 @@ struct list_member {
     uint8_t case_id[CASE_ID_BYTES];
     struct hit_list *list;
     enum tlp label_max, case_label;
-    uint64_t taken, known;   /* the last row that is in the list; the last that has ever been in it */
-    uint64_t rows, left_out; /* the case's records up to `taken`, and those among them that may not be listed */
+    /* row numbers of the case's records: the last one that is in the list now, and the last one that has ever been in it */
+    uint64_t taken, known;
+    /* how many of the case's records were read for the list (up to row `taken`), and how many of those may not be listed */
+    uint64_t rows, left_out;
 };
 
 struct hit_lists {
@@ -45,7 +48,7 @@ struct hit_lists {
     bool overflow; /* some case is in no list, so no answer would be complete */
     bool answering, building;
     bool started;   /* the lists have been complete once since this node began to answer */
-    uint64_t after; /* the walk through the records has passed this row */
+    uint64_t after; /* the lists are built from the own records in order, and this is the number of the last row that was read */
     uint64_t serial, losses, records, sign_requests;
     /* The keys of the record that was read last, which wait for their tags. */
     struct buf waiting;
@@ -63,7 +66,7 @@ bool hit_list_offered_to(const struct hit_list *list, const uint8_t agency_id[st
 enum err hit_list_seal(struct engine *engine, struct hit_list *list, enum comparison_kind kind) MUST_USE;
 /* Takes the key process's answer; null: it refused. */
 void hit_lists_signed(struct engine *engine, uint64_t request, const uint8_t *signature);
-/* Would this agency still have few enough lists if the case were listed for exactly these partners (ids, sorted)? */
+/* Would this agency stay within its limit of hit/no-hit lists if the case were listed for exactly these partners (ids, sorted)? */
 bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], struct bytes partners);
 const struct list_member *hit_lists_member(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]);
 

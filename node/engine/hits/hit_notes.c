@@ -76,7 +76,8 @@ static void subject_read(struct hit_points *out, const struct engine *engine, co
     const uint64_t set = count == 0 ? 0 : UINT64_MAX >> (64 - count) << out->real;
     struct hit_subject subject = {0};
     struct case_row row;
-    /* A subject that is younger than the question has taken the place of an erased one, with another seed. */
+    /* A stored value that is newer than the question has replaced an erased one and has another blinding seed, so the question's
+       value counts as erased. */
     const bool there = case_row_find(engine, case_id, NOTE_SUBJECT, reference, &row) && hit_subject_read(&subject, row.body) &&
                        subject.made_ms <= asked->asked_ms && subject.keys.count == count;
     struct pack_reader keys = pack_reader_of(subject.keys.values);

@@ -10,15 +10,17 @@
 
 /* The kinds of rows, with their keys. */
 enum {
-    NOTE_LISTING = CASE_ROW_NOTE, /* the first bytes of the partner's id */
-    NOTE_SUBJECT,                 /* random, or derived from the place of the value in its record */
-    NOTE_QUESTION,                /* the question's id */
-    NOTE_RESULTS,                 /* the question's id */
-    NOTE_HIT                      /* random */
+    NOTE_LISTING = CASE_ROW_NOTE, /* the case is listed for a partner; the row's key is the first bytes of the partner's id */
+    /* a value or person that was asked about; the row's key is random, or derived from the value's place in its record */
+    NOTE_SUBJECT,
+    NOTE_QUESTION, /* a question that was sent; the row's key is the question's id */
+    NOTE_RESULTS,  /* the partners' results for a question; the row's key is the question's id */
+    NOTE_HIT       /* a partner's hit on one value; the row's key is random */
 };
 
 const char *listing_mode_name(enum listing_mode mode);
-/* The uses (enum hit_use) of which an agreement must allow one. */
+/* Returns the uses of hit/no-hit (bits of enum hit_use) of which an agreement must allow at least one for a case to be listed in
+   this mode. */
 uint32_t listing_mode_uses(enum listing_mode mode);
 
 struct hit_listing {
@@ -36,17 +38,17 @@ SCHEMA_FOR(hit_key);
 
 /* A value or person that was asked about. Its row is about the own record that has the value, unless somebody typed the value. */
 struct hit_subject {
-    struct bytes text; /* as particular_text writes it */
+    struct bytes text; /* the value or person that was asked about, as particular_text writes it */
     uint64_t made_ms;
-    const uint8_t *seed;     /* VOPRF_SEED_BYTES */
+    const uint8_t *seed;     /* VOPRF_SEED_BYTES, from which the value's blinding factors are derived */
     struct schema_list keys; /* of struct hit_key */
 };
 SCHEMA_FOR(hit_subject);
 
-/* A place among the values of one kind in a case's records. Row numbers are those of the node that asks. */
+/* A position in the walk through a case's records, counting their values of one kind. Row numbers are those of the asking node. */
 struct hit_place {
-    uint64_t row;    /* the records with lower numbers lie before it */
-    uint32_t values; /* and so many values of the record with this number */
+    uint64_t row;    /* the case's records with lower row numbers lie before this position */
+    uint32_t values; /* how many values of the record `row` lie before this position */
 };
 
 /* The questions that one command causes share the first bytes of their ids. */
@@ -60,11 +62,14 @@ struct hit_asked {
     enum hit_use use; /* HIT_COVERT if that is the use towards any of the partners */
     uint64_t asked_ms;
     struct bytes by;
-    struct bytes subjects;          /* for each, the key of its row and the number of its keys: HIT_REFERENCE_BYTES */
+    /* for each value that was asked about: the key of its case row and the number of its comparison keys, HIT_REFERENCE_BYTES in
+       all */
+    struct bytes subjects;
     struct bytes partners;          /* their ids */
-    uint8_t seed[VOPRF_SEED_BYTES]; /* of the padding's blinding factors */
-    uint8_t digest[HASH_BYTES];     /* of the points */
-    /* Of a regular question: it is the first of a pass through the case, and the pass goes on here. */
+    uint8_t seed[VOPRF_SEED_BYTES]; /* the seed from which the blinding factors of the padding points are derived */
+    uint8_t digest[HASH_BYTES];     /* a hash of the question's blinded points */
+    /* For an automatic question. `begins`: it is the first of a pass through the case's values; `until`: the position at which the
+       pass continues after it. */
     bool begins;
     struct hit_place until;
 };
@@ -121,16 +126,17 @@ enum err hit_note_put(struct engine *engine, struct store_batch *batch, const st
 
 /* The points of a question, as far as its subjects are still there. Views are valid until the next change of any case. */
 struct hit_points {
-    size_t count, real; /* `real` points come before the padding */
+    /* `count`: all blinded points of the question; `real`: the first ones, which stand for values, while the rest are padding */
+    size_t count, real;
     struct hit_point {
-        bool erased; /* nothing else is known of it */
+        bool erased; /* the value behind this point was erased, so the point's other fields are not set */
         struct bytes input;
         const uint8_t *seed;
         enum comparison_grade grade;
-        /* Of a real point: */
+        /* This field and the following ones are set only for a point that stands for a value, not for padding. */
         const uint8_t *subject_key;
         struct bytes text, record;
-        uint64_t of_subject; /* the set of points that have the same subject */
+        uint64_t of_subject; /* a bit for each point of the question that stands for the same value or person as this one */
     } points[HIT_POINTS_MAX];
 };
 void hit_points_read(struct hit_points *out, const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES],
@@ -139,7 +145,8 @@ void hit_points_read(struct hit_points *out, const struct engine *engine, const 
 enum err hit_point_make(uint8_t point[static VOPRF_POINT_BYTES], uint8_t blind[static VOPRF_SCALAR_BYTES],
                         const struct hit_points *points, const struct hit_asked *asked, size_t index) MUST_USE;
 void hit_points_digest(uint8_t out[static HASH_BYTES], struct bytes points);
-/* Is this the first point of a subject that is still there? */
+/* A value in a hit/no-hit question may have several points. Is the point at `index` the first of its value, and has that value not
+   been erased? */
 bool hit_point_leads(const struct hit_points *points, size_t index);
 /* The strongest grade among a set of real points that is not empty. */
 enum comparison_grade hit_points_grade(const struct hit_points *points, uint64_t set);

@@ -10,7 +10,8 @@
 
 #include <stdlib.h>
 
-#define HITS_BYTES_MAX (FRAME_BODY_BYTES_MAX / 2) /* of the hits in one reply: about 1,000 with their drafts */
+/* most bytes of hits in one reply: about 1,000 hits with their drafted requests for information */
+#define HITS_BYTES_MAX (FRAME_BODY_BYTES_MAX / 2)
 
 /* What one partner's results add up to. */
 struct tally {
@@ -27,7 +28,8 @@ struct showing {
     uint64_t more; /* hits that did not fit */
 };
 
-/* The result of the partner at `index`; the flight and the stored results have the question's order of partners. */
+/* Returns the result of the question's partner number `index`: from memory while the question is under way, otherwise from the
+   stored results. Both list the partners in the question's order. */
 static struct hit_result result_of(const struct showing *showing, const struct hit_asked *asked, size_t index) {
     const struct flight *flight = asking_flight(showing->engine, asked->id);
     struct hit_result result = {.outcome = HIT_INTERRUPTED}, stored;
@@ -42,7 +44,8 @@ static struct hit_result result_of(const struct showing *showing, const struct h
     return result;
 }
 
-/* Adds the values that are still there and may be shown. Returns the set of their first points. */
+/* Adds to the reply the question's values that have not been erased and that the client may see. Returns a bit for the first point
+   of each. */
 static uint64_t values_put(struct showing *showing, const struct hit_asked *asked, const struct hit_points *points) {
     uint64_t shown = 0;
     for (size_t i = 0; i < points->real; i++) {
@@ -89,7 +92,8 @@ static void question_put(struct showing *showing, const struct hit_asked *asked)
     }
 }
 
-/* Returns whether some partner's answer is still awaited. Without a value to show, there is nothing to say of any partner. */
+/* Adds a row with each partner's result to `rows`, and returns whether an answer is still awaited. Adds nothing if none of the
+   question's values may be shown. */
 static bool partners_put(const struct showing *showing, struct bytes ids, struct document_rows *rows) {
     bool waiting = false;
     for (size_t k = 0; showing->values.count > 0 && k < showing->partner_count; k++) {

@@ -8,7 +8,7 @@ struct collecting {
     struct hit_values *values;
     const struct hit_record_walk *walk; /* null: the value was typed */
     struct random *random;
-    uint32_t place; /* counts the record's particulars */
+    uint32_t place; /* counts the values and persons found in the record so far */
     const char *why;
 };
 
@@ -40,7 +40,8 @@ static bool known(const struct hit_values *values, const struct hit_value *value
     return false;
 }
 
-/* Asking about the same version of a record again finds the same subject. Its key says nothing about the value. */
+/* Derives the key of the case row that stores an asked value, from the record's key and version and the value's place in it. So
+   asking about the same version again finds the same row, and the key says nothing about the value. */
 static void subject_name(struct hit_value *value, const struct collecting *collecting) {
     const struct case_row *row = collecting->walk->row;
     uint8_t version[8 + 4 + 1], hash[HASH_BYTES];
@@ -68,11 +69,12 @@ static void particular_add(void *context, const struct particular *particular) {
     struct hit_value value = {.typed = !walk};
     struct identifier evident;
     collecting->place++;
-    /* The keys of a name are the costly ones. */
+    /* Computing a name's keys is costly, so persons are skipped at once if their kind is not wanted. */
     if (walk && particular->kind == PARTICULAR_PERSON && !(walk->kinds >> COMPARISON_PERSON & 1)) return;
     particular_text(&value.text, particular);
     collecting->why = comparison_keys(particular, key_add, &value);
-    /* A record of one identifier has that as its name, and is asked by the identifier. */
+    /* A record that holds only an identifier has that identifier as its name too. Such a name has no key but is not reported as
+       skipped, because the identifier itself is asked about. */
     const bool missed =
         collecting->why && !(particular->kind == PARTICULAR_PERSON && identifier_evident(&evident, particular->name));
     if (missed && walk && walk->keyless) walk->keyless(walk->context, bytes_of_buf(&value.text), collecting->why);

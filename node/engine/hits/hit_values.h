@@ -6,15 +6,15 @@
 
 struct hit_value {
     enum comparison_kind kind;
-    uint8_t subject[CASE_KEY_BYTES]; /* the key of its row */
+    uint8_t subject[CASE_KEY_BYTES]; /* the key of the case row that stores this value */
     uint8_t record[CASE_KEY_BYTES];
-    bool typed; /* it comes from no record */
+    bool typed; /* a user typed the value; it comes from no own record */
     struct buf text;
     struct buf keys; /* of struct hit_key */
     size_t key_count;
 };
 
-/* Zero-initialise it. */
+/* A list of the values for hit/no-hit questions. Zero-initialise it. */
 struct hit_values {
     struct hit_value *list;
     size_t count, capacity;

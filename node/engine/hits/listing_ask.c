@@ -68,7 +68,8 @@ static void budgets_put(struct engine *engine, struct document_rows *rows, const
     }
 }
 
-/* A request may follow a change within one round of the loop. */
+/* Brings the hit/no-hit modules up to date, because a request may arrive in the same round of the loop as a change, before they
+   have run. */
 static void modules_catch_up(struct engine *engine) {
     answerer_look(engine);
     listings_work(engine);

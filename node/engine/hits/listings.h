@@ -22,9 +22,10 @@ struct listings {
     size_t partner_count, partner_capacity;
     struct listed_case *cases; /* sorted by id */
     size_t case_count;
-    uint64_t serial;               /* rises whenever the above are made anew */
-    uint64_t records;              /* rises when an own record is added to any case */
-    uint64_t after, facts_changes; /* what they were made from: the last row, and the policy */
+    uint64_t serial;  /* rises whenever the arrays of partners and cases are rebuilt */
+    uint64_t records; /* rises when an own record is added to any case */
+    /* the state from which the listings were made: the number of the last case row, and the engine's counter of policy changes */
+    uint64_t after, facts_changes;
 };
 MODULE_STATE(listings);
 

@@ -40,7 +40,8 @@ void concerns_withdrawn(struct concerns *concerns, uint64_t cursor);
    when this agency's logs showed the value, as text; `seen_last_ms`: the last such day. */
 struct principal;
 void concerns_put(struct engine *engine, struct buf *out, uint64_t from_ms, const struct principal *principal);
-/* Fills `out` with the store_id_mark of each such object that the client may see, for concerns_marked. */
+/* Fills `out` with the hashed id (store_id_mark) of each listed object that mentions this agency and that the principal may see.
+   concerns_marked searches the result. */
 void concerns_marks(struct engine *engine, struct buf *out, const struct principal *principal);
 bool concerns_marked(const struct buf *marks, uint64_t mark);
 

@@ -13,7 +13,8 @@ struct ledger_export {
 };
 
 void ledger_export_begin(struct buf *out, const struct ledger_export *export, const struct card *own, uint64_t now_ms);
-/* Rows before the period are left out. Rows after it go without details, so that the signature reaches every row. */
+/* Appends one ledger row to the export. Rows before the exported period are left out. Rows after it are written without details, so
+   that the hash chain leads from every row to the signature at the end. */
 void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t number, const struct disclosure_record *record);
 void ledger_export_end(struct buf *out, const struct disclosure_head *head);
 

@@ -70,7 +70,7 @@ static void particular_mark(void *context, const struct particular *particular) 
         ledger_name_texts(&name, particular->born, name_mark, context);
 }
 
-/* Prose has no fields, but a checksum or a country code shows an identifier there too. */
+/* Adds the hash of an identifier that was found in free text, if a checksum or a country code after "+" makes it certain. */
 static void written_mark(void *context, const struct identifier_found *found) {
     char room[IDENTIFIER_TERM_BYTES];
     const bool sure = found->identifier.kind != IDENTIFIER_PHONE || (found->text.data[0] == '+' && !found->guessed && !found->cut);
@@ -93,7 +93,8 @@ static void item_mark(struct marking *marking, const struct item *item) {
     buf_free(&scratch);
     if (!bytes_equal_text(item->type, INQUIRY_TYPE) || !inquiry_read(&inquiry, item->text) || inquiry.about_text.size == 0) return;
     mark_put(marking, OBSERVABLE_TEXT, inquiry.about_text);
-    (void)!particulars_of_text(inquiry.about_text, particular_mark, marking); /* a request may be about anything */
+    /* a request may be about any text, so it is no error if the text names no person or identifier */
+    (void)!particulars_of_text(inquiry.about_text, particular_mark, marking);
 }
 
 size_t ledger_values_count(const struct item *item) {

@@ -11,7 +11,8 @@
 /* The number of hashes that the item adds to its block's row. A block is sealed before its row would overflow. */
 size_t ledger_values_count(const struct item *item);
 
-/* What a text that stands for a name says about the name that is asked for, if both have it. */
+/* The kinds of text that the ledger hashes for a name. A match on one shows that two names sound alike, have the same words, or
+   have the same words and date of birth. */
 enum ledger_name { LEDGER_NAME_SOUND, LEDGER_NAME_WORDS, LEDGER_NAME_AND_BIRTH };
 typedef void ledger_name_visit(void *context, enum ledger_name kind, struct bytes text);
 /* Visits the texts that are hashed for a name. `born`: as date_birth gives it, or 0. */

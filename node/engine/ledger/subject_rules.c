@@ -7,7 +7,8 @@
 
 #include <string.h>
 
-/* The most exact text comes last, and replaces the one before. */
+/* Keeps one of the texts under which the ledger hashes a name. All phonetic keys are kept; of the other texts only the last, which
+   is the most exact. */
 static void name_text_take(void *context, enum ledger_name kind, struct bytes text) {
     struct subject_meanings *meanings = context;
     *(kind == LEDGER_NAME_SOUND ? &meanings->sounds[meanings->sound_count++] : &meanings->name) =

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define STRETCHES_MAX 128 /* passed over in one call */
+#define STRETCHES_MAX 128 /* most stretches (indexed ranges of cursors) that one call of text_index_skip skips */
 
 LAYOUT(text_index_head, U64(version), U64(unkeyed), FIXED(texts));
 
@@ -20,7 +20,7 @@ bool text_index_head_load(struct store *store, uint64_t stretch, struct text_ind
 }
 
 struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_INDEX_TYPE_BYTES]) {
-    room[0] = 0; /* no key of a text begins so */
+    room[0] = 0; /* no key that is made from a text begins with a zero byte, so a type's key cannot collide with one */
     if (type.size > 0) memcpy(room + 1, type.data, type.size);
     return bytes_of(room, 1 + type.size);
 }
@@ -31,7 +31,8 @@ struct shelves {
     struct buf shelf;
 };
 
-/* A shelf that cannot be read rules nothing out. */
+/* Returns a bit for each slice of cursors whose texts may have this key. If that part of the index cannot be read, all bits are
+   set. */
 static uint64_t key_places(void *context, struct bytes key) {
     struct shelves *shelves = context;
     const uint64_t hash = store_id_mark(shelves->store, key);
@@ -63,7 +64,8 @@ uint64_t text_index_skip(struct text_index_scan *scan, uint64_t cursor) {
         }
         const size_t slice = cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE;
         if (scan->slices >> slice & 1) break;
-        const bool whole = cursor % TEXT_INDEX_SLICE == 0 || cursor == 1; /* no item has the cursor 0 */
+        /* no item has the cursor 0, so the first slice is whole from cursor 1 */
+        const bool whole = cursor % TEXT_INDEX_SLICE == 0 || cursor == 1;
         if (whole) scan->texts_passed += get_be16(scan->head.texts + 2 * slice);
     }
     return cursor;

@@ -12,8 +12,9 @@
 #include "node/formats/text/text_keys.h"
 #include "node/store/store_stretch.h"
 
-#define TEXT_INDEX_SLICES  64
-#define TEXT_INDEX_SLICE   (STORE_STRETCH_CURSORS / TEXT_INDEX_SLICES) /* cursors */
+#define TEXT_INDEX_SLICES 64
+/* the number of cursors in one slice, the smallest range that a scan can skip */
+#define TEXT_INDEX_SLICE   (STORE_STRETCH_CURSORS / TEXT_INDEX_SLICES)
 #define TEXT_INDEX_SHELVES (STORE_STRETCH_PARTS - 1)
 #define TEXT_INDEX_HEAD    TEXT_INDEX_SHELVES
 
@@ -28,7 +29,8 @@ uint64_t text_index_version(void);
 /* False: the stretch has no index of today's version. */
 bool text_index_head_load(struct store *store, uint64_t stretch, struct text_index_head *out);
 
-/* The key of a STIX type. A view into `room`. */
+/* text_index_type_key returns the key under which the text index lists the objects of a STIX type. The key is a view into
+   `room`. */
 #define TEXT_INDEX_TYPE_BYTES (1 + ITEM_TYPE_BYTES_MAX)
 struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_INDEX_TYPE_BYTES]);
 
@@ -38,16 +40,18 @@ static inline uint32_t text_index_row(uint64_t hash, unsigned slice) { return (u
 /* One scan within one turn of the engine. Set `store`, `where` and `wanted`, and zero the rest. */
 struct text_index_scan {
     struct store *store;
-    uint64_t (*where)(const void *wanted, text_key_places *places, void *context); /* as text_keys_where */
+    /* returns a bit for each slice of the index that may contain a match for `wanted`; see text_keys_where */
+    uint64_t (*where)(const void *wanted, text_key_places *places, void *context);
     const void *wanted;
-    uint64_t texts_passed; /* items with a text in the whole slices that the scan has passed over */
-    uint64_t stretch_end;  /* the cursor after the stretch that `head` and `slices` describe */
-    uint64_t slices;       /* a bit for each slice that must be read */
+    /* the number of items with a text in the slices (ranges of cursors) that the scan has skipped entirely */
+    uint64_t texts_passed;
+    uint64_t stretch_end; /* the first cursor after the stretch (indexed range of cursors) that `head` and `slices` describe */
+    uint64_t slices;      /* a bit for each slice that must be read */
     struct text_index_head head;
 };
 
-/* Returns the first cursor from `cursor` on that must be read. It stops after a bounded number of stretches, so ask again at the
-   end of that cursor's slice, or at any cursor before. */
+/* Returns the first cursor from `cursor` on that the text index cannot rule out, so that the scan must read it. One call skips only
+   a bounded range, so call again at the end of the returned cursor's slice, or earlier. */
 uint64_t text_index_skip(struct text_index_scan *scan, uint64_t cursor);
 static inline uint64_t text_index_slice_end(uint64_t cursor) { return (cursor / TEXT_INDEX_SLICE + 1) * TEXT_INDEX_SLICE; }
 

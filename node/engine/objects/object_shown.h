@@ -5,7 +5,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/principal.h"
 
-/* Reads no other page. */
+/* May the principal see this object? Reads no other page, so views stay valid. */
 bool object_shown(struct engine *engine, const struct principal *principal, const struct object_view *view);
 /* Like object_view_newest, but versions that the principal (null: anybody) may not see count as not stored. */
 enum err object_view_newest_for(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author,

@@ -36,7 +36,7 @@ struct postponed {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t from, until;
-    bool awaits; /* they did not open, and wait for ML-KEM ciphertexts (pair_texts.h) until epochs_retry */
+    bool awaits; /* these epochs could not be opened, and wait for ML-KEM ciphertexts (pair_texts.h) until epochs_retry is called */
 };
 struct epochs {
     struct epoch *table; /* the table of epochs in memory, with their secrets: EPOCHS_HELD entries, in guarded memory */
@@ -77,7 +77,7 @@ enum ours epochs_ours(struct engine *engine, const uint8_t node_id[static NODE_I
 void epochs_resume(struct engine *engine);
 /* Do epochs of this node wait for ML-KEM ciphertexts? */
 bool epochs_await_texts(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Has such epochs tried again: those of one node, or of all nodes if `node_id` is null. */
+/* Tries again to open the epochs that wait for ML-KEM ciphertexts: those of one node, or of all nodes if `node_id` is null. */
 void epochs_retry(struct engine *engine, const uint8_t *node_id);
 /* Handles the key process's reply to a request to open an epoch: the epoch's secret, or null and the reason `why`. Work that waited
    for the epoch then continues (reader_released). */

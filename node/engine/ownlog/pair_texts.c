@@ -16,7 +16,7 @@
 /* how many of an author's newest ML-KEM ciphertexts are passed to the key process when it is asked to open one of that author's
    epochs */
 #define TEXTS_GIVEN 8
-/* an epoch that is dated this much later than a payload does not depend on it */
+/* an epoch that is dated this much later than a payload with ML-KEM ciphertexts does not need that payload in order to be opened */
 #define SERVES_MS    PAIRS_PAYLOAD_KEPT_MS
 #define FORGET_EVERY PREKEY_DAY_MS
 #define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
@@ -113,7 +113,8 @@ void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
     }
     store_commit(engine->store, batch, 0);
     pair_texts_of(engine)->written = true;
-    /* Without a find, the epochs are tried again only after the last awaited payload, not after each one. */
+    /* Retries opening the node's epochs if an ML-KEM ciphertext for this node was found. Otherwise they are retried only after the
+       last awaited payload, not after each one. */
     if (found || (epochs_await_texts(engine, node_id) && !pair_texts_unsearched(engine, node_id, UINT64_MAX, 0).awaited))
         epochs_retry(engine, node_id);
 }
@@ -227,7 +228,8 @@ void pair_texts_truncate(struct engine *engine, struct store_batch *batch, const
     pair_texts_of(engine)->written = true;
 }
 
-/* Both kinds of rows begin with their arrival time. */
+/* Deletes a row that arrived before the given time. Rows of ciphertexts and rows of pending searches both begin with their arrival
+   time. */
 static bool delete_if_older(void *context, const char *key, struct bytes value) {
     const struct deleting *deleting = context;
     if (value.size >= 8 && get_be64(value.data) < deleting->bound) store_batch_meta_delete(deleting->batch, key);

@@ -38,8 +38,9 @@ void pair_texts_give(struct engine *engine, const uint8_t node_id[static NODE_ID
 
 /* The payloads with ciphertexts on which an epoch with this number and date may depend, and that this node has not searched. */
 struct unsearched {
-    bool awaited;       /* one of them is expected soon */
-    uint64_t missed_ms; /* the date of the oldest that has expired or is overdue; 0: none */
+    bool awaited; /* one of the payloads with ML-KEM ciphertexts that were not searched yet is expected to arrive soon */
+    /* the date of the oldest unsearched payload with ML-KEM ciphertexts that has expired or is overdue; 0: none */
+    uint64_t missed_ms;
 };
 struct unsearched pair_texts_unsearched(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                                         uint64_t dated_ms);

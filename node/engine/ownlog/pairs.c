@@ -114,7 +114,8 @@ void pairs_prekey_before(struct engine *engine, struct epoch_reader *reader) {
     const struct pair_key *known = key_find(engine, reader->node_id);
     const struct prekey *newest = gossip_prekey(engine->gossip, reader->node_id);
     if (!known || !known->replaced || !newest || newest->id != known->prekey_id + 1) return;
-    if (engine_wall_ms(engine) > newest->created_ms + PREKEY_DAY_MS) return; /* long before the node deletes the earlier key */
+    /* the previous prekey is used for at most a day, long before its node deletes it */
+    if (engine_wall_ms(engine) > newest->created_ms + PREKEY_DAY_MS) return;
     reader->prekey_id = known->prekey_id;
     memcpy(reader->prekey_public, known->prekey_public, PREKEY_PUBLIC_BYTES);
 }

@@ -29,7 +29,7 @@ struct pair_row {
     uint8_t node_id[NODE_ID_BYTES];
     uint32_t prekey_id;
     uint8_t secret[32];
-    bool expires; /* its ciphertext is in a payload */
+    bool expires; /* the secret's ML-KEM ciphertext was sent in a payload, which expires, and not in a log entry */
 };
 struct pairs {
     struct pair_row *rows; /* the ML-KEM secrets that this node shares with recipient nodes, in guarded memory */
@@ -63,7 +63,7 @@ bool pairs_due(const struct engine *engine, const struct audience *audience, enu
 struct shared_pairs {
     struct buf texts; /* their ciphertexts, as a KEM_TEXTS body, which must precede the EPOCH entry; empty: none was due */
     enum pairs_form form;
-    struct buf secrets; /* for pairs_keep, when the entry is stored */
+    struct buf secrets; /* the new secrets, to be saved with pairs_keep once the log entry with their ciphertexts is stored */
 };
 /* Makes secrets for some of the recipient nodes that need one, all of the same form. Nodes of earlier releases get PAIRS_IN_ENTRY,
    whatever is preferred. */

@@ -91,7 +91,8 @@ static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, un
     uint32_t features = 0;
     enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one, PAIRS_IN_ENTRY) : OK;
     if (err != OK) return err;
-    if (reader->prekey_id != newest) return ERR_DENIED; /* sessions use the newest prekey, and its ML-KEM key is not known yet */
+    /* a session must use the recipient's newest prekey, but that prekey's ML-KEM key is not known yet */
+    if (reader->prekey_id != newest) return ERR_DENIED;
     /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
     /* Use a pre-shared key only if the recipient announced FEATURE_STRENGTH: earlier releases do not try one when they decrypt a

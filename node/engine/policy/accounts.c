@@ -150,7 +150,7 @@ enum err accounts_save(struct engine *engine) {
     users_write(&file, &accounts_of(engine)->users);
     user_rights_write(&rights, &accounts_of(engine)->users);
     enum err err = rights.failed ? ERR_MEMORY : buf_result(&file);
-    /* The rights come first, so that no crash leaves a new link without the note of who made it. */
+    /* The file of rights is written first, so that no crash leaves a new login link without the record of who made it. */
     if (err == OK) err = dir_write(engine->settings.dir, USER_RIGHTS_FILE, bytes_of_buf(&rights), 0600);
     if (err == OK) err = dir_write(engine->settings.dir, DIR_USERS, bytes_of_buf(&file), 0600);
     if (file.data) sodium_memzero(file.data, file.size);

@@ -3,7 +3,8 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
 
-/* A name counts by the group that has it now, because that is the group which a new token or user would get. */
+/* May the giver see all groups that the token names? Each name is resolved to the group that has it now, because a new token or
+   user would get that group. */
 bool giving_groups_known(const struct engine *engine, const struct principal *giver, const struct token *token) {
     struct group_known *known;
     struct bytes rest = token->scope, name;

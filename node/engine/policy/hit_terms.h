@@ -13,7 +13,7 @@ struct yaml_table;
 enum hit_use {
     HIT_QUESTIONS,     /* a person asks about any value, under a case */
     HIT_DECONFLICTION, /* a node asks regularly about the values of a case that it lists for the same partner */
-    HIT_COVERT,        /* likewise for a case that it does not list */
+    HIT_COVERT,        /* a node asks a partner regularly about the values of a case that it does not list for that partner */
     HIT_USE_COUNT
 };
 #define HIT_ANY_USE ((1u << HIT_USE_COUNT) - 1)
@@ -29,9 +29,11 @@ struct hit_terms {
 #define AGREEMENT_HIT_NO_HIT "comity:hit-no-hit"
 #define HIT_TERMS_ROWS_MAX   2
 struct hit_terms hit_terms_of(const struct agreement *agreement);
-/* Writes the words for those rows, and returns the number of rows. */
+/* Writes the hit/no-hit terms as the words that an agreement stores in rows of its table of equivalent levels, and returns the
+   number of rows. */
 size_t hit_terms_rows(char out[static HIT_TERMS_ROWS_MAX][AGREEMENT_LEVEL_BYTES + 1], struct hit_terms terms);
-/* Appends them for people: "questions, covert about person, phone"; nothing if they allow nothing. */
+/* Appends the allowed uses and kinds of values as readable text, such as "questions, covert about person, phone"; nothing if the
+   terms allow nothing. */
 void hit_terms_text(struct buf *out, struct hit_terms terms);
 /* The section `hit_no_hit` of an agreement's file, for a struct hit_terms. */
 const struct yaml_table *hit_terms_table(void);
@@ -40,13 +42,16 @@ const struct yaml_table *hit_terms_table(void);
 bool hit_budgets_read(struct yaml_tree *tree, const struct yaml_node *node, void *member);
 void hit_budgets_write(struct json_out *json, const void *member, bool yaml);
 
-/* Guessing: a partner may spend its budget on values that it has no case for. */
+/* The size of hit_yield's text, which estimates what a partner could find by spending its budget on guessed values. */
 #define HIT_YIELD_BYTES 24
-/* Writes how many of `listed` keys it can expect to find in a day, as a decimal number. */
+/* Writes, as a decimal number, how many of this agency's `listed` keys a partner can expect to find in a day by spending its
+   `budget` on guesses. */
 void hit_yield(char out[static HIT_YIELD_BYTES], enum comparison_kind kind, uint64_t budget, uint64_t listed);
-/* The range of values that the estimate assumes, such as "one mobile range"; null: there are too many values to guess. */
+/* The range of values in which hit_yield assumes that a partner guesses, such as "one mobile range"; null: there are too many
+   values to guess. */
 const char *hit_guessed_range(enum comparison_kind kind);
-/* Appends the yield of the policy's largest budget of each kind, for people; nothing if it has no budget. */
+/* Appends, as readable text, how many listed values a partner could find by guessing with the policy's largest budget of each kind;
+   nothing if the policy has no budget. */
 void hit_yields_text(struct buf *out, const struct policy_settings *settings);
 
 #endif

@@ -13,11 +13,13 @@
 
 #define ROUND_BYTES (4u << 20) /* a round takes no further record once it has so much */
 #define PARTS_MAX   1024
-#define REOPEN_MS   1000 /* pause after a key went missing midway */
+/* pause before the outbox tries again, after a key that a recipient requires went missing while publishing */
+#define REOPEN_MS 1000
 
-/* The records of one round that have the same head. */
+/* The outbox records of one round that have the same head (publisher and recipients), merged so that they can share blocks. */
 struct outbox_part {
-    struct buf record; /* the head, and the items of all */
+    /* one merged outbox record: the common head (publisher and recipients), followed by the items of all records */
+    struct buf record;
     size_t head_bytes;
 };
 
@@ -29,7 +31,7 @@ static bool prekey_fresh(struct engine *engine) {
     return newest && !prekey_rotate_due(newest, clocks_best_ms(&clock_check(engine)->clocks, engine_wall_ms(engine)));
 }
 
-/* Was the agency removed from the record's group while the record waited? */
+/* Was the agency removed from the publication's group while the publication waited in the outbox? */
 static bool removed(const struct engine *engine, const struct publication *publication, const uint8_t *agency_id) {
     const struct group_known *known = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     return known && group_standing(engine, known, agency_id) == ROSTER_REMOVED;
@@ -111,7 +113,8 @@ static bool ids_new(struct inflight *ids, struct bytes items) {
     return all_new;
 }
 
-/* Finds or begins the part with this head. Null: the round has no room for another. */
+/* Finds or begins the round's part that merges the outbox records with this head (publisher and recipients). Null: the round has no
+   room for another part. */
 static struct outbox_part *part_of(struct outbox_round *round, struct bytes head) {
     for (size_t i = round->part_count; i-- > 0;)
         if (bytes_equal(head, bytes_of(round->parts[i].record.data, round->parts[i].head_bytes))) return &round->parts[i];
@@ -126,7 +129,8 @@ static struct outbox_part *part_of(struct outbox_round *round, struct bytes head
     return &grown[round->part_count++];
 }
 
-/* Adds the record `round->end` to the round. False: the round ends before it. */
+/* Adds the outbox record with the number `round->end` to the records that are published together in this round. False: it has to
+   wait for a later round. */
 static bool record_gather(struct engine *engine, struct inflight *ids, struct buf *value) {
     struct outbox *outbox = outbox_of(engine);
     struct outbox_round *round = &outbox->round;
@@ -135,13 +139,13 @@ static bool record_gather(struct engine *engine, struct inflight *ids, struct bu
     outbox_record_name(name, round->end);
     buf_clear(value);
     enum err err = (round->end < outbox->settled ? store_meta : store_meta_settled)(engine->store, name, value);
-    if (err == ERR_BUSY) return false;     /* not on disk yet */
-    if (err == ERR_NOT_FOUND) return true; /* erased */
+    if (err == ERR_BUSY) return false;     /* the outbox record is not on disk yet */
+    if (err == ERR_NOT_FOUND) return true; /* the outbox record was erased, and is skipped */
     if (err != OK || !outbox_record_read(&record, bytes_of_buf(value))) {
         if (round->end > outbox->first) return false;
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a record of the outbox cannot be read: %s",
                      err_text(err == OK ? ERR_FORMAT : err));
-        outbox->first++; /* it stays on the disk */
+        outbox->first++; /* skips the unreadable record, which stays on the disk */
         return true;
     }
     if (!ids_new(ids, record.items)) return false;
@@ -154,7 +158,7 @@ static bool record_gather(struct engine *engine, struct inflight *ids, struct bu
     return true;
 }
 
-/* False: no record is on disk yet. */
+/* Gathers the next outbox records to publish in one round. False: no record is on disk yet. */
 static bool round_gather(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     struct outbox_round *round = &outbox->round;
@@ -191,7 +195,8 @@ static void part_open(struct engine *engine, struct outbox_round *round) {
     audience_again(engine, &round->publication, record.agencies, items_labels(record.items));
 }
 
-/* OK: all of the part's items are in drafts. ERR_DENIED: a required key has gone missing since the part was opened. */
+/* Puts the items of the current merged outbox record into draft blocks. OK: all are in. ERR_DENIED: a key that a recipient requires
+   has gone missing since the recipients were resolved. */
 static enum err part_feed(struct engine *engine, struct outbox_round *round) {
     while (round->items_left.left > 0) {
         struct cursor before = round->items_left;
@@ -221,7 +226,7 @@ static bool due(struct engine *engine, uint64_t bytes) {
     return false;
 }
 
-/* True when all parts are in drafts. */
+/* Puts the outbox records that were gathered for this round into draft blocks, part by part. True when all parts are done. */
 static bool parts_publish(struct engine *engine) {
     struct outbox *outbox = outbox_of(engine);
     struct outbox_round *round = &outbox->round;
@@ -234,7 +239,8 @@ static bool parts_publish(struct engine *engine) {
         if (round->publication.last_seq > outbox->last_seq) outbox->last_seq = round->publication.last_seq;
         outbox->stuck = err != OK && err != ERR_BUSY;
         if (err == ERR_DENIED) {
-            /* The records stay. Their recipients are resolved again in the next round. */
+            /* A required key has gone missing. The records stay in the outbox, and their recipients are resolved again in the next
+               round. */
             outbox_round_close(engine);
             outbox_wake_at(engine, engine_monotonic_ms(engine) + REOPEN_MS);
         }
@@ -290,7 +296,8 @@ void outbox_drain(struct engine *engine) {
     const struct publisher *publisher = publisher_of(engine);
     outbox->wake_ms = UINT64_MAX;
     while (outbox->first < outbox->next && writable(engine)) {
-        /* The blocks of a round that was given up must be in the index before its records are read again. */
+        /* Gathers the next outbox records, unless a round is open. Earlier blocks must be stored and indexed first, because the
+           records of an abandoned round are read again. */
         if (outbox->round.end == 0 &&
             (outbox->last_seq > publisher->durable || !due(engine, outbox->bytes) || !round_gather(engine)))
             return;

@@ -7,15 +7,16 @@
 
 /* Zero-initialise, then fill marks.key. */
 struct outbox_recent {
-    struct inflight marks; /* of each item's id, and of its bytes with its audience */
-    struct buf queue;      /* for each item in order: its record's number and its two marks */
+    struct inflight marks; /* two keyed hashes for each waiting item: one of its id, and one of its bytes with its audience */
+    /* for each waiting item, in order: the number of its outbox record, and its two keyed hashes in `marks` */
+    struct buf queue;
     /* for each label: the number after that of the last record with an item of that label; 0: there was none */
     uint64_t label_ends[TLP_RED + 1];
 };
 
 enum outbox_match { OUTBOX_ABSENT, OUTBOX_SAME_ID, OUTBOX_SAME_ITEM };
 
-void outbox_recent_free(struct outbox_recent *recent); /* it may be used again */
+void outbox_recent_free(struct outbox_recent *recent); /* `recent` may be used again afterwards */
 /* Notes the items (node/control/items_body.h) of the record with this number. Numbers only rise. */
 void outbox_recent_add(struct outbox_recent *recent, uint64_t number, struct bytes items,
                        const uint8_t audience_key[static HASH_BYTES]);

@@ -21,7 +21,7 @@ struct outbox_record {
     bool group_set;
     uint8_t group_id[HASH_BYTES];
     struct bytes agencies;         /* ids, one after the other */
-    struct bytes withheld;         /* node/engine/ownlog/exclusion.h */
+    struct bytes withheld;         /* the list of group members that the publication excludes (node/engine/ownlog/exclusion.h) */
     char by[PRINCIPAL_TEXT_BYTES]; /* the publisher's name for the ledger; "": the node itself, or an earlier version's record */
     uint32_t uid;
     struct bytes items; /* node/control/items_body.h; always the last bytes of the record */

@@ -1,7 +1,8 @@
 #include "node/engine/publish/pace.h"
 
 #define PAUSE_MS_MAX (ALLOWANCE_DAY_MS / PACE_PER_DAY)
-#define PAUSES_MAX   8 /* blocks that could not wait are made up for later, but only so many */
+/* blocks that were written without waiting add their pauses to the next wait, but at most this many pauses */
+#define PAUSES_MAX 8
 
 void pace_charge(struct pace *pace, uint64_t now_ms, uint64_t entries) {
     if (entries == 0) return;

@@ -12,7 +12,7 @@
 /* Zero-initialise. Times are monotonic. */
 struct pace {
     struct allowance blocks;
-    uint64_t next_ms; /* no block should be written before */
+    uint64_t next_ms; /* no block should be written before this time */
 };
 
 void pace_charge(struct pace *pace, uint64_t now_ms, uint64_t entries);

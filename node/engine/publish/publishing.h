@@ -6,13 +6,14 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/state.h"
 
-/* The state of route.h for one connection. Its numbers are those of records in the outbox. */
+/* For one connection: whether its items go through the outbox, and which outbox records it must wait for (route.h). */
 struct route {
     bool queued;     /* the log could not be written when the publication began, so all its items go through the outbox */
     bool decided;    /* publication.boxed is set for the current frame */
-    uint64_t bytes;  /* of the frames since the last commit */
-    uint64_t before; /* the records below this number are older than the current frame */
-    uint64_t label_ends[TLP_RED + 1];   /* the same, up to the last record with each label */
+    uint64_t bytes;  /* bytes of the client's frames of items since its last commit */
+    uint64_t before; /* the outbox records below this number were written before the client's current frame of items */
+    /* for each label: the number after that of the last outbox record with this label from before the client's current frame */
+    uint64_t label_ends[TLP_RED + 1];
     bool asked;                         /* a question of this client has waited for the outbox already */
     uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
 };

@@ -6,11 +6,13 @@
 
 #include <string.h>
 
-#define QUESTION_WAIT_MS 2000 /* after so long a question is answered from what is stored */
+/* the longest that a client's query waits for the outbox to drain; then it is answered from what is stored */
+#define QUESTION_WAIT_MS 2000
 
 void route_open(struct engine *engine, struct client *client) {
     struct publishing *publishing = publishing_of(client);
-    /* A node can encrypt for nobody while even its own key is due for renewal. */
+    /* All items go through the outbox if the audience is empty, as it is while even this node's own key is due for renewal, or if
+       the outbox takes items that it cannot write to the log yet. */
     publishing->route.queued = publishing->publication.audience.count == 0 || (outbox_takes(engine) && !outbox_flows(engine));
     publishing->route.bytes = 0;
 }
@@ -55,7 +57,8 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
     if (outbox->recent.queue.size == 0 || publication->lint || item_decode(&item, encoded) != OK) return OK;
     const enum outbox_match match = outbox_recent_find(&outbox->recent, &item, encoded, publication->audience.key);
     if (match == OUTBOX_SAME_ITEM) {
-        publication->box_ticket = outbox->tickets; /* its record may not be on disk yet */
+        /* the same item already waits in the outbox but may not be on disk yet, so the reply must wait for that write */
+        publication->box_ticket = outbox->tickets;
         return ERR_EXISTS;
     }
     if (match == OUTBOX_SAME_ID && outbox_flows(engine)) return ERR_BUSY;

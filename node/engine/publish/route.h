@@ -13,7 +13,8 @@ bool route_ready(struct engine *engine, struct client *client);
 /* Compares an item with those that wait in the outbox. ERR_EXISTS: it waits there already. ERR_BUSY: it cannot be judged before
    they are stored. */
 enum err route_item(struct engine *engine, struct client *client, struct bytes encoded) MUST_USE;
-/* Must this request be put off until the next round? A recall waits for the outbox, and so does the first question of a command. */
+/* Must this request be put off until the outbox has drained further? A recall waits for the items in the outbox, and so does a
+   command's first query. */
 bool route_holds(struct engine *engine, struct client *client, const struct request *request);
 
 #endif

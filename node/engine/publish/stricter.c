@@ -202,7 +202,8 @@ static const char *reference_judge(const struct look *look, struct bytes id, boo
     return value ? valueid_judge(look, id, busy) : NULL;
 }
 
-/* The references of an item that came without a list of them. None counts as inside the input. */
+/* State for checking the references in an item's text, when the client sent no list of them. Each is treated as pointing outside
+   the input that is being published. */
 struct unlisted {
     const struct look *look;
     const char *rule;

@@ -50,7 +50,8 @@ enum err reach_ask_partners(struct engine *engine, struct client *client, const 
     return err;
 }
 
-/* An agency that is not chosen is decided as if it were named besides the others. */
+/* Adds a row that says whether the policy would let one agency have a planned object. An agency that the user has not chosen is
+   judged as if it were added to the chosen recipients. */
 static void planned_put(struct engine *engine, struct document_rows *rows, const struct publication *publication,
                         const struct policy_object *object, size_t index) {
     const uint8_t *agency_id = engine->names[index].agency_id;

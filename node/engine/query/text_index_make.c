@@ -11,23 +11,23 @@
 
 #include <stdlib.h>
 
-#define TURN_BYTES     (128 * 1024) /* of pages */
-#define TURN_STRETCHES 256          /* that are found to have an index already */
+#define TURN_BYTES     (128 * 1024) /* bytes of pages that are indexed in one turn */
+#define TURN_STRETCHES 256          /* most stretches (ranges of cursors) that one turn skips because they have an index already */
 #define BULK_CURSORS   1000         /* so many new items since the last look: they are arriving in bulk */
 #define BULK_REST_MS   1000
-#define ERASED_REST_MS 60000 /* removals come in series */
+#define ERASED_REST_MS 60000 /* pause before indexing again after an erasure, because further erasures often follow */
 #define SLICE_KEYS_MAX 65536 /* bounds a draft to 16 MiB */
 #define SEEN_SLOTS     8192
 
 struct text_index_draft {
     struct store *store;
     uint64_t cursor; /* the next item to read */
-    unsigned slice;  /* of the item being read */
+    unsigned slice;  /* the slice (small range of cursors) in which the current item lies */
     size_t slice_keys;
     struct text_index_head head;
     struct buf shelves[TEXT_INDEX_SHELVES], words;
-    /* Pieces and keys that the slice has had, as far as they are remembered. Most pieces repeat: the names of properties, times,
-       markings. */
+    /* A cache of hashes of the text pieces and keys that were already indexed for the current slice of cursors, so that they are
+       skipped. Most pieces repeat: the names of properties, times, markings. */
     uint64_t seen[SEEN_SLOTS];
 };
 
@@ -66,7 +66,8 @@ static void key_add(void *context, struct bytes key) {
 static void piece_add(struct text_index_draft *draft, struct bytes piece, bool record) {
     uint64_t ms;
     const bool sign = piece.size == 1 && (piece.data[0] == ':' || piece.data[0] == ',');
-    /* A keyed hash covers no more than a value's bytes, so longer pieces are never taken for seen. */
+    /* Skips separators, and pieces of text that were indexed already. The keyed hash that recognises a piece covers only
+       ITEM_VALUE_BYTES_MAX bytes, so longer pieces are always indexed. */
     if (sign || (piece.size <= ITEM_VALUE_BYTES_MAX &&
                  seen_before(draft, store_id_mark(draft->store, piece), record ? SEEN_RECORD_PIECE : SEEN_PIECE)))
         return;
@@ -133,7 +134,8 @@ static void draft_store(struct engine *engine, const struct text_index_draft *dr
     buf_free(&head);
 }
 
-/* Begins the first of the stretches before `end` that has no index, if it is found in this turn. */
+/* Starts building the text index for the first stretch (range of cursors) before `end` that has none. One call examines only a
+   bounded number of stretches, and so may start nothing. */
 static void draft_begin(struct engine *engine, struct text_indexer *indexer, uint64_t end) {
     struct text_index_head head;
     for (size_t i = 0; text_index_head_load(engine->store, indexer->stretch, &head); i++)

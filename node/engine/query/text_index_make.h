@@ -8,10 +8,11 @@
 #include <stdint.h>
 
 struct text_indexer {
-    uint64_t stretch;               /* those before it have an index, or cannot be read */
+    /* the stretch (range of cursors) to index next; earlier ones have an index, or cannot be read */
+    uint64_t stretch;
     uint64_t due_ms;                /* no work before this monotonic time */
     uint64_t seen_cursor;           /* the store's end at the last look */
-    struct text_index_draft *draft; /* of `stretch`; null: not begun */
+    struct text_index_draft *draft; /* the index that is being built for the range of cursors `stretch`; null: not begun */
 };
 MODULE_STATE(text_indexer);
 

@@ -16,7 +16,7 @@ struct sent {
     const char *sealed_with;
     uint64_t block; /* the first block of this node's log that carries it to the agency; 0: none */
 };
-/* Reads other pages, which invalidates `view`; so `id` must not point into it. */
+/* Tells whether the object was sent to this agency. Reads other pages, which invalidates `view`; so `id` must not point into it. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view);
 

@@ -139,7 +139,8 @@ static enum err readers_add(struct engine *engine, struct correcting *correcting
         err = recall_block_readers(engine, get_be64(same->data + at + 8), &some);
         buf_put(&nodes, bytes_of_buf(&some));
         buf_free(&some);
-        /* The copies come newest first, so the original's list of excluded group members is what remains. */
+        /* The object's copies come newest first, so after the loop `withheld` holds the group members that the original publication
+           excluded. */
         buf_clear(&publication->withheld);
         exclusion_of(engine->store, get_be64(same->data + at + 8), &publication->withheld);
     }
@@ -223,7 +224,7 @@ static enum err finish(struct engine *engine, struct client *client) {
                          err_text(err));
 }
 
-/* Adds the object to a block. ERR_BUSY: later. */
+/* Adds the corrected object to a block. ERR_BUSY: call again later. */
 static enum err item_publish(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
     struct publication *publication = &correcting->publication;
@@ -232,7 +233,8 @@ static enum err item_publish(struct engine *engine, struct client *client) {
     if (err != OK) return err;
     if (verdict.err != OK) return server_refuse(client, ERR_DENIED, "%s [%s]; " NOTHING, verdict.reason, verdict.rule);
     correcting->accepted = true;
-    /* The block that has the correction also has the duty to recall, so a crash cannot separate them. */
+    /* The list of wrong versions to recall is stored with the block that carries the correction, so a crash cannot keep one and
+       lose the other. */
     for (size_t i = 0; correcting->recalls && i <= CARRIAGE_DIRECT; i++) {
         if (!publication->builders[i].block) continue;
         buf_clear(&publication->builders[i].narrowed);
@@ -284,7 +286,7 @@ static enum err before_find(struct engine *engine, struct client *client, struct
                          hex);
 }
 
-/* The client may see the object, so it may replace it. */
+/* Sets the client as the sender of the correction, with its own labels and groups: whoever may see the object may replace it. */
 static enum err sender_set(struct client *client, struct sender *sender, struct bytes own_source) {
     const struct principal *principal = &client->principal;
     struct ask_publish as = {.own_source = own_source};

@@ -27,7 +27,8 @@ static bool row_at(const struct engine *engine, size_t index, struct correction_
     return correction_row_read(out, records_at(&corrections_of(engine)->rows, index));
 }
 
-/* A partner that has too many rows here loses its oldest unread correction. */
+/* Selects the rows that may be dropped when a partner has too many: its corrections that nobody has read, of which the oldest
+   goes. */
 static bool is_unread(const void *context, struct bytes value) {
     struct correction_row row;
     (void)context;
@@ -110,7 +111,8 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
     row.secrecy = object_secrecy(engine, &view);
     row.corrected = is_correction(&view.item);
     const uint64_t modified_ms = view.item.modified_ms;
-    /* The admin of a hidden group passes every version on anyway. */
+    /* If this agency forwards the object as the admin of a hidden group (`passes`), every version is passed on anyway, so no
+       earlier readers need to be tracked. */
     const bool unread = corrects_personal_data(&view.item), passes = reshare_admitted(engine, engine->agency_id, &view.item);
     if (versions_superseded(engine, &view) && !row.corrected) return;
     row.kind = CORRECTION_UNREAD;
@@ -126,7 +128,8 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
-/* Passes the newest version on if the reader's was corrected, or else takes that one back in time. True: nothing is left to do. */
+/* For an agency to which this node passed an object on: if that version was corrected, passes the newest version on, or recalls the
+   wrong one if that is still impossible after CORRECTION_WAIT_MS. True: nothing is left to do. */
 static bool onward_look(struct engine *engine, struct store_batch *batch, struct correction_row *row) {
     struct corrections *corrections = corrections_of(engine);
     struct object_view view;
@@ -161,7 +164,8 @@ static void rows_look(struct engine *engine, struct store_batch *batch) {
             const uint64_t number = rows->rows[i].number;
             records_drop(rows, batch, i);
             arrival_look(engine, batch, row);
-            while (i > 0 && (i > rows->count || rows->rows[i - 1].number > number)) i--; /* earlier rows may have gone */
+            /* handling the arrival may have dropped earlier rows, so the index is moved back */
+            while (i > 0 && (i > rows->count || rows->rows[i - 1].number > number)) i--;
         } else if (onward_look(engine, batch, &row)) {
             records_drop(rows, batch, i);
         } else {
@@ -259,7 +263,7 @@ struct version {
     uint64_t modified_ms, arrived_ms;
 };
 
-/* Finds the newest correction of the object or, given one, the version before it. */
+/* Finds the newest correction of the object or, if `later` is given, the same author's last version before `later`. */
 static bool version_find(struct engine *engine, const struct client *client, const struct ask_noted *ask,
                          const struct version *later, struct version *out) {
     struct object_view view;

@@ -21,14 +21,14 @@ struct correction_row {
     enum {
         CORRECTION_ARRIVED = 1, /* the version has yet to be looked at */
         CORRECTION_UNREAD = 2,  /* no person has read this correction of personal data */
-        CORRECTION_ONWARD = 3   /* `reader` got an earlier version from this node */
+        CORRECTION_ONWARD = 3   /* this node passed an earlier version on to `reader`, who may now need the new one */
     } kind;
     uint64_t cursor, since_ms;
     uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];
     struct bytes id;
     struct secrecy secrecy;
-    bool corrected;  /* the version is a correction, or follows one that the reader lacks */
-    bool permitted;  /* passing it on needs no further permission */
+    bool corrected;  /* the new version is a correction, or follows a correction that `reader` has not received */
+    bool permitted;  /* the new version may be passed on to `reader` without a further permission from its author */
     bool taken_back; /* the reader's earlier version was recalled */
 };
 SCHEMA_FOR(correction_row);

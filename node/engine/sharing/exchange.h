@@ -57,7 +57,8 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
 /* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names
    them: MARKS_H1 and MARKS_H2. Reads pages. */
 unsigned permission_codes_needed(struct engine *engine, struct bytes object_id);
-const char *permission_codes_text(unsigned codes); /* of these two: "H1,H2", or "" */
+/* returns the handling codes H1 and H2 among `codes` as text, such as "H1,H2"; "" for neither */
+const char *permission_codes_text(unsigned codes);
 
 /* reshare.c: handles a statement that passes on another agency's object. */
 statement_handler reshare_take;

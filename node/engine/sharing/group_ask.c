@@ -285,11 +285,13 @@ enum err group_ask_show(struct engine *engine, struct client *client, const stru
 
 /* --- the marks of a group's tasks --- */
 
-#define TERMS_MARGIN_MS 60000 /* the clocks of the command and of the node are read one after the other */
+/* subtracted from the longest retention that the agreements allow, because the command and the node read their clocks at different
+   moments */
+#define TERMS_MARGIN_MS 60000
 
 struct terms {
     struct bytes group_purpose;
-    struct bytes only; /* the one purpose that the clauses name */
+    struct bytes only; /* the purpose that the agreements' clauses name, if they name exactly one */
     bool named, several;
     uint64_t retention_ms;
     enum tlp label_max;

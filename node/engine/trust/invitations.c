@@ -224,7 +224,8 @@ static enum err show(struct engine *engine, struct client *client, const struct 
     const struct invitation *invitation = invitation_of(engine);
     struct buf card = {0};
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1] = "";
-    /* The code of an invitation that is accepted beforehand pins whoever has it, and a user reads this without a second factor. */
+    /* Whoever has the code of an invitation that was accepted in advance gets pinned. Console users can read this reply without a
+       second factor, so only the command line is shown such a code. */
     const bool coded = client->principal.role == BY_LOGIN || !invitation->accepted;
     bool came = invitation->guest.card.chain.size > 0;
     if (came && card_armour(&card, bytes_of_buf(&invitation->guest.binary)) != OK) buf_clear(&card);

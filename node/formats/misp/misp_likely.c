@@ -3,14 +3,14 @@
 
 static bool blank(uint8_t c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 
-/* Behind the string that begins at `at`; past the end: it is not whole. */
+/* Returns the offset after the JSON string that begins at `at`. An offset past the text's end means that the string is cut off. */
 static size_t string_end(struct bytes text, size_t at) {
     for (at++; at < text.size && text.data[at] != '"'; at++)
         if (text.data[at] == '\\') at++;
     return at + 1;
 }
 
-/* Behind the value that begins at `at`, and behind the comma that follows it. */
+/* Returns the offset after the JSON value that begins at `at`, and after the comma that follows it, if any. */
 static size_t value_end(struct bytes text, size_t at) {
     size_t depth = 0;
     while (at < text.size) {

@@ -10,7 +10,8 @@
 
 struct misp_person_type {
     const char *type, *category;
-    /* under this property of x-misp-attribute an identifier stands in a pattern (misp_type.c); null for other fields */
+    /* the property of x-misp-attribute by which a STIX pattern names this kind of identifier (misp_type.c); null if the field is no
+       identifier */
     const char *property;
 };
 
@@ -23,7 +24,8 @@ enum person_field misp_person_field(struct bytes type, struct bytes relation);
 /* The UUID of the person that the attribute helps to describe: that of its `person` object, or its own if it is a full name outside
    one. Empty: there is none. */
 struct bytes misp_person_uuid(const struct misp_event *event, const struct misp_attribute *attribute);
-/* The field that it gives that person's record; none if it is published by itself, as an e-mail address is. */
+/* Returns the field of a person's record that this MISP attribute fills; none if the attribute is published by itself, as an e-mail
+   address is. */
 enum person_field misp_person_part(const struct misp_attribute *attribute);
 /* One attribute that stands for a person's `count` attributes: it has the person's UUID and comment, and the tags of them all. */
 struct misp_attribute misp_person_whole(const struct misp_event *event, const struct misp_attribute *first, size_t count);

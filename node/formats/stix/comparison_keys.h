@@ -32,7 +32,7 @@ const char *comparison_kind_name(enum comparison_kind kind);
 enum comparison_grade {
     COMPARISON_SAME_VALUE,
     COMPARISON_NAME_AND_DATE, /* two words of the names have the same consonants, and the date of birth is the same */
-    COMPARISON_NAME_AND_YEAR  /* likewise, with the year of birth */
+    COMPARISON_NAME_AND_YEAR  /* two words of the names have the same consonants, and the year of birth is the same */
 };
 const char *comparison_grade_name(enum comparison_grade grade); /* "same-value", "name-and-date", "name-and-year" */
 

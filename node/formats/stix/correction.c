@@ -31,7 +31,7 @@ static void string_put(struct buf *out, struct bytes text) {
     json_out_string(&json, text);
 }
 
-/* The parser limits the depth. */
+/* Appends a node of the tree as JSON text. The recursion is bounded, because the parser limits the depth. */
 static void value_put(struct buf *out, const struct jsontree *tree, uint32_t at) { /* NOLINT(misc-no-recursion) */
     const struct jsontree_node *node = jsontree_at(tree, at);
     const bool object = node->kind == JSONTREE_OBJECT;
@@ -87,7 +87,8 @@ static const char *changes_read(struct change out[static CHANGES_MAX], const str
     return NULL;
 }
 
-/* A value is text, unless the property is something else already, or is new and the value a list. */
+/* Appends one changed property. The new value is taken as a string, unless the existing property is no string, or the property is
+   new and the value begins with '['; then it is parsed as JSON. Returns null, or what is wrong. */
 static const char *change_put(struct buf *out, struct jsontree *tree, uint32_t base, struct change change) {
     struct jsonwalk_fault fault;
     const uint32_t held = jsontree_member(tree, base, change.key);

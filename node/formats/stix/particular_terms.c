@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define TERMS_MAX 2048 /* of one object, whose names and dates of birth multiply */
+#define TERMS_MAX 2048 /* most index terms of one object; each of its names gives terms with each of its dates of birth */
 
 /* --- terms --- */
 
@@ -109,7 +109,8 @@ static void person_compare(void *context, const struct particular *particular) {
 struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words) {
     const enum person_closeness in_text = person_find(wanted, words, item->type).closeness;
     struct matching matching = {.wanted = wanted};
-    /* Only records are read whatever their text shows: it may have the parts of the name in separate properties. */
+    /* The item's persons are parsed only if its text matches the name, or if it is an identity, which may have the parts of the
+       name in separate properties. */
     const bool read = wanted->named && (in_text != PERSON_ABSENT || bytes_equal_text(item->type, "identity"));
     if (read && !particulars_of_item(item, person_compare, &matching)) matching.best = (struct particular_match){0};
     struct particular_match match = matching.best;

@@ -74,7 +74,7 @@ void person_record_members(struct json_out *json, const struct person_record *re
     json_out_keys(json, KEY("name", bytes_of_buf(&text)), KEY("identity_class", "individual"));
     json->out->failed |= text.failed;
     buf_clear(&text);
-    /* This is the form that MISP's own converter writes and reads. */
+    /* contact_information is written as "RELATION: VALUE / ...", the form that MISP's own converter writes and reads. */
     for (const struct person_value *value = record->values; value < record->values + record->count; value++) {
         if (person_field_identifier(value->field) != IDENTIFIER_PHONE && value->field != PERSON_EMAIL) continue;
         buf_put_format(&text, "%s%s: ", text.size > 0 ? " / " : "", person_field_relation(value->field));

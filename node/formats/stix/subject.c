@@ -11,7 +11,8 @@
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define ALIASES_MAX  64
 #define WORDS_MAX    128
-/* Every attribute of a MISP event is indexed under the words of the event's title, so these are fewer. */
+/* The most words of a MISP event's title that are indexed. The limit is lower than for other objects, because every attribute of
+   the event is indexed under these words. */
 #define EVENT_WORDS_MAX 16
 #define WORD_BYTES_MAX  128
 

@@ -8,10 +8,12 @@
 
 enum subject_class {
     SUBJECT_NONE,
-    SUBJECT_REPORT, /* also a grouping or a MISP event: it contains its parts, while the others are related to theirs */
+    /* a report, a grouping or a MISP event: these contain their parts, while other subjects are linked to theirs by
+       relationships */
+    SUBJECT_REPORT,
     SUBJECT_ACTOR,
-    SUBJECT_CAMPAIGN, /* also an incident */
-    SUBJECT_MALWARE,  /* also a tool */
+    SUBJECT_CAMPAIGN, /* a campaign or an incident */
+    SUBJECT_MALWARE,  /* malware or a tool */
     SUBJECT_TECHNIQUE,
     SUBJECT_OTHER, /* infrastructure, a vulnerability, a course of action */
     SUBJECT_CLASSES
@@ -26,8 +28,8 @@ struct subject {
     enum subject_class class;
     struct bytes type, id, title;
     struct bytes code; /* its number in ATT&CK, CAPEC or CVE; may be empty */
-    uint32_t root;     /* the object in the tree */
-    uint32_t event;    /* the MISP event in the tree; 0: the object comes from none */
+    uint32_t root;     /* the index of the object's root node in the parsed JSON tree */
+    uint32_t event;    /* the index of the MISP event's node in the parsed JSON tree; 0: the object comes from no event */
     char room[sizeof REFERENCES_EVENT + UUID_CHARS];
 };
 

@@ -99,7 +99,7 @@ static void identifier_add(struct seen *seen, struct column column, struct bytes
             seen->digits++;
             break;
         }
-    cell.size = size; /* the first of several values */
+    cell.size = size; /* only the first of the cell's several values is examined */
     if (identifier_evident(&identifier, cell)) seen->evident[identifier.kind]++;
     seen->promised += kind != IDENTIFIER_NONE && !identifier_read(&identifier, kind, cell);
 }
@@ -372,12 +372,14 @@ static unsigned identifiers_settle(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         const bool identifiers =
             free_to_judge(column, COLUMN_PERSON) && person_field_identifier(column->column.field) != IDENTIFIER_NONE;
-        /* Without a digit, "mobile" and "dash" mean something else. */
+        /* A column named like an identifier, such as "mobile" or "dash" (the currency), means something else if no cell has a
+           digit, and is left out. */
         if (identifiers && seen->filled > 0 && seen->promised == 0 && seen->digits == 0) leave_out(column, NULL);
         const bool open = free_to_judge(column, COLUMN_LEFT_OUT) || (free_to_judge(column, COLUMN_VALUE) && !column->column.exact);
         for (enum identifier_kind kind = IDENTIFIER_PHONE; open && kind < IDENTIFIER_KIND_COUNT; kind++) {
             if (seen->filled == 0 || seen->evident[kind] * 5 < seen->filled * 4) continue;
-            if (kind == IDENTIFIER_VIN || (kind == IDENTIFIER_PHONE && seen->numbers > 0)) continue; /* these may be any number */
+            /* cells that look like VINs, or telephone numbers that are plain numbers, could be any other number */
+            if (kind == IDENTIFIER_VIN || (kind == IDENTIFIER_PHONE && seen->numbers > 0)) continue;
             column->column = (struct column){.use = COLUMN_PERSON, .field = (enum person_field)kind};
             column->by = TABLE_BY_CELLS;
             column->doubt = NULL;
@@ -387,8 +389,8 @@ static unsigned identifiers_settle(struct judging *judging) {
     return fields;
 }
 
-/* "Name" is a person's only beside a field that things do not have: malware has aliases too, and ransomware has wallets. Without a
-   name, only identifiers are of use. */
+/* Decides which columns describe persons. A column called "Name" is a person's name only if the table also has a personal field
+   other than an alias or a wallet, which malware has too. In a table without names, only the columns of identifiers are used. */
 static void persons_settle(struct judging *judging) {
     const unsigned parts = 1u << PERSON_FIRST_NAME | 1u << PERSON_LAST_NAME, names = parts | 1u << PERSON_FULL_NAME;
     struct table *table = judging->table;

@@ -11,7 +11,7 @@
 
 #define TEXT_BYTES_MAX   160
 #define PHONE_DIGITS_MIN 7
-#define PHONE_DIGITS_MAX 15 /* ITU-T E.164 */
+#define PHONE_DIGITS_MAX 15 /* most digits in a telephone number (ITU-T E.164) */
 
 static const char *const names[IDENTIFIER_KIND_COUNT] = {"", "phone", "iban", "wallet", "plate", "vin", "document"};
 
@@ -31,7 +31,8 @@ static bool begins(struct bytes *text, const char *front) {
     return true;
 }
 
-/* Plates in Cyrillic and Greek use only letters that look like Latin ones, and are copied as those. 0: it is no such letter. */
+/* Returns the Latin capital that a Cyrillic or Greek letter looks like; 0: none. Licence plates in these scripts use only such
+   letters, and people copy them as Latin ones. */
 static char look_alike(uint32_t letter) {
     static const uint16_t letters[] = u"авекмнорстухіαβεζηικμνορτυχ";
     static const char looks[] = "ABEKMHOPCTYXIABEZHIKMNOPTYX";
@@ -77,7 +78,8 @@ static bool keeps_zero(const char *digits, size_t size) {
 
 static const char *phone_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
     char room[IDENTIFIER_BYTES] = "";
-    (void)(begins(&text, "tel:") || begins(&text, "'")); /* spreadsheets keep a "+" behind an apostrophe */
+    /* spreadsheets put an apostrophe before a number to keep its leading "+" */
+    (void)(begins(&text, "tel:") || begins(&text, "'"));
     (void)begins(&text, "(");
     bool international = begins(&text, "+") || begins(&text, "＋");
     if (!compact(room, text, " -./()") || digits_in(room) != strlen(room))
@@ -176,7 +178,7 @@ const char *identifier_mistyped(struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         const uint8_t letter = text.data[i] | 0x20;
         if (!digit((char)text.data[i]) && (letter < 'a' || letter > 'z')) return NULL;
-        capitals |= text.data[i] > 'F' && text.data[i] <= 'Z'; /* which no hash has */
+        capitals |= text.data[i] > 'F' && text.data[i] <= 'Z'; /* a capital after F shows that the text is no hexadecimal hash */
     }
     const bool bitcoin = (text.data[0] == '1' || text.data[0] == '3') && capitals && text.size >= 32 && text.size <= 35;
     const bool wallet = bitcoin || (text.size == 42 && begins(&rest, "0x")) || (text.size >= 41 && begins(&rest, "bc1"));
@@ -191,7 +193,7 @@ size_t identifier_guess(struct identifier out[static IDENTIFIER_GUESSES_MAX], st
     if (identifier_evident(out, text)) return 1 + (text.data[0] == '0' && !identifier_read(out + 1, IDENTIFIER_DOCUMENT, text));
     if (text.size > TEXT_BYTES_MAX || other_number(text)) return 0;
     if (!identifier_read(out, IDENTIFIER_PHONE, text)) {
-        /* Spreadsheets and call records drop the "+". */
+        /* Spreadsheets and call records drop the "+" of a telephone number, so the digits are also tried with a "+" before them. */
         memcpy(room + 1, out[count++].value, IDENTIFIER_BYTES);
         count += room[1] != '0' && !identifier_read(out + count, IDENTIFIER_PHONE, bytes_of_text(room));
     }

@@ -11,8 +11,8 @@ enum identifier_kind {
     IDENTIFIER_NONE,
     IDENTIFIER_PHONE,    /* E.164: "+436605550123"; without a country, the digits as dialled: "06605550123" */
     IDENTIFIER_IBAN,     /* capitals, no blanks */
-    IDENTIFIER_WALLET,   /* see wallet.h */
-    IDENTIFIER_PLATE,    /* capitals and digits; so are the next two */
+    IDENTIFIER_WALLET,   /* an address of a cryptocurrency (wallet.h) */
+    IDENTIFIER_PLATE,    /* capitals and digits only, as are VINs and numbers of documents */
     IDENTIFIER_VIN,      /* 17 characters */
     IDENTIFIER_DOCUMENT, /* a passport's, identity card's or visa's number, without the issuing country */
     IDENTIFIER_KIND_COUNT

@@ -3,8 +3,8 @@
 #include "node/formats/text/latin.h"
 #include "node/formats/text/wallet.h"
 
-#define GROUPS_MAX       10 /* an IBAN has nine at most */
-#define SHORT_GROUPS_MAX 4  /* of a plate or a document's number */
+#define GROUPS_MAX       10 /* most groups of characters in one identifier; an IBAN has nine at most */
+#define SHORT_GROUPS_MAX 4  /* most groups of characters in a licence plate or a document's number */
 #define GAP_MAX          3  /* signs between two groups of a telephone number: ") (" */
 
 struct scan {
@@ -51,7 +51,8 @@ static struct group group_at(const struct scan *scan, const uint8_t *at) {
     return group;
 }
 
-/* The group that follows after at most `most` signs up to `widest`; it is empty if there is none. */
+/* Returns the next group of letters and digits after `before`, if at most `most` separators lie between them and none is of a class
+   above `widest`. Otherwise the result is empty. */
 static struct group group_after(const struct scan *scan, struct group before, enum sign widest, size_t most) {
     const uint8_t *at = before.end;
     for (size_t i = 0; i < most && at < scan->end && sign_next(scan, &at) <= widest; i++) {
@@ -79,13 +80,13 @@ static void phone_tell(const struct scan *scan, const uint8_t *at, const uint8_t
     if (!identifier_read(&found.identifier, IDENTIFIER_PHONE, bytes_of_text(international))) scan->visit(scan->context, &found);
 }
 
-/* Reports the telephone numbers that begin with this group. Returns the end of the first certain one if it has a country code,
-   else null: its last groups are nobody's national number. */
+/* Reports the telephone numbers that begin with this group of digits. If they have a country code, returns the end of the first
+   certain one, so that the caller does not take its last groups for another, national number; otherwise null. */
 static const uint8_t *phones_look(const struct scan *scan, struct group group) {
     const bool plus = group.at > scan->begin && group.at[-1] == '+';
     const bool international = plus || (group.size >= 2 && group.at[0] == '0' && group.at[1] == '0');
     const uint8_t *at = group.at - plus, *ends[GROUPS_MAX];
-    const size_t most = plus ? 16 : international ? 18 : 13; /* digits, with "00" and "(0)" */
+    const size_t most = plus ? 16 : international ? 18 : 13; /* most digits in the number, counting a leading "00" and a "(0)" */
     const bool alone = group.size >= 9;
     size_t count = 0, digits = 0;
     for (; count < GROUPS_MAX && group.size > 0 && group.digits == group.size;
@@ -101,7 +102,7 @@ static const uint8_t *phones_look(const struct scan *scan, struct group group) {
     return international && count > 0 ? ends[whole ? count - 1 : 0] : NULL;
 }
 
-/* Reports the other kinds that begin with this group. */
+/* Reports the identifiers other than telephone numbers that begin with this group of characters. */
 static void codes_look(const struct scan *scan, struct group group) {
     struct identifier_found found;
     found.cut = false;
@@ -145,7 +146,8 @@ void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit,
 
 /* --- endings --- */
 
-/* An ending is the last six letters and digits, a byte each; of a shorter value, the last four. */
+/* Masks for an identifier's ending, by which texts are quickly ruled out: its last six letters and digits, one byte each, or the
+   last four if it has fewer than six. */
 #define ENDING_LONG  0xffffffffffffull
 #define ENDING_SHORT 0xffffffffull
 
@@ -180,7 +182,8 @@ bool identifier_endings_in(const uint64_t *bits, size_t words, struct bytes text
         struct bytes rest = bytes_of(at, (size_t)(scan.end - at));
         if (sign_next(&scan, &at) > SIGN_LETTER) continue;
         const struct latin latin = latin_of(latin_next(&rest));
-        if (latin.script != LATIN_PLAIN) return true; /* only a scan knows which Latin letter it looks like */
+        /* a letter of another script may stand for a Latin look-alike, so only a full scan can rule the text out */
+        if (latin.script != LATIN_PLAIN) return true;
         for (const char *letter = latin.text; *letter; letter++) last = last << 8 | (uint8_t)*letter;
         if (ending_known(bits, words, last)) return true;
     }

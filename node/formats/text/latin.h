@@ -25,7 +25,7 @@ struct latin {
 };
 
 struct latin latin_of(uint32_t letter);
-uint32_t latin_lower(uint32_t letter); /* in its own script */
+uint32_t latin_lower(uint32_t letter); /* returns the lower-case form of the letter, without converting it to Latin */
 
 /* Takes the next character off a text that is not empty. JSON's escapes are decoded; invalid UTF-8 counts as a blank. */
 uint32_t latin_next(struct bytes *text);

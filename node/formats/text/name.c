@@ -17,7 +17,8 @@ static void letter_put(struct name_word *word, struct latin latin) {
     /* Greek "αυ" and "ευ" are spoken with a v. */
     if (latin.script == LATIN_GREEK && latin.text[0] == 'u' && word->size > 0 && strchr("ae", word->latin[word->size - 1]))
         latin.text[0] = 'v';
-    /* A vowel that is not written keeps two letters from being read as one, such as "sh". */
+    /* Arabic and Hebrew omit vowels. An "e" is inserted after these consonants, so that an s followed by an h, for example, is not
+       read as the one sound "sh". */
     if (latin.script == LATIN_ABJAD && latin.text[0] && !latin.text[1] && strchr("stkpdzg", latin.text[0])) latin.text[1] = 'e';
     const size_t size = strlen(latin.text);
     if (word->size + size >= NAME_WORD_BYTES) return;
@@ -95,7 +96,8 @@ static bool signs_fit(struct bytes text) {
     return true;
 }
 
-/* "Abd al-Rahman", "Abdul Rahman" and "Abdelrahman" are one word. */
+/* Is this word a form of "Abd", which needs the next word? "Abd al-Rahman", "Abdul Rahman" and "Abdelrahman" all count as one
+   word. */
 static bool incomplete(const struct name_word *word) {
     return word->size <= 6 && fold_find("abd abde abdu abdul abdel abdal abdol abdur abdoul", word->latin);
 }

@@ -12,11 +12,12 @@
 struct name_word {
     char latin[NAME_WORD_BYTES]; /* zero-terminated */
     size_t size;
-    const uint8_t *at;        /* where it begins in the text */
-    enum latin_script script; /* of its last letter that is not Latin; LATIN_NONE if any letter has no Latin form */
-    bool small;               /* it begins with a lower-case letter or a digit */
-    bool hyphenated;          /* a hyphen joins it to the word before */
-    bool apart;               /* a quote, bracket or other sign that no name contains stands before it */
+    const uint8_t *at; /* where it begins in the text */
+    /* the script of the word's last letter that is not Latin; LATIN_NONE if any letter has no Latin form */
+    enum latin_script script;
+    bool small;      /* it begins with a lower-case letter or a digit */
+    bool hyphenated; /* a hyphen joins it to the word before */
+    bool apart;      /* a quote, bracket or other sign that no name contains stands before it */
 };
 
 /* Takes the next word off the text. Each Chinese or Korean syllable is a word. False at the text's end. */

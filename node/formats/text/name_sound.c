@@ -6,14 +6,16 @@
 #include <stdlib.h>
 
 #define COUNT(table) (sizeof(table) / sizeof *(table))
-#define CHOICES_MAX  3 /* letters of one word that are read in two ways independently; later ones follow the last of these */
+/* most letters with two pronunciations that vary independently in one word; any later ones vary together with the last of these */
+#define CHOICES_MAX 3
 
 static bool begins(const char *text, const char *front) { return strncmp(text, front, strlen(front)) == 0; }
 static bool vowel(char letter) {
     return letter == 'a' || letter == 'e' || letter == 'i' || letter == 'o' || letter == 'u' || letter == 'y';
 }
 
-/* A quick test whether a row of the tables below can fit: each has one of these letters first, or one of those second. */
+/* A quick test whether any row of the tables of spellings and sounds can match at `text`: each row has one of a few letters in
+   first place, or one of a few in second place. */
 static bool row_possible(const char *text, size_t size) {
     switch (text[0]) {
     case 'c':
@@ -82,7 +84,8 @@ void name_sorted(char out[static NAME_SORTED_BYTES], const struct name *name) {
 
 /* --- the consonants of a word --- */
 
-/* Letters, and their classes in the first and the second reading (null: the same). The first row that fits counts. */
+/* A row of the table of sounds: a sequence of letters, and its consonant classes in the first and the second pronunciation (null:
+   the same). The first row that fits is used. */
 struct sound {
     const char *from, *first, *second;
     enum latin_script script; /* the row holds only for words of this script; 0: for all */
@@ -93,8 +96,8 @@ static const struct sound sounds[] = {
     {"ph", "F", "P", LATIN_ABJAD},
     {"dh", "T", "S", LATIN_ABJAD},
     {"th", "T", "S", LATIN_ABJAD},
-    {"j", "S", "K", LATIN_ABJAD},    /* Jamal, Gamal */
-    {"g", "K", "H", LATIN_CYRILLIC}, /* Sergey, Serhiy */
+    {"j", "S", "K", LATIN_ABJAD},    /* in Arabic and Hebrew script, j has two pronunciations: Jamal, Gamal */
+    {"g", "K", "H", LATIN_CYRILLIC}, /* in Cyrillic, g has two readings: Sergey, Serhiy */
     {"ch", "S", NULL, LATIN_CYRILLIC},
     {"j", "S", NULL, LATIN_SYLLABLE},
     {"chtch", "S", NULL, 0},
@@ -107,13 +110,13 @@ static const struct sound sounds[] = {
     {"dzh", "S", NULL, 0},
     {"chr", "KR", "HR", 0},
     {"chl", "KL", "HL", 0},
-    {"ch", "S", "H", 0}, /* English and French; German */
+    {"ch", "S", "H", 0}, /* ch sounds like S in English and French, and like H in German */
     {"kh", "K", "H", 0},
     {"sh", "S", NULL, 0},
     {"zh", "S", NULL, 0},
     {"ts", "S", NULL, 0},
     {"tz", "S", NULL, 0},
-    {"dj", "S", "T", 0}, /* French Djamel; German Fedja */
+    {"dj", "S", "T", 0}, /* dj sounds like S in the French Djamel, and like T in the German Fedja */
     {"dz", "S", NULL, 0},
     {"cz", "S", NULL, 0},
     {"ph", "F", NULL, 0},
@@ -134,7 +137,8 @@ static const struct sound sounds[] = {
 /* The class of each letter from a to z; a blank: none. */
 static const char classes[] = " PKT FKH SKLMN PKRST FFS S";
 
-/* Returns the row for the letters at `at`, and in *taken their number. `single` is room for a row's text. */
+/* Returns the sound classes of the letters at `at`, and in *taken how many letters they cover. The result may point into
+   `single`. */
 static struct sound sound_at(const struct name_word *word, size_t at, size_t *taken, char single[static 2]) {
     const char *text = word->latin + at;
     *taken = 2;
@@ -142,7 +146,8 @@ static struct sound sound_at(const struct name_word *word, size_t at, size_t *ta
     const bool article = (at == 0 || ((at == 3 || at == 4) && begins(word->latin, "abd"))) && vowel(text[0]) && text[1] == 'l';
     if (article && word->size >= at + 5 && (at > 0 || (strchr("ae", text[0]) && (!vowel(text[2]) || word->script == LATIN_ABJAD))))
         return (struct sound){.first = "L", .second = ""};
-    if (at == 0 && begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"}; /* Oualid, Walid */
+    /* an initial "ou" before a vowel sounds like w: Oualid, Walid */
+    if (at == 0 && begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"};
     for (size_t i = row_possible(text, word->size - at) ? 0 : COUNT(sounds); i < COUNT(sounds); i++) {
         if (sounds[i].from[0] != text[0] || !begins(text, sounds[i].from)) continue;
         if (sounds[i].script != 0 && sounds[i].script != word->script) continue;
@@ -170,7 +175,7 @@ static unsigned reading_write(char out[static NAME_SOUND_BYTES], const struct na
         for (; *put && size + 1 < NAME_SOUND_BYTES; put++)
             if (size == 0 || out[size - 1] != *put) out[size++] = *put;
     }
-    if (size > 1 && out[size - 1] == 'H') size--; /* Fatimah, Fatima */
+    if (size > 1 && out[size - 1] == 'H') size--; /* a final H is dropped, so that Fatimah sounds like Fatima */
     if (size == 0) out[size++] = 'A';
     out[size] = 0;
     return ambiguous;
@@ -179,7 +184,7 @@ static unsigned reading_write(char out[static NAME_SOUND_BYTES], const struct na
 void name_sounds(struct name_sounds *out, const struct name_word *word) {
     out->count = 1;
     if (word->script == LATIN_NONE) {
-        /* Such a word equals only itself. A hash keeps a long one whole. */
+        /* A word without a Latin form matches only itself. Its key is a hash, so that all letters of a long word count. */
         uint64_t hash = 0xcbf29ce484222325;
         for (size_t i = 0; i < word->size; i++) hash = (hash ^ (uint8_t)word->latin[i]) * 0x100000001b3;
         snprintf(out->list[0], NAME_SOUND_BYTES, "#%016llx", (unsigned long long)hash);
@@ -237,7 +242,8 @@ void name_keys(const struct name *name, name_key_visit *visit, void *context) {
         units[count++].words = 3u << (i - 1);
     }
     for (size_t i = 0; count == 1 && i < units[0].sounds.count; i++) key_add(&keys, units[0].sounds.list[i], "");
-    /* The likelier readings of all pairs come first, so that the limit cuts the rare ones. */
+    /* Makes a key from the sounds of each pair of words. The likelier pronunciations of all pairs come first, so that the limit on
+       keys drops only rare ones. */
     for (size_t rank = 0; rank < 2 * NAME_SOUNDS_MAX - 1; rank++)
         for (const struct unit *a = units; a < units + count; a++)
             for (const struct unit *b = a + 1; b < units + count; b++)

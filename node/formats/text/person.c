@@ -132,7 +132,8 @@ static bool year_in(struct bytes text, uint32_t born) {
 struct person_match person_find(const struct person_wanted *wanted, struct bytes text, struct bytes type) {
     const bool record = person_record_type(type);
     struct person_match match = {PERSON_ABSENT, NULL};
-    /* Words with a year behind them may be anything: outside a person's record, the year must be there too. */
+    /* A query of words followed by a year need not be a name. So, outside a person's record, it is matched as a name only if the
+       text contains that year too. */
     if (wanted->named && (wanted->born == 0 || record || year_in(text, wanted->born)))
         match = person_name_find(wanted, text, record);
     const struct comparing comparing = {wanted->identifiers, wanted->identifier_count, wanted->evident, match};

@@ -42,15 +42,17 @@ struct person_wanted {
     size_t name_words;
     struct person_word words[2 * NAME_WORDS_MAX]; /* the name's words, then the pairs of neighbours */
     size_t word_count;
-    /* for ruling texts out: the word with the most consonants, the classes that all its readings have, and all classes of the
-       name */
+    /* For ruling texts out quickly. `anchor`: the index of the name's word with the most consonants; `anchor_classes`: the
+       consonant classes that all its pronunciations have; `classes`: all consonant classes of the name. */
     size_t anchor;
     unsigned anchor_classes, classes;
-    bool by_words; /* wherever the value itself stands, its longer words are found too */
+    bool by_words; /* any text that contains the whole value also matches by the value's longer words */
     struct identifier identifiers[IDENTIFIER_GUESSES_MAX];
     size_t identifier_count;
-    uint64_t endings[PERSON_ENDING_WORDS]; /* of the identifiers (identifier_scan.h) */
-    bool evident;                          /* the value shows that it is the first of `identifiers` */
+    /* a bitmap of the last characters of `identifiers`, to rule texts out quickly (identifier_scan.h) */
+    uint64_t endings[PERSON_ENDING_WORDS];
+    /* the value's form shows it to be an identifier, namely identifiers[0], so that is no mere guess */
+    bool evident;
 };
 
 void person_wanted_of(struct person_wanted *out, struct bytes value);

@@ -76,7 +76,8 @@ enum person_field person_field_of(struct bytes name) {
     if (!fold(room, sizeof room, name, true)) return PERSON_FIELD_NONE;
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
         if (strncmp(folded, prefixes[i], strlen(prefixes[i])) == 0) folded += strlen(prefixes[i]);
-    for (size_t size = strlen(folded); size > 0 && strchr(" 0123456789", folded[size - 1]);) folded[--size] = 0; /* "Phone 2" */
+    /* strips a trailing number, as in the column name "Phone 2" */
+    for (size_t size = strlen(folded); size > 0 && strchr(" 0123456789", folded[size - 1]);) folded[--size] = 0;
     const enum person_field field = field_find(folded);
     char *last = strrchr(folded, ' ');
     if (field != PERSON_FIELD_NONE || !last || !fold_find("number numbers no nr nummer", last + 1)) return field;

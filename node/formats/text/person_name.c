@@ -1,8 +1,9 @@
 /* Finds a name in a text. Implements the last part of person.h. */
 #include "node/formats/text/person.h"
 
-#define NEAR_BYTES  32 /* for each word of a name, how far from one of them the others may stand in prose */
-#define SLACK_WORDS 2  /* other words that may stand among those of a name, such as middle names */
+/* in prose, the words of a name may lie this many bytes from one of them, times the number of words in the name */
+#define NEAR_BYTES  32
+#define SLACK_WORDS 2 /* other words that may stand among those of a name, such as middle names */
 
 /* True if the words differ by at most one inserted, deleted or replaced letter, or one transposition. */
 static bool nearly(const char *a, size_t a_size, const char *b, size_t b_size) {
@@ -72,8 +73,8 @@ static char vowel_first(const char *spelling) {
     return !at ? 0 : *at == 'i' ? 'e' : *at == 'u' ? 'o' : *at;
 }
 
-/* Returns the length of a reading that both words have; 0: there is none. One or two consonants say little, so the first vowel must
-   then be alike too, where both scripts write it. */
+/* Returns the length of a phonetic key (a string of consonant classes) that both words have; 0: there is none. A key of one or two
+   consonants says little, so the first vowels must then be alike too, unless a script omits vowels. */
 static size_t sound_shared(const struct person_word *a, const struct person_word *b) {
     const bool vowels =
         a->script == LATIN_ABJAD || b->script == LATIN_ABJAD || vowel_first(a->spelling) == vowel_first(b->spelling);
@@ -93,7 +94,8 @@ static bool consonants_equal(const char *a, const char *b) {
     }
 }
 
-/* `wary`: the word is all that is wanted, and the text is no person's record; many words of prose sound like any given one. */
+/* Returns how closely a word of the text matches a word of the wanted name. `wary` demands a closer likeness of sound; it is set
+   when a one-word name is sought in prose, where many words sound like any given one. */
 static enum person_closeness words_compare(const struct person_word *wanted, const struct person_word *word, bool wary) {
     enum person_closeness closeness;
     const bool latin = wanted->script == LATIN_PLAIN && word->script == LATIN_PLAIN;
@@ -160,18 +162,22 @@ struct run {
     bool record;
     struct name_word last;
     size_t count;
-    uint64_t used; /* a bit for each of the run's first words that matches */
-    /* for each wanted word, where it matched last: the number of the run's word, from 1, and how closely */
+    /* bit i is set if word i of this run of the text's words has matched a word of the wanted name; only the first 64 words have a
+       bit */
+    uint64_t used;
+    /* for each word of the wanted name: the position, from 1, of the text's word that last matched it, and how close that match
+       was */
     size_t places[NAME_WORDS_MAX];
     struct person_match matches[NAME_WORDS_MAX], best;
 };
 
-/* A wanted word's match counts while it is among the run's last words. */
+/* Has this word of the wanted name matched one of the latest words read from the text? Older matches do not count. */
 static bool run_has(const struct run *run, size_t word) {
     return run->places[word] > 0 && run->count - run->places[word] < run->wanted->name_words + SLACK_WORDS;
 }
 
-/* Gives the run's last word, or its last two as one (`span`), to the wanted word that gains most by it. */
+/* Matches the latest word read from the text, or the latest two joined (`span`), to that word of the wanted name whose match it
+   improves most. */
 static void run_assign(struct run *run, const struct name_word *text_word, size_t span) {
     const struct person_wanted *wanted = run->wanted;
     const struct person_word *chosen = NULL;
@@ -184,7 +190,8 @@ static void run_assign(struct run *run, const struct name_word *text_word, size_
         const bool pair = each >= wanted->words + wanted->name_words;
         const enum person_closeness closeness = words_compare(each, &word, wanted->name_words == 1 && !run->record);
         if (closeness == PERSON_ABSENT || (pair && span > 1)) continue;
-        /* Two words as one must add something to what each of them matches alone. */
+        /* Two words of the text, joined, count only if they are the same as the wanted word, or if neither of them has matched by
+           itself. */
         if (span > 1 && closeness < PERSON_SAME_WORDS && run->count <= 64 && run->used >> (run->count - 2) != 0) continue;
         if (pair && closeness < PERSON_SAME_WORDS && chosen) continue;
         const unsigned gain = 2 * closeness + 1 + (run_has(run, first) ? 0 : 2 * PERSON_EXACT);
@@ -201,7 +208,8 @@ static void run_assign(struct run *run, const struct name_word *text_word, size_
     }
 }
 
-/* The run's match, which is as close as its worst word; *found is the number of wanted words in it. */
+/* Returns how closely a run of consecutive words in the text matches the wanted name, which is as closely as its worst matching
+   word. *found is the number of the name's words in the run. */
 static struct person_match run_match(const struct run *run, size_t *found) {
     struct person_match match = {PERSON_SAME_WORDS, NULL};
     *found = 0;
@@ -248,7 +256,8 @@ static struct bytes small_words_skip(struct bytes text) {
 
 /* --- ruling prose out quickly --- */
 
-/* The classes of name_sounds that a letter may give, and in the upper half those that it always gives. */
+/* Bits for the consonant classes (name_sounds) of a letter. MAY: the letter can give this class. SURE: it always does, which also
+   sets the bit in the upper 32 bits. */
 #define MAY(class)  LETTER((class) | 0x20)
 #define SURE(class) ((uint64_t)MAY(class) << 32 | MAY(class))
 static const uint64_t CLASSES[26] = {['b' - 'a'] = MAY('P') | MAY('F'),
@@ -272,18 +281,19 @@ static const uint64_t CLASSES[26] = {['b' - 'a'] = MAY('P') | MAY('F'),
                                      ['x' - 'a'] = MAY('K') | SURE('S'),
                                      ['z' - 'a'] = SURE('S')};
 
-/* Finds the first word that may match the name's anchor, alone or with the one before it; null: there is none. Any word with a
-   letter beyond ASCII may. */
+/* Finds the first word of the text that, alone or joined to the word before it, may match the wanted name's anchor (its word with
+   the most consonants); null: there is none. Any word with a letter beyond ASCII may match. */
 static const uint8_t *anchor_find(const struct person_wanted *wanted, struct bytes text) {
     const struct person_word *anchor = &wanted->words[wanted->anchor];
     const uint32_t anchor_letters = letters_of(anchor->spelling);
     const uint8_t *at = text.data, *const end = text.data + text.size, *last_end = at;
-    uint32_t before = 0; /* the classes of the last word, if it may be a part of the name */
+    uint32_t before = 0; /* the consonant classes of the previous word, if that word may be part of the name */
     for (; (at = small_words_skip(bytes_of(at, (size_t)(end - at))).data) < end; last_end = at) {
         uint64_t classes = 0;
         uint32_t letters = 0;
         const uint8_t *const first = at;
-        if (first - last_end > 6) before = 0; /* more than " al-" lies between them */
+        /* the previous word is too far away to be joined with this one: the gap is longer than a particle such as " al-" needs */
+        if (first - last_end > 6) before = 0;
         for (; at < end && *at < 0x80 && *at != '\\' && (gives(*at) != 0 || (*at == '-' && at > first)); at++) {
             letters |= gives(*at);
             if (*at > '9') classes |= CLASSES[(*at | 0x20) - 'a'];
@@ -300,7 +310,8 @@ static const uint8_t *anchor_find(const struct person_wanted *wanted, struct byt
     return NULL;
 }
 
-/* Names begin with capitals, or are in a script that has none. In a person's record, any two words may be the name. */
+/* Finds the best match in which the words of the wanted name stand together. In prose, only words that begin with a capital, or are
+   in a script without capitals, can be part of a name. In a person's record case does not matter, if the name has several words. */
 static struct person_match together_find(const struct person_wanted *wanted, struct bytes text, bool record) {
     struct run run = {.wanted = wanted, .record = record};
     struct name_word word;
@@ -311,7 +322,8 @@ static struct person_match together_find(const struct person_wanted *wanted, str
         if (run.count == 0 && !any_case) text = small_words_skip(text);
         if (!name_word_next(&word, &text)) break;
         if (word.apart) run_end(&run);
-        /* "Ben" and "Le" may be among the wanted words; "de" and "al" never are. */
+        /* Minor words of the text are skipped, unless they may belong to the wanted name, as "Ben" and "Le" may; "de" and "al"
+           never do. */
         if (name_word_minor(&word) && (!minor_wanted || word.size == 1 || (word.small && !any_case))) continue;
         if (strpbrk(word.latin, "0123456789") || (word.small && !any_case && !(word.hyphenated && run.count > 0)))
             run_end(&run);
@@ -322,7 +334,8 @@ static struct person_match together_find(const struct person_wanted *wanted, str
     return run.best;
 }
 
-/* Compares only the surroundings of the words that may be the anchor. They end at ASCII signs, so that no word or escape is cut. */
+/* Searches prose for a name, comparing only the text around words that may match the name's anchor (its word with the most
+   consonants). These excerpts end at ASCII separators, so that no word or escape is cut. */
 static struct person_match prose_find(const struct person_wanted *wanted, struct bytes text) {
     const size_t reach = NEAR_BYTES * wanted->name_words;
     const uint8_t *const end = text.data + text.size;

@@ -14,7 +14,7 @@
 enum term_kind { TERM_NONE, TERM_NATIONAL = IDENTIFIER_KIND_COUNT, TERM_PERSON };
 enum term_kind term_kind_of(struct bytes text);
 
-/* The view is valid during the call only. */
+/* A callback that receives one index term. The view is valid during the call only. */
 typedef void term_visit(void *context, struct bytes term);
 
 /* Visits the terms of a person. `date`: YYYYMMDD, or a year. */

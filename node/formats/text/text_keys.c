@@ -38,7 +38,7 @@ struct bytes text_keys_piece(struct bytes *text) {
 static void literal_keys(const struct keys *keys, struct bytes text) {
     uint8_t key[KEY_BYTES] = {LITERAL};
     size_t size = 1;
-    uint8_t sign = 0; /* it belongs to the word if a letter follows */
+    uint8_t sign = 0; /* a pending '.', '-', '_' or '@', which belongs to the word only if a letter or digit follows */
     for (bool more = true; more;) {
         more = text.size > 0;
         const uint32_t letter = more ? latin_lower(latin_next(&text)) : ' ';
@@ -95,12 +95,13 @@ static size_t digits_in(const struct name_word *word) {
     return count;
 }
 
-/* Any word may match by its spelling. One that may be part of a name also matches by its sound, and joined to the word before it.
-   The search decides which minor words it passes over, so that word is one of three. */
+/* Reports the index keys of a text's words. Each word gets keys for its spelling. One that may be part of a name also gets keys for
+   its sound, and for itself joined to the preceding word. A search may skip minor words such as "al", so up to three candidates for
+   the preceding word are tried. */
 static void name_keys_tell(const struct keys *keys, struct bytes text, bool record) {
     enum { MAJOR, MINOR, CAPITAL_MINOR, BEFORE_COUNT };
     struct name_word word, before[BEFORE_COUNT];
-    unsigned known = 0; /* a bit for each of `before` */
+    unsigned known = 0; /* bit i is set if before[i] holds an earlier word that the current word may be joined to */
     while (name_word_next(&word, &text)) {
         const size_t digits = digits_in(&word);
         const bool minor = name_word_minor(&word);
@@ -150,7 +151,8 @@ static void in_all(void *context, struct bytes key) {
     if (asking->found != 0) asking->found &= asking->places(asking->context, key);
 }
 
-/* Where the name's word `number` may be, alone or joined with a neighbour. */
+/* Returns a bit for each set of texts that may contain the word `number` of the wanted name, alone or joined with a neighbouring
+   word. */
 static uint64_t word_where(const struct person_wanted *wanted, size_t number, struct asking asking) {
     const struct keys keys = {in_any, &asking};
     for (const struct person_word *word = wanted->words; word < wanted->words + wanted->word_count; word++) {
@@ -161,7 +163,8 @@ static uint64_t word_where(const struct person_wanted *wanted, size_t number, st
     return asking.found;
 }
 
-/* A match has all long words of the name. In a record, any two words are enough. */
+/* Returns a bit for each set of texts that may contain the wanted name. A match needs all long words of the name; in a person's
+   record, any two words are enough. */
 static uint64_t name_where(const struct person_wanted *wanted, struct asking asking) {
     size_t long_words = 0;
     uint64_t all = EVERYWHERE, one = 0, two = 0;

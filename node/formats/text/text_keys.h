@@ -17,7 +17,8 @@ void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *
    numbers. */
 void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);
 
-/* `places` tells, as a bit for each of 64 sets of texts, which sets have a key. Returns the sets that may have a match. */
+/* For an index over 64 sets of texts: the callback `places` returns a bit for each set that has `key`, and text_keys_where returns
+   a bit for each set that may contain a match for `wanted`. */
 typedef uint64_t text_key_places(void *context, struct bytes key);
 uint64_t text_keys_where(const struct person_wanted *wanted, text_key_places *places, void *context);
 

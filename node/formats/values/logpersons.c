@@ -9,7 +9,7 @@
 #define DATE_GROUPS    3
 #define DATE_BYTES_MAX 24
 #define DATES_MAX      8 /* stored dates of birth in one line for which its words are tried */
-#define WINDOW_WORDS   3 /* words in a row of which any two may be a name */
+#define WINDOW_WORDS   3 /* how many consecutive words of a line are considered together; any two of them may form a name */
 
 static bool held(const struct logline *line, struct bytes term, enum logscan_doubt doubt) {
     if (!valueset_has(line->scan->set, OBSERVABLE_TEXT, term)) return false;
@@ -34,7 +34,8 @@ static void on_identifier(void *context, const struct identifier_found *found) {
         (void)held(line, national, LOGSCAN_NO_COUNTRY);
         return;
     }
-    /* The line names the country, so only numbers that are stored without one can still match. */
+    /* The line's telephone number has a country code and was not found, so only a number that is stored without a country can still
+       match. */
     snprintf(dialled, sizeof dialled, "phone:%s", identifier->value + 1);
     (void)held(line, bytes_of_text(dialled), LOGSCAN_NO_COUNTRY);
     for (int zeros = 0; zeros < 2; zeros++) {
@@ -98,7 +99,7 @@ static bool year_held(const struct logline *line) {
     return false;
 }
 
-/* Dates come first, because few lines have one that is stored. */
+/* Looks for stored persons in a log line. It looks for their dates of birth first, because few lines contain one. */
 static void persons_look(const struct logline *line) {
     const uint8_t *const end = line->text.data + line->text.size;
     size_t tried = 0;

@@ -11,7 +11,7 @@
 #define VALUESET_URL_HOST OBSERVABLE_KIND_COUNT
 #define VALUESET_URL_PORT (OBSERVABLE_KIND_COUNT + 1)
 #define VALUESET_BORN                                                                                                              \
-    (OBSERVABLE_KIND_COUNT + 2) /* another: the date of birth in a person's term (term.h), as YYYYMMDD and as YYYY */
+    (OBSERVABLE_KIND_COUNT + 2) /* a further pseudo-kind: the date of birth in a person's term (term.h), as YYYYMMDD and as YYYY */
 
 #define VALUESET_ENDING_WORDS (1 << 16)
 
@@ -26,8 +26,10 @@ struct valueset {
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n is set if the set has an IPv4 (or IPv6) network with prefix length n */
     bool kinds[VALUESET_BORN + 1];
-    uint64_t *endings; /* VALUESET_ENDING_WORDS, of the identifiers among the terms (identifier_scan.h); null without terms */
-    unsigned terms;    /* bit n is set if the set has a term of enum term_kind n */
+    /* a bitmap of VALUESET_ENDING_WORDS words for the last characters of the set's identifiers, to rule texts out quickly
+       (identifier_scan.h); null if the set has no terms */
+    uint64_t *endings;
+    unsigned terms; /* bit n is set if the set has a term of enum term_kind n */
     struct urlindex urls;
 };
 

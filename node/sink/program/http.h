@@ -9,7 +9,7 @@
 struct http {
     struct cluster *cluster;
     CURL *curl;
-    struct curl_slist *json, *lines; /* the headers of the two kinds of bodies */
+    struct curl_slist *json, *lines; /* the HTTP headers for a body of JSON, and for one of JSON lines */
     char error[CURL_ERROR_SIZE];
     struct buf url, text;
     /* the last answer; `root` is 0 if it is no JSON */

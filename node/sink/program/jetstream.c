@@ -42,7 +42,8 @@ static bool stream_create(struct cluster *cluster) {
     return body_ask(cluster, "STREAM.CREATE", "creating it");
 }
 
-/* Any other limit or retention would remove objects. */
+/* Checks that an existing stream has the settings that the sink needs. Any other limit or retention policy would let the server
+   remove objects. */
 static bool stream_check(struct cluster *cluster) {
     const struct nats_link *link = &((struct jetstream *)cluster->state)->link;
     const struct jsontree *tree = &link->tree;
@@ -106,10 +107,11 @@ static bool surplus_erase(struct cluster *cluster) {
 struct listing {
     char consumer[SINK_NAME_BYTES];
     uint64_t count, last;
-    uint64_t outdated; /* the last notice of a withdrawal that has been kept long enough; 0: none */
+    uint64_t outdated; /* the sequence number of the last withdrawal message that is old enough to be purged; 0: none */
 };
 
-/* Does the subject have this word and a key after the sink's own? */
+/* Checks that a NATS subject has the form PREFIX.WORD.KEY, where PREFIX is the subject in the sink's settings, and reads its
+   key. */
 static bool subject_read(const struct cluster *cluster, const char *subject, const char *word, uint8_t key[static SINK_KEY_BYTES]) {
     char start[SUBJECT_BYTES];
     const size_t size = (size_t)snprintf(start, sizeof start, "%s.%s.", cluster->settings->subject, word);
@@ -160,7 +162,7 @@ static bool messages_read(struct cluster *cluster, struct listing *listing) {
         if (!nats_link_send(link, subject, bytes_of_text(body), 0)) return false;
         for (int i = 0; i < LISTED_AT_ONCE; i++) {
             if (!nats_link_next(link)) return false;
-            /* A status has no subject to reply to. */
+            /* A message without a reply subject is a status from the server, which ends the listing. */
             if (!natsMsg_GetReply(link->message)) return true;
             if (!message_take(cluster, listing)) return false;
         }
@@ -188,7 +190,7 @@ static bool stream_list(struct cluster *cluster) {
     if (!messages_read(cluster, &listing)) return false;
     snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", name, listing.consumer);
     if (!nats_link_send(link, subject, bytes_of(NULL, 0), 0) || !nats_link_answer(link, &number)) return false;
-    /* The consumer may be at a server that is still catching up. */
+    /* The listing may be incomplete, because its JetStream consumer may run on a server that is still catching up. */
     if (listing.count < count && listing.last < last)
         return cluster_fail(cluster, "stream %s: a server gave %" PRIu64 " of its %" PRIu64 " messages", name, listing.count,
                             count);

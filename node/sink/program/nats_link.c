@@ -71,7 +71,7 @@ bool nats_link_open(struct nats_link *link, struct cluster *cluster) {
     if (status == NATS_OK) status = natsInbox_Create(&link->inbox);
     if (status == NATS_OK) snprintf(subject, sizeof subject, "%s.*", link->inbox);
     if (status == NATS_OK) status = natsConnection_SubscribeSync(&link->answers, link->connection, subject);
-    /* The requests that were sent bound what may wait here. */
+    /* The queue of answers needs no limit, because there are no more answers than requests that were sent. */
     if (status == NATS_OK) status = natsSubscription_SetPendingLimits(link->answers, -1, -1);
     return status == NATS_OK || failed(link, status);
 }

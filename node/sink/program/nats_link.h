@@ -14,7 +14,7 @@ struct nats_link {
     natsSubscription *answers;
     natsMsg *message; /* the last that came */
     struct jsontree tree;
-    uint32_t root; /* of the last answer */
+    uint32_t root; /* the root node, in `tree`, of the last answer's JSON */
 };
 
 /* Close it after a failure, too. */
@@ -22,7 +22,7 @@ bool nats_link_open(struct nats_link *link, struct cluster *cluster) MUST_USE;
 void nats_link_close(struct nats_link *link);
 bool nats_link_alive(struct nats_link *link) MUST_USE;
 
-/* The answer names the same number. */
+/* Sends a request without waiting. nats_link_answer later returns `number` with the answer to it. */
 bool nats_link_send(struct nats_link *link, const char *subject, struct bytes body, size_t number) MUST_USE;
 /* Waits for the next message of any kind. */
 bool nats_link_next(struct nats_link *link) MUST_USE;
@@ -33,7 +33,7 @@ bool nats_link_ask(struct nats_link *link, const char *verb, struct bytes body) 
 
 /* JetStream's number of the error in the last answer; 0: it has none. */
 uint64_t nats_link_error(const struct nats_link *link);
-/* True if it has none; else it says that `what` failed. */
+/* True if the last answer has no error; otherwise records that `what` failed, and returns false. */
 bool nats_link_good(struct nats_link *link, const char *what) MUST_USE;
 
 #endif

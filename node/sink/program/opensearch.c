@@ -12,7 +12,7 @@
 
 #define LISTED_AT_ONCE "500"
 #define SCROLL_TIME    "5m"
-#define BUSY_TRIES     7 /* of a write that meets full queues, with pauses that double */
+#define BUSY_TRIES     7 /* attempts at a write that the cluster refuses because its queues are full; the pause doubles each time */
 #define BUSY_MS        100
 #define NO_BODY        bytes_of(NULL, 0)
 

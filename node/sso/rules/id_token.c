@@ -8,7 +8,8 @@
 #include <string.h>
 
 #define RSA_BITS_LEAST 2048
-#define NUMBER_BYTES   1025 /* of a key's number: 8,192 bits, and a leading zero */
+/* largest size of a number in a public key, such as an RSA modulus: 8,192 bits, and a leading zero byte */
+#define NUMBER_BYTES   1025
 #define P256_BYTES     32
 #define KEYS_TRIED_MAX 16
 #define SECONDS_MAX    (1ull << 40)
@@ -56,7 +57,7 @@ static bool decode(uint8_t *out, size_t room, size_t *size, struct bytes text) {
 }
 
 static bool part_decode(struct buf *out, struct bytes text) {
-    buf_put(out, text); /* for the room */
+    buf_put(out, text); /* the copy only reserves room for the decoded bytes */
     return !out->failed && decode(out->data, out->size, &out->size, text);
 }
 

@@ -24,9 +24,10 @@ struct sso_file {
     char issuer[SSO_TEXT_BYTES];
     char client[SSO_TEXT_BYTES];
     char client_secret_file[SSO_TEXT_BYTES]; /* empty: the client is public */
-    char authorities[SSO_TEXT_BYTES];        /* a PEM file; empty: those of the system */
-    char proxy[SSO_TEXT_BYTES];              /* empty: none */
-    char console[SSO_TEXT_BYTES];            /* the address to which the provider sends the browser back */
+    /* a PEM file with the certificate authorities to trust for the provider; empty: those of the system */
+    char authorities[SSO_TEXT_BYTES];
+    char proxy[SSO_TEXT_BYTES];   /* the proxy through which the provider is reached; empty: none */
+    char console[SSO_TEXT_BYTES]; /* the address to which the provider sends the browser back */
     char scopes[SSO_TEXT_BYTES];
     char name_claim[65], groups_claim[SSO_TEXT_BYTES];
     char second_factor[SSO_METHODS_MAX][SSO_TEXT_BYTES]; /* values of the claims amr and acr that prove a second factor */

@@ -67,7 +67,7 @@ static void pasted_json(struct buf *out, const struct pasted *pasted) {
 
 void console_pasted(struct console_ask *ask, struct buf *out) {
     struct pasted pasted = {0};
-    /* The engine has no part in this, so it is asked first whether the session is valid. */
+    /* Parsing pasted text needs no request to the engine, so an empty one is sent to check that the session is valid. */
     if (!console_engine(ask, QUESTION(DOSSIER, ask_texts, {0}), NULL, out)) return;
     if (pasted_read(&pasted, console_text(ask, "text")) != OK)
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));

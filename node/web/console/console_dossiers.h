@@ -6,11 +6,14 @@
 
 #define CONSOLE_PASTED_MAX 100000 /* values in one text */
 
-console_answer console_dossier;  /* id: as dossier_json writes it */
-console_answer console_subjects; /* words, class, hours, before, limit: the document of "dossier list" */
-console_answer console_value;    /* value: the document of "dossier value" */
-console_answer console_values;   /* values, one a line: an array of the documents of "dossier values" */
-/* text: {values: [...], words: it also has other words}. No values: the text is itself one value, or has none. */
+console_answer console_dossier; /* takes the field `id`, and responds with that dossier as dossier_json writes it */
+/* takes the fields words, class, hours, before and limit, and responds with the engine's reply to "dossier list" */
+console_answer console_subjects;
+console_answer console_value; /* takes the field `value`, and responds with the engine's reply to "dossier value" */
+/* takes the field `values`, one in each line, and responds with an array of the engine's replies to "dossier values" */
+console_answer console_values;
+/* Finds the values in the field `text`, and responds with {values: [...], words: whether the text also has other words}. `values`
+   is empty if the text is itself one value, or has none. */
 console_answer console_pasted;
 
 #endif

@@ -25,7 +25,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define OBJECTS_MAX     20000 /* in one input; a larger file is for `comity publish` */
+#define OBJECTS_MAX     20000 /* most objects in one input of the console; a larger file needs `comity publish` */
 #define KINDS_MAX       64    /* combinations of label, type and marks for which the page can ask who would get them */
 #define FRAME_BYTES     (256 * 1024)
 #define FRAME_ITEMS_MAX 1024
@@ -51,7 +51,7 @@ struct sharing {
     struct buf *out;
     struct link *link;
     bool submits; /* the objects go to the engine */
-    bool stopped; /* `out` has the refusal */
+    bool stopped; /* the request was refused, and `out` holds the response that says so */
     struct intake_options options;
     struct marks marks;
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
@@ -84,7 +84,7 @@ static bool marks_take(struct sharing *sharing) {
     struct marks *marks = &sharing->marks;
     bool good = digits.size <= 2 * sizeof sharing->encoded && hex_decode(sharing->encoded, digits.size / 2, digits) &&
                 marks_decode(marks, bytes_of(sharing->encoded, digits.size / 2)) == OK;
-    marks->group = bytes_of(NULL, 0); /* the engine sets it from the recipients */
+    marks->group = bytes_of(NULL, 0); /* the engine sets the group mark from the recipients */
     good = good && (pap.size == 0 || pap_parse(&marks->pap, pap));
     for (struct bytes rest = console_text(ask, "purpose"); good && rest.size > 0;)
         good = marks_names_add(&marks->purposes, fields_split(&rest, ',')) == OK;
@@ -299,7 +299,8 @@ static void on_withdraw(void *context, const struct intake_place *place, const c
 
 static bool on_containers(void *context) { return derived_containers(&((const struct sharing *)context)->derived); }
 
-/* Finds what the input marks more strictly, before its first object goes out. */
+/* Makes a first pass over the input before any object is published, to find the objects that it labels more strictly than
+   others. */
 static bool input_look(struct sharing *sharing, struct bytes input) {
     struct derived *derived = &sharing->derived;
     enum err err = derived_begin(derived, &sharing->options, input);
@@ -398,7 +399,7 @@ void console_share(struct console_ask *ask, struct buf *out) {
                                                .withdraw = on_withdraw,
                                                .containers = on_containers};
     memcpy(sharing->options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
-    web_markings_open(&sharing->markings, ask->web); /* takes a connection of its own, and gives it back */
+    web_markings_open(&sharing->markings, ask->web); /* this borrows its own connection to the engine, and returns it */
     if (form_take(sharing)) {
         sharing->link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
         share(sharing, sends);
