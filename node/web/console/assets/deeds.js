@@ -144,6 +144,7 @@ export function value_buttons({ value, objects }, page) {
     may("share") && indicators.length > 0 && button(t("deed.sight"), () => sight(indicators, page)),
     may("share") && leads(t("page.share"), "share", { value }),
     may("requests") && leads(t("deed.ask"), "requests", { about: value }),
+    may("requests") && may("records") && leads(t("deed.hit"), "hits", { value }),
     may("share") && leads(t("deed.alert"), "alerts", { about: value }),
   ];
 }

@@ -7,6 +7,7 @@ words({
   "deed.sight": ["Report a sighting", "Sichtung melden"],
   "deed.evidence": ["Export evidence", "Beweis exportieren"],
   "deed.ask": ["Ask a partner", "Partner fragen"],
+  "deed.hit": ["Ask hit/no-hit", "Treffer abfragen"],
   "deed.alert": ["Send an alert", "Alarm senden"],
   "deed.share.unknown": [
     ["Share the unknown one", "Share the {count} unknown ones"],

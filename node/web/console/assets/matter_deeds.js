@@ -14,6 +14,7 @@ function place_of(matter) {
   if (command === "request") return address("requests", { id });
   if (command === "alert") return address("alerts", { id });
   if (command === "held") return address("quarantine", { entry: id });
+  if (command === "hit") return may("records") ? address("hits") : null;
   return command === "permission" ? address("requests") : null;
 }
 

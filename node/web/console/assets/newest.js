@@ -1,4 +1,5 @@
 // newest: a list of the newest objects that match a filter, which looks further on request.
+import "./act.words.js";
 import { ask } from "./ask.js";
 import { button, progress } from "./forms.js";
 import { el, problem, put } from "./show.js";
@@ -40,13 +41,4 @@ export function newest(filter, signal, draw) {
   };
   further();
   return el("div", { class: "column tight-gap" }, list, foot);
-}
-
-/** What a person knows an object by. @param {any} object its STIX @returns {string} */
-export function title_of(object) {
-  const values = [...String(object.pattern ?? "").matchAll(/=\s*'((?:[^'\\]|\\.)*)'/g)].map((match) =>
-    match[1].replace(/\\(.)/g, "$1"),
-  );
-  const texts = [object.name, object.value, values.join(", "), object.abstract, object.description, object.relationship_type];
-  return texts.find((text) => typeof text === "string" && text) ?? object.type;
 }

@@ -24,6 +24,7 @@ export const pages = {
   share: { section: "share", may: from("analyst"), title: ["Share", "Teilen"] },
   sent: { section: "share", may: from("analyst"), title: ["Sent", "Gesendet"] },
   requests: { section: "share", may: from("analyst"), title: ["Requests", "Anfragen"] },
+  hits: { section: "share", may: (user) => from("analyst")(user) && user.rights.includes("records"), title: ["Hits", "Treffer"] },
   alerts: { section: "share", may: from("analyst"), title: ["Alerts", "Alarme"] },
   quarantine: { section: "share", may: from("analyst"), title: ["Quarantine", "Quarantäne"] },
   work: { section: "share", may: from("analyst"), title: ["Work", "Aufgaben"] },

@@ -4,7 +4,7 @@ import "./requests.words.js";
 import { label_choice, labels, may, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
-import { title_of } from "./newest.js";
+import { title as title_of } from "./object.js";
 import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, table, tlp, when } from "./show.js";
 import { t, t_or } from "./words.js";
 

@@ -59,7 +59,7 @@ words({
   ],
   "share.file.binary": [
     "This file is not text. Paste its text here, or use “comity extract” or “comity publish --file”.",
-    "Diese Datei ist kein Text. Fügen Sie ihren Text hier ein oder nutzen Sie „comity extract“ oder „comity publish --file“.",
+    "Diese Datei ist kein Text. Fügen Sie den Text ein oder nutzen Sie „comity extract“ oder „comity publish --file“.",
   ],
   "share.review": ["What was read", "Was gelesen wurde"],
   "share.nothing": ["Nothing in this text can be shared.", "Nichts in diesem Text lässt sich teilen."],

@@ -1,21 +1,15 @@
 // Sent: this agency's objects with their sightings, and its recalls. With the field `id`: one object and who has it.
+import "./sending.words.js";
 import { may } from "./act.js";
 import { ask } from "./ask.js";
 import { correct, object_buttons, recall } from "./deeds.js";
 import { button, check, toast } from "./forms.js";
-import { filter_text, newest, title_of } from "./newest.js";
+import { filter_text, newest } from "./newest.js";
+import { shown } from "./object.js";
 import { reach_of, reach_picture, recall_rows } from "./reach.js";
 import { address, badge, el, empty, foreign, head, put, section, table, tlp, when } from "./show.js";
+import { type_name } from "./terms.js";
 import { t } from "./words.js";
-
-const shown_of = (answer) => ({
-  id: answer.object.id,
-  type: answer.object.type,
-  title: title_of(answer.object),
-  author: answer.author,
-  own: true,
-  tlp: answer.tlp,
-});
 
 const sightings = (told) =>
   ["seen", "false_positive", "expired"]
@@ -25,7 +19,7 @@ const sightings = (told) =>
 function list(page, answers, chosen) {
   const acts = may("share");
   const name = (answer) => {
-    const object = shown_of(answer),
+    const object = shown(answer, page.user),
       link = el("a", { href: address("sent", { id: object.id }) }, foreign(object.title, 120));
     const onchange = (event) => (event.target.checked ? chosen.set(object.id, object) : chosen.delete(object.id));
     const box = check(el("span", { class: "unseen" }, t("sent.choose"), " ", foreign(object.title, 60)), {
@@ -35,12 +29,12 @@ function list(page, answers, chosen) {
     return el("div", { class: "chosen" }, acts ? box : null, link);
   };
   const buttons = (answer) => [
-    button(t("deed.correct"), () => correct(shown_of(answer), page), "link"),
-    button(t("deed.recall"), () => recall([shown_of(answer)], page), "link"),
+    button(t("deed.correct"), () => correct(shown(answer, page.user), page), "link"),
+    button(t("deed.recall"), () => recall([shown(answer, page.user)], page), "link"),
   ];
   const columns = [
     { head: t("share.object"), cell: name },
-    { head: t("kind"), cell: (answer) => foreign(answer.object.type, 40), class: "wide tight" },
+    { head: t("kind"), cell: (answer) => type_name(answer.object.type), class: "wide tight" },
     { head: t("act.label"), cell: (answer) => tlp(answer.tlp), class: "tight" },
     { head: t("reach.step.sent"), cell: (answer) => when(answer.arrived), class: "tight" },
     { head: t("sightings"), cell: (answer) => sightings(answer.sightings) },
@@ -76,7 +70,7 @@ function recalls(blocks) {
 async function one(page) {
   const { main, fields, signal, user } = page;
   const found = (await ask("search", { value: fields.id }, signal)).objects.find((each) => each.author === user.agency);
-  const object = found && shown_of(found);
+  const object = found && shown(found, user);
   put(
     main,
     el("p", {}, el("a", { href: address("sent") }, t("share.see"))),

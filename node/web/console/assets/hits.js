@@ -1,0 +1,122 @@
+// Hit/no-hit: asks partners whether they know a value or a person, without telling them which, and lists the hits so far. The field
+// `id` shows one question, and `value` fills in a new one.
+import "./deeds.words.js";
+import "./hits.words.js";
+import { lacking, may, told } from "./act.js";
+import { area, button, check, choice, form, toast } from "./forms.js";
+import { ask_partner } from "./requests.js";
+import { address, badge, card, el, empty, foreign, head, plain, problem, put, section, table, when } from "./show.js";
+import { t, t_or } from "./words.js";
+
+/** @typedef {import("./app.js").Page} Page */
+
+const TONES = { hit: "bad", "no-hit": "good", "not-answered": "warn", waiting: "info" };
+const PAUSE_MS_MAX = 120000;
+
+// A hit only says that the partner knows the value. The request that asks for more is drafted by the node.
+function hits_table(hits) {
+  const follow = async (hit) => {
+    const id = await ask_partner({ ...hit, kind: hit.request_kind, about: hit.value });
+    if (!id) return;
+    toast(t("requests.sent"));
+    location.hash = address("requests", { id });
+  };
+  const columns = [
+    { head: t("correct.value"), cell: (hit) => el("span", { class: "value" }, foreign(hit.value, 120)), class: "name" },
+    { head: t("agency"), cell: (hit) => foreign(hit.agency, 80), class: "name" },
+    { head: t("hits.case"), cell: (hit) => foreign(hit.case, 64) },
+    { head: t("hits.grade"), cell: (hit) => t_or("hits.grade." + hit.grade, hit.grade) },
+    { head: t("time"), cell: (hit) => when(hit.found), class: "tight" },
+    may("requests") && {
+      head: el("span", { class: "unseen" }, t("act.actions")),
+      cell: (hit) => button(t("hits.follow"), () => follow(hit)),
+      class: "tight",
+    },
+  ];
+  return table(t("hits.found"), columns.filter(Boolean), hits);
+}
+
+function answers(question) {
+  const notes = (partner) => question.unanswered.filter((each) => each.agency === partner.agency).map((each) => each.why);
+  const result = (partner) => [
+    badge(t_or("hits.result." + partner.result, partner.result), TONES[partner.result]),
+    partner.result === "hit" && !partner.complete ? el("small", {}, " ", t("hits.incomplete")) : null,
+  ];
+  const columns = [
+    { head: t("agency"), cell: (partner) => foreign(partner.agency, 80), class: "name" },
+    { head: t("hits.answer"), cell: result },
+    { head: t("details"), cell: (partner) => notes(partner).length > 0 && foreign([...new Set(notes(partner))].join("; ")) },
+  ];
+  const values = foreign(question.values.map((each) => each.value).join(", "), 400);
+  return [
+    el("p", {}, t("hits.case"), " ", el("strong", {}, foreign(question.case)), " · ", when(question.asked), " · ", values),
+    section(t("hits.answers"), table(t("hits.answers"), columns, question.partners)),
+    question.hits.length > 0 && section(t("hits.found"), hits_table(question.hits)),
+  ];
+}
+
+// Values that the node did not ask about are named only in its reply to the question.
+const skipped = new Map();
+
+async function one(page) {
+  const { id } = page.fields,
+    place = el("div", { class: "column" });
+  const look = async (pause) => {
+    const question = await told("hit show", { name: id }, page.signal);
+    put(place, answers(question));
+    const again = () => page.signal.aborted || look(1.5 * pause).catch((error) => place.append(problem(error)));
+    if (question.waiting && pause < PAUSE_MS_MAX) setTimeout(again, pause);
+  };
+  await look(700);
+  const left = (skipped.get(id) ?? []).map((each) =>
+    el("p", { class: "problem" }, t("hits.skipped"), " ", foreign(each.value), ": ", foreign(each.why)),
+  );
+  put(page.main, head(t("page.hits"), el("div", { class: "buttons" }, el("a", { href: "#hits" }, t("hits.all")))), left, place);
+  page.tell("hit", "show", id);
+}
+
+async function asking(page) {
+  const cases = (await told("case list", {}, page.signal)).cases.filter((each) => each.state === "open");
+  if (cases.length === 0) return empty(t("hits.no.case"), el("code", {}, "comity case open NAME"));
+  const { agencies } = await told("reach partners", {}, page.signal);
+  const boxes = agencies.map((each) => check(foreign(each.agency, 80), { name: "partner", value: each.agency }));
+  const fields = [
+    choice(
+      t("hits.case"),
+      "case",
+      cases.map((each) => [each.name, plain(each.name, 64)]),
+    ),
+    area(t("hits.values"), { name: "values", class: "value", value: page.fields.value ?? "" }, t("hits.values.note")),
+    el(
+      "fieldset",
+      { class: "recipients" },
+      el("legend", {}, t("hits.partners")),
+      el("div", {}, boxes),
+      el("small", {}, t("hits.partners.note")),
+    ),
+  ];
+  const submit = async (given, node) => {
+    const values = given.values
+      .split("\n")
+      .map((each) => each.trim())
+      .filter(Boolean);
+    const question = await told("hit ask", { case_name: given.case, values, partners: new FormData(node).getAll("partner") });
+    skipped.set(question.id, question.skipped);
+    location.hash = address("hits", { id: question.id });
+  };
+  return card(el("p", { class: "quiet" }, t("hits.note")), form(fields, t("hits.ask"), submit));
+}
+
+/** @param {Page} page */
+export async function show(page) {
+  if (!may("records")) return put(page.main, head(t("page.hits")), lacking("records"));
+  if (page.fields.id) return one(page);
+  const { hits, more } = await told("hit found", {}, page.signal);
+  put(
+    page.main,
+    head(t("page.hits")),
+    may("requests") && section(t("hits.new"), el("div", { class: "conversations" }, await asking(page))),
+    section(t("hits.found"), hits.length > 0 ? hits_table(hits) : empty(t("hits.none")), more && el("p", {}, t("hits.more"))),
+  );
+  page.tell("hit", "found");
+}
