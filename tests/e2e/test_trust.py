@@ -100,10 +100,11 @@ def pinned_again_with_an_older_card(place):
     c.stop()
     shutil.copytree(second.dir, second.dir + ".copy", ignore=shutil.ignore_patterns("*.sock"))
     second.start()
-    first, _ = indicators("first", 6)
-    for one in first:
+    first, _ = indicators("first", 12)
+    for count, one in enumerate(first, 1):
         second.publish_good([one], "TLP:GREEN", [a])
-    must_hold(a, 6, 30, "A has the one branch", a.log_tail)
+        # One at a time, because publications that wait in the outbox share a block.
+        must_hold(a, count, 30, "A has the one branch", a.log_tail)
     longer = log_of(a, name)[0]
     second.stop()
     a.stop()

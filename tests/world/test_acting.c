@@ -231,7 +231,10 @@ static void test_second_person(void **state) {
     /* The value of an erasure may occur under any label, so no console user sees it. */
     world_refused(world, A, "two_persons", "ledger erase evil.example --reason 'her wish'");
     assert_int_equal(asker_do(&other, "matter act", "{\"name\":\"%s\"}", waiting_act(world)), ERR_NOT_FOUND);
-    asker_close(&made), asker_close(&reset), asker_close(&low), asker_close(&other);
+    asker_close(&made);
+    asker_close(&reset);
+    asker_close(&low);
+    asker_close(&other);
     world_close(world);
 }
 

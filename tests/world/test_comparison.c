@@ -405,7 +405,6 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     }
     world_must(world, A, "token add tool --max-label %s --collections all,group:daylight --read --write --publish-to b",
                story->ceiling);
-    world_must(world, A, "token add b --max-label clear --collections all"); /* a name that `words` has */
     const struct principal others[] = {{.role = BY_HOOK, .name = "hook", .exits = 1u << POLICY_HOOK | 1u << POLICY_BLOCKING},
                                        {.role = BY_CLIENT, .name = "client", .exits = 1u << POLICY_LIVE},
                                        {.role = BY_LIVE, .name = "live", .exits = 1u << POLICY_LIVE}};
@@ -446,6 +445,8 @@ static void everything_ask(const struct story *story, struct buf *out) {
     for (const struct request *request = requests; request->type != 0; request++) {
         size_t answered = 0, askers_permitted = 0;
         if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);
+        /* a name that `words` has; "token remove" would have removed it if it were added earlier */
+        if (is(request, "token reach")) world_must(story->world, A, "token add b --max-label %s --collections all", story->ceiling);
         for (struct asker *asker = askers; asker < askers + count; asker++) {
             if (excepted(request, &asker->principal)) continue;
             askers_permitted += (request->roles & asker->principal.role) != 0;

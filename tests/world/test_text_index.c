@@ -35,7 +35,10 @@ static void fill(struct world *world) {
 }
 
 static void ignore(void *context, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
-    (void)context, (void)head, (void)cursor, (void)encoded;
+    (void)context;
+    (void)head;
+    (void)cursor;
+    (void)encoded;
 }
 
 /* Scans the whole store, asserts the numbers of matches and of texts, and returns the number of steps. */
@@ -59,7 +62,8 @@ static size_t scan(struct world *world, const char *value, uint64_t found, uint6
 }
 
 static enum err pass(void *context, const struct frame *frame) {
-    (void)context, (void)frame;
+    (void)context;
+    (void)frame;
     return OK;
 }
 

@@ -54,7 +54,10 @@ static void word_put(struct buf *out, const char *word, uint32_t *seed) {
     uint8_t *at = out->data + start + 1 + draw(seed, size - 2), letter = *at;
     switch (draw(seed, 12)) {
     case 0: *at = (uint8_t)('a' + draw(seed, 26)); break;
-    case 1: *at = at[1], at[1] = letter; break;
+    case 1:
+        *at = at[1];
+        at[1] = letter;
+        break;
     case 2: memmove(at, at + 1, (size_t)(out->data + --out->size - at)); break;
     case 3: buf_put_u8(out, 'r'); break;
     default: break;
