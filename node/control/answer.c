@@ -242,7 +242,7 @@ static void put_safe(struct buf *out, const char *label, struct bytes text) {
     bool cut = text.size > SHOWN_BYTES;
     if (cut) text.size = SHOWN_BYTES;
     log_escape(safe, sizeof safe, text);
-    buf_put_format(out, "%-10s%s%s\n", label, safe, cut ? "..." : "");
+    buf_put_format(out, "%-9s %s%s\n", label, safe, cut ? "..." : "");
 }
 
 static void put_counts(struct buf *out, const uint64_t counts[static SIGHTING_KINDS]) {

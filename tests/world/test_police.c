@@ -1,5 +1,5 @@
 /* Two agencies with one suspect, written in two scripts, find each other, exchange a request and records, correct a mistake, and
-   answer the citizen. */
+   answer the citizen. Then what may go wrong at single steps of that story. */
 #include "tests/world/police.h"
 
 #include <setjmp.h>
@@ -93,7 +93,104 @@ static void test_one_suspect(void **state) {
     world_close(world);
 }
 
+/* a publishes a table with one person to b. Returns the person's id. */
+static const char *table_publish(struct world *world) {
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS,
+               world_file(world, "suspects.csv",
+                          "name,date of birth,phone,plate\n" CYRILLIC ",1980-03-04,+43 660 555 0123;+43 660 555 0124,W 12345 X\n"));
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "search plate:W12345X --json");
+    static char id[64];
+    assert_non_null(strstr(world_said(world), "identity--"));
+    snprintf(id, sizeof id, "%.46s", strstr(world_said(world), "identity--"));
+    return id;
+}
+
+/* Such a record has its name and its numbers in two places each. */
+static void test_correction_leaves_no_wrong_value(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    const char *id = table_publish(world);
+    world_refused(world, A, "does not fit", "correct %s --set date_of_birth=31.02.1980 --reason date", id);
+    world_refused(world, A, "several such values", "correct %s --set phone=+436605550125 --reason phone", id);
+    world_refused(world, A, "follows from", "correct %s --set contact_information= --reason phone", id);
+    world_refused(world, A, "in one piece", "correct %s --set surname=Primer --reason name", id);
+    world_refused(world, A, "needs a name", "correct %s --set name= --reason name", id);
+    world_refused(world, A, "nothing differs", "correct %s --set 'plate=w 12345-x' --reason plate", id);
+    world_must(world, A,
+               "correct %s --set x_date_of_birth=1980-04-03 --set 'phone=[\"0043 660 555 0124\"]' --set 'name=Ivan Primer' "
+               "--set description=Checked --reason namesake",
+               id);
+    world_run(world, 10 * SECOND);
+    const char *text = world_must(world, B, "get %s --json", id);
+    assert_true(!strstr(text, "1980-03-04") && !strstr(text, "5550123") && !strstr(text, "Образцов") && strstr(text, "Checked"));
+    assert_true(police_says(world, B, "search 'Ivan Primer 1980-04-03' --json", "\"born\":\"same\""));
+    assert_true(police_says(world, B, "search +436605550124 --json", id) && police_says(world, B, "search W12345X --json", id));
+    assert_int_equal(world_ask(world, B, "search +436605550123"), 1);
+    assert_true(police_says(world, A, "ledger erase +436605550124 --reason wish --json", "\"own\":1,"));
+
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS,
+               police_person(world, RECORD, LATIN, "1975-01-02", ""));
+    world_refused(world, A, "another property", "correct " RECORD " --set date_of_birth=1975-02-01 --reason date");
+    world_close(world);
+}
+
+/* The date of birth must not hide what has only the name, nor a request that writes the date in another way. */
+static void test_citizen_gives_the_date(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, A, "case add Lark %s --file --about '" LATIN "'", police_photograph(world, 100));
+    world_must(world, A, "case add Lark --text 'Seen with " LATIN " at the harbour'");
+    world_must(world, A, "request send --to b --kind record-check --about '" LATIN ", 1980-03-04' " GROUNDS);
+    world_ask(world, A, "hit ask Lark '" LATIN " 1980-03-04' '" LATIN " 1955-06-07' --to b");
+    world_run(world, 10 * SECOND);
+    const char *text = world_must(world, A, "ledger subject '" LATIN " 04.03.1980'");
+    assert_true(strstr(text, "SIMILAR NAME file--") && strstr(text, "SIMILAR NAME x-comity-note--"));
+    assert_non_null(strstr(text, "PERSONAL comity-request--"));
+    assert_true(police_says(world, A, "ledger erase '" LATIN " 04.03.1980' --reason wish --json", "\"similar\":2,"));
+    assert_true(police_says(world, A, "ledger erase '" LATIN " 04.03.1980' --reason wish --similar --json", "\"records\":2,"));
+    world_ask(world, A, "hit audit");
+    assert_true(strstr(world_said(world), "1955-06-07") && !strstr(world_said(world), "1980-03-04"));
+    world_close(world);
+}
+
+static const char *request_shown(struct world *world, const char *subject) {
+    world_must(world, A, "request send --to b --kind record-check %s --json " GROUNDS, subject);
+    const char *request = police_string(world, "id");
+    world_run(world, 10 * SECOND);
+    return world_must(world, B, "request show %s", request);
+}
+
+/* An officer answers "no record" by what the request shows. */
+static void test_request_shows_stored_persons(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    const char *id = table_publish(world);
+    assert_non_null(strstr(request_shown(world, "--about '" LATIN ", 1980-03-04'"), id));
+    assert_non_null(strstr(request_shown(world, "--about '0660 555 0123'"), id));
+    assert_non_null(strstr(request_shown(world, "--about '" LATIN " 1981-03-04'"), "no stored object"));
+    assert_non_null(strstr(request_shown(world, "--about '" LATIN "'"), "NOT searched"));
+    assert_non_null(strstr(request_shown(world, "--text 'Who is " LATIN "?'"), "nothing was looked up"));
+    world_close(world);
+}
+
+static void test_records_that_cannot_be_hit(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, A, "case add Lark --value '" LATIN " 1980-03-04' --value '+43 660 555 0123' --value 'Anna Beispiel'");
+    world_must(world, A, "case add Lark %s --personal",
+               world_file(world, "more.csv", "name,date of birth,phone\nIvan Primer,1975-01-02,0660 555 0124\n"));
+    world_must(world, A, "hit offer Lark --to b");
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, A, "hit status --json", "\"keyless\":2,"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_one_suspect)};
+    const struct CMUnitTest tests[] = {world_test(test_one_suspect), world_test(test_correction_leaves_no_wrong_value),
+                                       world_test(test_citizen_gives_the_date), world_test(test_request_shows_stored_persons),
+                                       world_test(test_records_that_cannot_be_hit)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

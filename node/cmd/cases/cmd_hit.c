@@ -74,9 +74,17 @@ static void left_out_cell(struct buf *out, struct bytes row, struct bytes docume
     if (count > 0) buf_put_format(out, "%llu for their label or markings", (unsigned long long)count);
 }
 
+static void keyless_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const uint64_t count = document_number(row, "keyless");
+    (void)document;
+    if (count > 0)
+        buf_put_format(out, "%llu with a name without date of birth, or a number without country", (unsigned long long)count);
+}
+
 static enum err cases_words(struct buf *out, struct bytes document) {
-    static const struct print_own cells[] = {{"records left out", left_out_cell}, {0}};
-    enum err err = print_list(out, document, "cases", "case, partner: agency, mode, state, records left out: left_out", cells,
+    static const struct print_own cells[] = {{"records left out", left_out_cell}, {"not wholly compared", keyless_cell}, {0}};
+    enum err err = print_list(out, document, "cases",
+                              "case, partner: agency, mode, state, records left out: left_out, not wholly compared: keyless", cells,
                               "Nothing is listed or asked regularly.\n");
     more_put(out, document);
     return err;

@@ -237,8 +237,9 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     if (outcome == OUTCOME_SUCCESS && invocation->json)
         buf_put_format(&out,
                        "{\"own\":%" PRIu64 ",\"others\":%" PRIu64 ",\"rows\":%" PRIu64 ",\"statuses\":%" PRIu64
-                       ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",\"records\":%" PRIu64 ",",
-                       erased.own, erased.told.others, rows, erased.told.statuses, erased.told.waited, kept, erased.told.records);
+                       ",\"waited\":%" PRIu64 ",\"kept\":%" PRIu64 ",\"records\":%" PRIu64 ",\"similar\":%" PRIu64 ",",
+                       erased.own, erased.told.others, rows, erased.told.statuses, erased.told.waited, kept, erased.told.records,
+                       all ? 0 : similar);
     else if (outcome == OUTCOME_SUCCESS)
         buf_put_format(&out,
                        "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64

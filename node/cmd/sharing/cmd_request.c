@@ -8,6 +8,7 @@
 #include "node/cmd/sharing/request_answer.h"
 #include "node/cmd/sharing/request_copy.h"
 #include "node/control/requests_sharing.h"
+#include "node/formats/text/person.h"
 #include "node/formats/text/uuid.h"
 #include "node/formats/text/when.h"
 
@@ -112,18 +113,31 @@ static enum err list_words(struct buf *out, struct bytes document) {
                       cells, "No requests were sent or received.\n");
 }
 
+/* Is it a name that the index of values cannot find, for want of a full date of birth? */
+static bool undated_name(struct bytes about) {
+    struct person_wanted wanted;
+    person_wanted_of(&wanted, about);
+    return wanted.named && wanted.name_words > 1 && wanted.born % 10000 == 0;
+}
+
 static enum err one_words(struct buf *out, struct bytes document) {
     print_facts(out, document,
                 "conditions, id, agency, asked: direction, kind, urgency, asked (UTC): asked_ms, received (UTC): received_ms, seen "
                 "(UTC): seen_ms, deadline (UTC): deadline_ms, takes longer: delay, about, question: text, purpose, legal basis: "
                 "legal_basis, state, answer: reason, objects");
-    if (!bytes_equal_text(document_string(document, "direction"), "asked of us") || document_string(document, "about").size == 0)
+    const struct bytes about = document_string(document, "about");
+    if (!bytes_equal_text(document_string(document, "direction"), "asked of us")) return buf_result(out);
+    if (about.size == 0) {
+        buf_put_text(out,
+                     "\nThe request has no subject, so nothing was looked up: use `comity search` for the names in its text.\n");
         return buf_result(out);
+    }
     buf_put_text(out, "\nWhat this agency holds on the subject (the requester does not see this):\n");
     if (print_table(out, document, "own_records", "own record: id, case, match, about: summary", NULL) == 0)
         buf_put_text(out, "no own record\n");
     if (print_table(out, document, "stored", "object: id, author, label: tlp, about: summary", NULL) == 0)
-        buf_put_text(out, "no stored object with this value\n");
+        buf_put_text(out, undated_name(about) ? "stored persons were NOT searched, because the name has no full date of birth\n"
+                                              : "no stored object with this value\n");
     buf_put_text(out, "`comity search` also reads the texts of stored objects, for names.\n");
     return buf_result(out);
 }

@@ -42,6 +42,7 @@ struct erasing {
     struct ask_erase asked;
     struct buf ids;                         /* of objects that mention the value, each preceded by its size */
     struct buf noted;                       /* this node's own items: returning.h */
+    struct buf own_marks;                   /* the store_id_mark of each of them */
     struct buf sisters;                     /* items published by other nodes of this agency: orders.h */
     struct buf lost;                        /* items published by lost nodes: lost_recall.h */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
@@ -103,11 +104,23 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
             orders_note(&erasing->sisters, item);
         return;
     }
-    size_t before = recall_task_of(erasing->client)->item_count;
     enum err err = recall_task_add(erasing->engine, recall_task_of(erasing->client), cursor);
     if (err == ERR_MEMORY) erasing->err = err;
-    erasing->own += recall_task_of(erasing->client)->item_count - before;
-    if (err == OK) returning_note(erasing->engine, &erasing->noted, item);
+    if (err != OK) return;
+    buf_put_u64(&erasing->own_marks, store_id_mark(erasing->engine->store, item->id));
+    returning_note(erasing->engine, &erasing->noted, item);
+}
+
+static int mark_compare(const void *a, const void *b) { return memcmp(a, b, sizeof(uint64_t)); }
+
+/* An object is found once for each of its versions and each meaning of the value, but counts once. */
+static void own_count(struct erasing *erasing) {
+    const struct buf *marks = &erasing->own_marks;
+    const size_t width = sizeof(uint64_t);
+    erasing->err = buf_result(marks);
+    if (marks->size > width) qsort(marks->data, marks->size / width, width, mark_compare);
+    for (size_t at = 0; at < marks->size; at += width)
+        erasing->own += at == 0 || mark_compare(marks->data + at - width, marks->data + at) != 0;
 }
 
 /* Finds items whose text contains the value, including requests for information and their answers. */
@@ -268,6 +281,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
     if (erasing.err == OK) parts_find(&erasing);
+    if (erasing.err == OK) own_count(&erasing);
     if (erasing.err == OK) others_erase(&erasing);
     if (erasing.err == OK)
         erasing.err =
@@ -286,6 +300,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     free(erasing.targets);
     buf_free(&erasing.parts);
+    buf_free(&erasing.own_marks);
     buf_free(&erasing.ids), buf_free(&erasing.noted), buf_free(&erasing.sisters), buf_free(&erasing.lost);
     buf_free(&erasure_asked_of(client)->request);
     return err;

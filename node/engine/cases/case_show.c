@@ -11,6 +11,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/conditions.h"
+#include "node/formats/stix/particular_terms.h"
 
 #include <stdlib.h>
 
@@ -220,6 +221,11 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
 
 /* --- what the agency holds on the subject of a request --- */
 
+/* A person reads the list, so it also has similar names, and telephone numbers without their country. */
+static bool has_value(const struct item *item, struct observable value) {
+    return ledger_asked_tells(item, value) || (value.kind == OBSERVABLE_TEXT && particular_terms_include(item, value.value, NULL));
+}
+
 static void stored_put(struct engine *engine, struct client *client, struct document_rows *rows, struct observable value,
                        struct buf *listed) {
     static uint64_t cursors[HITS_MAX];
@@ -230,7 +236,7 @@ static void stored_put(struct engine *engine, struct client *client, struct docu
         struct buf summary = {0};
         bool again = false;
         for (size_t at = 0; at < listed->size; at += 8) again |= get_be64(listed->data + at) == cursors[i];
-        if (again || object_view_at(engine, &view, cursors[i]) != OK || !ledger_asked_tells(&view.item, value)) continue;
+        if (again || object_view_at(engine, &view, cursors[i]) != OK || !has_value(&view.item, value)) continue;
         const struct egress leaving = egress_of(&view, NULL);
         if (!egress_policy(engine, &facts, &leaving, NULL) || !sees(engine, client, object_secrecy(engine, &view))) continue;
         if (versions_superseded(engine, &view) || object_view_at(engine, &view, cursors[i]) != OK) continue;
@@ -240,6 +246,34 @@ static void stored_put(struct engine *engine, struct client *client, struct docu
         buf_put_u64(listed, cursors[i]);
         buf_free(&summary);
     }
+}
+
+struct holdings {
+    struct engine *engine;
+    struct client *client;
+    struct document_rows *stored;
+    struct buf *listed;
+};
+
+static void term_look_up(void *context, struct bytes term) {
+    const struct holdings *holdings = context;
+    stored_put(holdings->engine, holdings->client, holdings->stored, (struct observable){OBSERVABLE_TEXT, term}, holdings->listed);
+}
+
+/* The index knows a person only by name and full date of birth. */
+static void person_look_up(void *context, const struct particular *particular) {
+    struct name name;
+    if (particular->kind == PARTICULAR_PERSON && particular->born % 10000 != 0 && name_read(&name, particular->name))
+        term_persons(&name, particular->born, term_look_up, context);
+}
+
+/* Looks up a name by its sound, and a telephone number without a country among those of all countries. */
+static void similar_look_up(struct holdings *holdings, struct bytes subject) {
+    struct identifier guesses[IDENTIFIER_GUESSES_MAX];
+    char room[IDENTIFIER_TERM_BYTES];
+    (void)!particulars_of_text(subject, person_look_up, holdings);
+    for (size_t i = identifier_guess(guesses, subject); i-- > 0;)
+        if (identifier_national(&guesses[i])) term_look_up(holdings, identifier_national_term(&guesses[i], room));
 }
 
 void case_holdings_put(struct engine *engine, struct client *client, struct buf *out, struct bytes subject) {
@@ -257,6 +291,7 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
         records.count++;
     }
     for (size_t i = 0; i < sought.meanings.count; i++) stored_put(engine, client, &stored, sought.meanings.list[i], &listed);
+    if (good) similar_look_up(&(struct holdings){engine, client, &stored, &listed}, subject);
     if (records.count + stored.count > 0) look_note(engine, client, &sought, records.count + stored.count);
     document_map(out, KEY("own_records", &records), KEY("stored", &stored));
     case_sought_free(&sought);

@@ -1,9 +1,12 @@
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/engine/cases/case_subject.h"
 
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/comparison_keys.h"
+
+#include <stdio.h>
 
 #define SUMMARY_BYTES 160
 
@@ -69,6 +72,16 @@ void item_summary(struct buf *out, const struct item *item) {
 
 /* --- erasing --- */
 
+/* A note has a person's name only together with the year of birth, so one without the erased person's year is a namesake's. */
+static bool namesakes_note(struct bytes note, struct bytes value) {
+    struct bytes name;
+    uint32_t born;
+    char year[12];
+    if (!name_split_birth(value, &name, &born) || born == 0) return false;
+    snprintf(year, sizeof year, "%04u", born / 10000);
+    return !memmem(note.data, note.size, year, 4);
+}
+
 static bool row_mentions(const struct case_row *row, const struct schema_list *values) {
     struct pack_reader reader = pack_reader_of(values->values);
     struct observable value;
@@ -82,7 +95,8 @@ static bool row_mentions(const struct case_row *row, const struct schema_list *v
         const enum subject_match match = value.kind == OBSERVABLE_TEXT ? subject_in_kept(&item, value.value) : SUBJECT_ABSENT;
         /* An own record is erased only on an exact match, because a person can review those with a similar name. Nobody reviews
            notes, so a similar name is enough to erase one. */
-        if (match == SUBJECT_EXACT || (match != SUBJECT_ABSENT && row->kind != CASE_ROW_RECORD)) return true;
+        if (match == SUBJECT_EXACT) return true;
+        if (match != SUBJECT_ABSENT && row->kind != CASE_ROW_RECORD && !namesakes_note(row->body, value.value)) return true;
     }
     return false;
 }

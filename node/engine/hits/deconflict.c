@@ -345,5 +345,5 @@ void deconflict_state(struct engine *engine, struct buf *out, const uint8_t case
                                                                              : "waits for tomorrow's budget";
         buf_put_format(out, "%s%s: %s", out->size ? "; " : "", comparison_kind_name(kind), why);
     }
-    if (out->size == 0) buf_put_text(out, "all values were answered");
+    if (out->size == 0) buf_put_text(out, "all that can be asked was answered");
 }

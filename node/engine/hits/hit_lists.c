@@ -75,7 +75,7 @@ static void list_renew(struct engine *engine, struct hit_lists *lists, struct hi
     }
     secret_wipe(seed, sizeof seed);
     for (struct list_member *member = lists->members; member < lists->members + lists->member_count; member++)
-        if (member->list == list) member->taken = member->rows = member->left_out = 0;
+        if (member->list == list) member->taken = member->rows = member->left_out = member->keyless = 0;
     lists->after = 0;
     lists->building = true;
 }
@@ -193,6 +193,7 @@ bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[stat
 struct reading {
     struct buf *keys; /* the comparison keys of a record, each as its kind (1 byte), its size (2 bytes) and its bytes */
     uint32_t kinds;
+    bool keyless;
 };
 
 static void key_note(void *context, const struct comparison_key *key) {
@@ -204,7 +205,11 @@ static void key_note(void *context, const struct comparison_key *key) {
 }
 
 static void particular_note(void *context, const struct particular *particular) {
-    (void)comparison_keys(particular, key_note, context);
+    struct reading *reading = context;
+    struct identifier evident;
+    if (!comparison_keys(particular, key_note, reading)) return;
+    /* A record of one identifier has that as its name, and is listed by the identifier. */
+    reading->keyless |= particular->kind != PARTICULAR_PERSON || !identifier_evident(&evident, particular->name);
 }
 
 static void record_read(struct engine *engine, struct hit_lists *lists, struct list_member *member, const struct case_row *row) {
@@ -217,6 +222,7 @@ static void record_read(struct engine *engine, struct hit_lists *lists, struct l
         member->left_out++;
     else if (!particulars_of_item(&record.item, particular_note, &reading) || lists->waiting.failed)
         engine_fail(engine, "out of memory for a list of hit/no-hit");
+    member->keyless += reading.keyless;
     if (member->taken <= member->known) return;
     member->known = member->taken;
     if (lists->started) member->list->grown |= reading.kinds;

@@ -38,6 +38,8 @@ struct list_member {
     uint64_t taken, known;
     /* how many of the case's records were read for the list (up to row `taken`), and how many of those may not be listed */
     uint64_t rows, left_out;
+    /* how many of those records have a name or number without a comparison key, which no question can hit */
+    uint64_t keyless;
 };
 
 struct hit_lists {

@@ -32,8 +32,8 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
     else
         deconflict_state(engine, &state, partner->case_id, partner->agency_id);
     document_row(rows, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("case", file.name),
-                 KEY("left_out", member ? member->left_out : 0), KEY("mode", listing_mode_name(partner->mode)),
-                 KEY("state", bytes_of_buf(&state)));
+                 KEY("keyless", member ? member->keyless : 0), KEY("left_out", member ? member->left_out : 0),
+                 KEY("mode", listing_mode_name(partner->mode)), KEY("state", bytes_of_buf(&state)));
     buf_free(&state);
 }
 

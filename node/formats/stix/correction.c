@@ -3,6 +3,8 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
+#include "node/formats/stix/person_record.h"
+#include "node/formats/text/input.h"
 
 #define REASON_KEY  "x_comity_correction"
 #define TIME_KEY    "x_comity_corrected"
@@ -64,7 +66,7 @@ static void member_put(struct buf *out, const struct jsontree *tree, uint32_t at
     buf_put_u8(out, ',');
 }
 
-/* --- the corrected object --- */
+/* --- single changes --- */
 
 struct change {
     struct bytes key, value;
@@ -106,8 +108,132 @@ static const char *change_put(struct buf *out, struct jsontree *tree, uint32_t b
     return NULL;
 }
 
+/* --- persons --- */
+
+/* A person's record from a table or from MISP has each field in PERSON_EXTENSION, and repeats some in `name` and
+   `contact_information`. A change of a field must reach all these places, or readers would still find the wrong value. */
+struct person_change {
+    struct person_record record; /* empty: the object is no such record */
+    uint32_t fields;             /* a bit for each field that was changed */
+};
+
+#define FIELD_BIT(field) (1u << (field))
+#define NAME_FIELDS                                                                                                                \
+    (FIELD_BIT(PERSON_FULL_NAME) | FIELD_BIT(PERSON_FIRST_NAME) | FIELD_BIT(PERSON_MIDDLE_NAME) | FIELD_BIT(PERSON_LAST_NAME))
+#define CONTACT_FIELDS (FIELD_BIT(IDENTIFIER_PHONE) | FIELD_BIT(PERSON_EMAIL))
+
+static enum person_field field_of(struct bytes key) {
+    if (bytes_equal_text(key, "name")) return PERSON_FULL_NAME;
+    return bytes_equal_text(key, "email") || bytes_equal_text(key, "e-mail") ? PERSON_EMAIL : person_field_of(key);
+}
+
+/* Returns the number of values that were removed. */
+static size_t fields_remove(struct person_record *record, uint32_t fields) {
+    const size_t before = record->count;
+    record->count = 0;
+    for (size_t i = 0; i < before; i++)
+        if (!(fields & FIELD_BIT(record->values[i].field))) record->values[record->count++] = record->values[i];
+    return before - record->count;
+}
+
+static const char *field_change(struct person_change *person, struct jsontree *tree, enum person_field field, struct bytes value) {
+    static const char unfit[] = "a value does not fit its field: write a date as YYYY-MM-DD and a telephone number as +43 ..., and "
+                                "check the digits of an account";
+    struct person_record *record = &person->record;
+    struct jsonwalk_fault fault;
+    uint32_t list;
+    if (person->fields & FIELD_BIT(field)) return "a property is changed twice";
+    if (field != PERSON_FULL_NAME && person_field_names(field) && person_record_first(record, PERSON_FULL_NAME).size > 0)
+        return "the record has the name in one piece: change it with name=...";
+    const size_t held = fields_remove(record, FIELD_BIT(field));
+    if (field == PERSON_FULL_NAME) (void)fields_remove(record, NAME_FIELDS);
+    person->fields |= FIELD_BIT(field);
+    if (value.size == 0) return held > 0 ? NULL : "a property that is to be removed is not there";
+    if (value.data[0] != '[' && held > 1)
+        return "the record has several such values: give all that are right, as [\"one\", \"two\"]";
+    if (value.data[0] != '[') return person_record_add(record, field, value, DATE_ORDER_UNKNOWN, &tree->arena) ? unfit : NULL;
+    if (jsontree_add(tree, value, &list, &fault) != OK) return "several values are written in JSON, as [\"one\", \"two\"]";
+    for (uint32_t at = jsontree_at(tree, list)->child; at; at = jsontree_at(tree, at)->next)
+        if (jsontree_at(tree, at)->kind != JSONTREE_STRING ||
+            person_record_add(record, field, jsontree_at(tree, at)->text, DATE_ORDER_UNKNOWN, &tree->arena))
+            return unfit;
+    return NULL;
+}
+
+/* Does a property at any depth hold this field? The parser limits the depth. */
+static bool field_held(const struct jsontree *tree, uint32_t node, enum person_field field) { /* NOLINT(misc-no-recursion) */
+    for (uint32_t at = jsontree_at(tree, node)->child; at; at = jsontree_at(tree, at)->next) {
+        const struct bytes key = jsontree_at(tree, at)->key;
+        if (field == (enum person_field)IDENTIFIER_PHONE && bytes_equal_text(key, "contact_information")) return true;
+        if ((key.size > 0 && person_field_of(key) == field) || field_held(tree, at, field)) return true;
+    }
+    return false;
+}
+
+/* Applies the changes of a record's fields, and takes them out of `changes`. In other objects about a person, refuses a new
+   property that would stand beside the wrong value. */
+static const char *person_change(struct person_change *out, struct jsontree *tree, uint32_t base, struct bytes text,
+                                 struct change *changes, uint32_t *count) {
+    const struct item item = {.type = jsontree_string(tree, base, "type"), .text = text};
+    const bool record = person_record_read(&out->record, &item, tree);
+    const bool person = bytes_equal_text(item.type, "identity") || bytes_equal_text(item.type, "threat-actor");
+    bool extensions = false;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < *count; i++) {
+        const enum person_field field = person ? field_of(changes[i].key) : PERSON_FIELD_NONE;
+        const char *why = NULL;
+        extensions |= bytes_equal_text(changes[i].key, "extensions");
+        if (record && bytes_equal_text(changes[i].key, "contact_information"))
+            why = "a person's contact_information follows from the fields phone and email: change those";
+        else if (record && field != PERSON_FIELD_NONE)
+            why = field_change(out, tree, field, changes[i].value);
+        else if (field != PERSON_FIELD_NONE && !jsontree_member(tree, base, changes[i].key) && field_held(tree, base, field))
+            why = "the object has this under another property, where the wrong value would stay: `comity get` shows its name";
+        else
+            changes[kept++] = changes[i];
+        if (why) return why;
+    }
+    *count = kept;
+    return extensions && out->fields != 0 ? "change either the extensions or single fields of the person" : NULL;
+}
+
+/* Does the changed record replace this member of the object? */
+static bool person_replaces(const struct person_change *person, struct bytes key) {
+    if (person->fields == 0) return false;
+    if (bytes_equal_text(key, "name")) return (person->fields & NAME_FIELDS) != 0;
+    if (bytes_equal_text(key, "contact_information")) return (person->fields & CONTACT_FIELDS) != 0;
+    return bytes_equal_text(key, "extensions") || (person->fields & FIELD_BIT(field_of(key))) != 0;
+}
+
+static const char *person_put(struct buf *out, struct jsontree *tree, uint32_t base, const struct person_change *person) {
+    struct buf text = {0};
+    struct json_out json = json_out_of(&text);
+    uint32_t made;
+    json_out_object(&json);
+    person_record_members(&json, &person->record);
+    json_out_object_end(&json);
+    const bool good = !text.failed && object_add(tree, bytes_of_buf(&text), &made);
+    buf_free(&text);
+    if (!good) return err_text(ERR_MEMORY);
+    if (jsontree_string(tree, made, "name").size == 0 && (person->fields & NAME_FIELDS)) return "a person's record needs a name";
+    for (uint32_t at = jsontree_at(tree, made)->child; at; at = jsontree_at(tree, at)->next)
+        if (person_replaces(person, jsontree_at(tree, at)->key)) member_put(out, tree, at);
+    buf_put_text(out, "\"extensions\":{");
+    const uint32_t extensions = jsontree_member(tree, base, bytes_of_text("extensions"));
+    for (uint32_t at = jsontree_at(tree, extensions)->child; at; at = jsontree_at(tree, at)->next)
+        if (!bytes_equal_text(jsontree_at(tree, at)->key, PERSON_EXTENSION)) member_put(out, tree, at);
+    json = json_out_of(out);
+    person_record_extension(&json, &person->record);
+    buf_put_text(out, "},");
+    return NULL;
+}
+
+/* --- the whole object --- */
+
 static const char *members_put(struct buf *out, struct jsontree *tree, const struct correction *correction) {
     struct change changes[CHANGES_MAX];
+    struct person_change person = {0};
+    uint32_t count = correction->changes.count;
     uint32_t before, base;
     const char *why = changes_read(changes, &correction->changes);
     if (why) return why;
@@ -118,16 +244,18 @@ static const char *members_put(struct buf *out, struct jsontree *tree, const str
     if (correction->text.size > 0 && !object_add(tree, correction->text, &base)) return "the new text is not one JSON object";
     if (!bytes_equal(jsontree_string(tree, base, "id"), jsontree_string(tree, before, "id")))
         return "the new text must be the object itself, with the same id, and no bundle";
+    why = person_change(&person, tree, base, base == before ? correction->before : correction->text, changes, &count);
+    if (why) return why;
     for (uint32_t at = jsontree_at(tree, before)->child; at; at = jsontree_at(tree, at)->next)
         if (among(KEPT, jsontree_at(tree, at)->key)) member_put(out, tree, at);
     for (uint32_t at = jsontree_at(tree, base)->child; at; at = jsontree_at(tree, at)->next) {
         const struct bytes key = jsontree_at(tree, at)->key;
-        bool replaced = among(KEPT, key) || among(SET, key);
-        for (uint32_t i = 0; i < correction->changes.count; i++) replaced |= bytes_equal(changes[i].key, key);
+        bool replaced = among(KEPT, key) || among(SET, key) || person_replaces(&person, key);
+        for (uint32_t i = 0; i < count; i++) replaced |= bytes_equal(changes[i].key, key);
         if (!replaced) member_put(out, tree, at);
     }
-    for (uint32_t i = 0; i < correction->changes.count && !why; i++) why = change_put(out, tree, base, changes[i]);
-    return why;
+    for (uint32_t i = 0; i < count && !why; i++) why = change_put(out, tree, base, changes[i]);
+    return why || person.fields == 0 ? why : person_put(out, tree, base, &person);
 }
 
 static void change_count(void *context, struct bytes property, struct bytes before, struct bytes after) {

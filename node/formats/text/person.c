@@ -132,10 +132,10 @@ static bool year_in(struct bytes text, uint32_t born) {
 struct person_match person_find(const struct person_wanted *wanted, struct bytes text, struct bytes type) {
     const bool record = person_record_type(type);
     struct person_match match = {PERSON_ABSENT, NULL};
-    /* A query of words followed by a year need not be a name. So, outside a person's record, it is matched as a name only if the
-       text contains that year too. */
-    if (wanted->named && (wanted->born == 0 || record || year_in(text, wanted->born)))
-        match = person_name_find(wanted, text, record);
+    /* A query of words followed by only a year need not be a name. So, outside a person's record, it is matched as a name only if
+       the text contains that year too. */
+    const bool only_year = wanted->born != 0 && wanted->born % 10000 == 0;
+    if (wanted->named && (!only_year || record || year_in(text, wanted->born))) match = person_name_find(wanted, text, record);
     const struct comparing comparing = {wanted->identifiers, wanted->identifier_count, wanted->evident, match};
     if (wanted->identifier_count > 0 && identifier_endings_in(wanted->endings, PERSON_ENDING_WORDS, text))
         match = identifier_find(comparing, text);

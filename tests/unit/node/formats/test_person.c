@@ -70,6 +70,7 @@ static void test_closeness(void **state) {
         {"Li Ming", "\"name\":\"Zhao Ming\"", "identity", PERSON_ABSENT},
         {"Muhammad Mahmoud", "\"name\":\"Muhammad Nasser\"", "identity", PERSON_ABSENT},
         {"Anna Example, born 4 March 1980", "\"name\":\"Example Anna\"", "identity", PERSON_SAME_WORDS},
+        {"Anna Example 1980-03-04", "we saw Anna Example there", "note", PERSON_SAME_WORDS},
         {"Winter Storm 2031", "Winter Storm came in 2029", "note", PERSON_ABSENT},
         {"+436605550123", "call +43 (0)660 555-0123, or", "note", PERSON_EXACT},
         {"0043 660 5550123", "+436605550123 12 times", "note", PERSON_EXACT},
