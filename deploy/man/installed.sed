@@ -1,6 +1,6 @@
 # Names of this tree's files as they are called where Comity is installed: for manual pages and for what stands below /usr/share/doc/comity.
 /^!\[/d
-s/\[\([^]]*\)\]([^)]*\.md)/\1/g
+s/\[\([^]]*\)\]([^)]*\.md\(#[^)]*\)\{0,1\})/\1/g
 s,\([a-z./]*/\)\{0\,1\}PROTOCOL\.md,comity-protocol(7),g
 s,\([a-z./]*/\)\{0\,1\}POLICY\.md,comity-policy(5),g
 s,\([a-z./]*/\)\{0\,1\}LEDGER\.md,comity-ledger(5),g

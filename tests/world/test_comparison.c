@@ -442,6 +442,9 @@ static void everything_ask(const struct story *story, struct buf *out) {
     const size_t count = askers_open(story, askers);
     unsigned roles = UNLIMITED;
     for (size_t i = 0; i < count; i++) roles |= askers[i].principal.role;
+    /* The matters are also asked for first, because some of them close when their subject is shown. */
+    for (const struct request *request = requests; request->type != 0; request++)
+        for (size_t i = 0; is(request, "matter list") && i < count; i++) (void)request_ask(&askers[i], request, out);
     for (const struct request *request = requests; request->type != 0; request++) {
         size_t answered = 0, askers_permitted = 0;
         if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);

@@ -197,7 +197,7 @@ static void test_settings_apart(void **state) {
     struct world *world = world_open(2, 8);
     char folder[DIR_PATH_MAX], note[DIR_PATH_MAX + 8];
     (void)snprintf(folder, sizeof folder, "%s.settings", world_dir(world, A));
-    (void)snprintf(note, sizeof note, "1000 %s", folder);
+    (void)snprintf(note, sizeof note, "10000 %s", folder);
     assert_int_equal(dir_make(folder), OK);
     policy_reload(world, A, "version: 1\n");
     file_write(world_dir(world, A), DIR_SOURCE, note);

@@ -245,6 +245,7 @@ enum err fixture_ask(size_t which, enum frame_type type, const struct buf *body,
     const struct request *request = request_find(requests, &frame);
     enum err err = OK;
     assert(request != NULL && request_record(request, &frame));
+    principal_of_login(&engine->clients[0].principal, 0);
     server_end(&engine->clients[0], frame.tag, request->answer(engine, &engine->clients[0], &frame));
     buf_clear(&answered);
     do {

@@ -530,7 +530,7 @@ static void bytes_of_the_release(void **state) {
     hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, HASH_BYTES));
     buf_free(&all);
-    assert_string_equal(hex, "fba373048d905f55d805fc79b265fd07700ef377df6a3f5a928a500414bad53f");
+    assert_string_equal(hex, "d8d5ff286b211a0757f8476859d5a1888dd715d92a5959597018866913a3e08e");
 }
 
 int main(void) {
