@@ -68,6 +68,7 @@ def scene(place):
         skip("%s is not here" % DATA)
     node, police, ministry = nodes = place.mesh("cert.example", "police.example", "ministry.example", start=False)
     web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
     node.root_key_away()
     with open(os.path.join(node.dir, "never-block.txt"), "a") as file:
         file.write("mail.ours.example\nwiki.ours.example\n")
