@@ -188,9 +188,43 @@ static void test_records_that_cannot_be_hit(void **state) {
     world_close(world);
 }
 
+/* The treaty ends at TLP:AMBER. */
+static void test_agreement_bounds_hits(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, B, "case open Secret --tlp red " GROUNDS);
+    world_refused(world, B, "at most TLP:AMBER", "hit offer Secret --to a");
+    world_must(world, B, "case open Heron " GROUNDS);
+    world_must(world, B, "case add Heron --value '" LATIN " 1980-03-04'");
+    world_must(world, B, "case add Heron --value 'Anna Beispiel 1975-01-02' --tlp red");
+    world_must(world, B, "hit offer Heron --to a");
+    world_run(world, 10 * SECOND);
+    assert_int_equal(world_ask(world, A, "hit ask Lark '" LATIN " 1980-03-04' --to b"), 0);
+    assert_int_equal(world_ask(world, A, "hit ask Lark 'Anna Beispiel 1975-01-02' --to b"), 1);
+
+    /* A narrower treaty takes over a minute later. */
+    char treaty[300];
+    world_must(world, A, "agreement list --json");
+    world_must(world, A, "agreement terminate %s", police_string(world, "id"));
+    snprintf(treaty, sizeof treaty,
+             "agreement: Narrow\nparties: [self, b]\nfrom: %s\nhit_no_hit: {kinds: [person]}\n"
+             "clauses: [{from: any, to: any, label_max: 'TLP:GREEN'}]\n",
+             world_date(world, MINUTE));
+    world_must(world, A, "agreement propose %s", world_file(world, "narrow.yaml", treaty));
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "%s", police_offer(world, B, "signature"));
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(world_ask(world, A, "hit ask Lark '" LATIN " 1980-03-04' --to b"), 1);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_one_suspect), world_test(test_correction_leaves_no_wrong_value),
-                                       world_test(test_citizen_gives_the_date), world_test(test_request_shows_stored_persons),
-                                       world_test(test_records_that_cannot_be_hit)};
+    const struct CMUnitTest tests[] = {world_test(test_one_suspect),
+                                       world_test(test_correction_leaves_no_wrong_value),
+                                       world_test(test_citizen_gives_the_date),
+                                       world_test(test_request_shows_stored_persons),
+                                       world_test(test_records_that_cannot_be_hit),
+                                       world_test(test_agreement_bounds_hits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -134,7 +134,8 @@ static enum err listing_check(struct engine *engine, struct client *client, cons
             return server_refuse(client, ERR_DENIED, "refused for %s, so nothing was changed: %s", engine_agency_name(engine, id),
                                  hit_outcome_text(why));
         if (listing_offers(mode) && file->tlp > listing_label_max(engine, id))
-            return server_refuse(client, ERR_DENIED, "the case is %s, and the policy gives %s at most %s: nothing was changed",
+            return server_refuse(client, ERR_DENIED,
+                                 "the case is %s, and policy and agreement give %s at most %s: nothing was changed",
                                  tlp_name(file->tlp), engine_agency_name(engine, id), tlp_name(listing_label_max(engine, id)));
     }
     if (!answerer_is_here(engine) && announced_find(announced_of(engine), answerer_of(engine)->seen.node_id, &features) &&

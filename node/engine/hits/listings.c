@@ -1,13 +1,44 @@
 #include "node/engine/hits/listings.h"
 
+#include "node/engine/hits/hit_link.h"
+#include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
 
+/* The highest label that this agreement lets go from one party to the other. Without a clause for that direction, it is about
+   hit/no-hit alone and sets no bound. */
+static enum tlp clauses_label_max(const struct agreement *agreement, int from, int to) {
+    enum tlp most = TLP_NONE;
+    for (const struct agreement_clause *clause = agreement->clauses; clause < agreement->clauses + agreement->clause_count;
+         clause++)
+        if ((clause->from == from || clause->from == AGREEMENT_ANY) && (clause->to == to || clause->to == AGREEMENT_ANY))
+            most = MAX(most, clause->label_max);
+    return most != TLP_NONE ? most : TLP_RED;
+}
+
+/* A hit discloses something of a record, so each agreement on hit/no-hit also bounds the record's label. One that begins later
+   counts already, because lists are not made anew at that moment. */
+static enum tlp agreed_label_max(const struct engine *engine, const uint8_t *agency_id) {
+    enum tlp least = TLP_RED;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
+        const struct agreement *agreement = &known->agreement;
+        const int partner = agreement_party(agreement, agency_id);
+        const enum agreement_phase phase = agreement_phase(&known->state, agreement, engine_wall_ms(engine));
+        if (partner < 0 || (phase != AGREEMENT_BEFORE && phase != AGREEMENT_IN_FORCE) || hit_terms_of(agreement).kinds == 0)
+            continue;
+        const enum tlp bound = clauses_label_max(agreement, agreement_party(agreement, engine->agency_id), partner);
+        least = MIN(least, bound);
+    }
+    return least;
+}
+
 enum tlp listing_label_max(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct policy_agency *agency = policy_settings_agency(&engine->policy, engine_agency_name(engine, agency_id));
-    return agency && agency->label_max != TLP_NONE ? agency->label_max : TLP_RED;
+    const enum tlp agreed = agreed_label_max(engine, agency_id);
+    return agency && agency->label_max != TLP_NONE ? MIN(agency->label_max, agreed) : agreed;
 }
 
 bool listing_record(const struct engine *engine, const struct case_row *row, enum tlp label_max, struct own_record *out) {

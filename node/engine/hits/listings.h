@@ -34,7 +34,7 @@ void listings_work(struct engine *engine);
 void listings_free(struct engine *engine);
 
 static inline bool listing_offers(enum listing_mode mode) { return mode == LISTING_OFFERED || mode == LISTING_DECONFLICT; }
-/* The highest label that the policy allows for this partner. */
+/* The highest label that the policy and the agreements on hit/no-hit allow for this partner. */
 enum tlp listing_label_max(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Reads an own record of a listed case. False: it is left out, because its label is higher than `label_max`, or it is classified,
    or has a marking that nobody has understood. */
