@@ -6,6 +6,7 @@
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/list.h"
 #include "node/formats/table/markdown.h"
+#include "node/formats/table/markline.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/table/jsonrows.h"
 #include "node/formats/stix/stix.h"
@@ -70,8 +71,9 @@ static enum intake_format detect(const struct intake_options *options, struct by
     size_t i = 0;
     last = last || head.size >= HEAD_BYTES_MAX;
     while (i < head.size && (head.data[i] == ' ' || head.data[i] == '\t' || head.data[i] == '\r' || head.data[i] == '\n')) i++;
-    /* "[Adblock Plus]" is the title of a list. */
+    /* "[Adblock Plus]" and "[tlp:red]" are titles of a list. */
     bool title = i + 1 < head.size && head.data[i] == '[' && head.data[i + 1] >= 'A' && head.data[i + 1] <= 'Z';
+    title = title || (i < head.size && markline_of(bytes_of(head.data + i, head.size - i)).size > 0);
     if (i < head.size && !title && (head.data[i] == '{' || head.data[i] == '[')) {
         bool more, misp = misp_likely(bytes_of(head.data + i, head.size - i), &more);
         if (more && !last) return INTAKE_AUTO;

@@ -5,6 +5,7 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/table/blockrule.h"
 #include "node/formats/table/generate.h"
+#include "node/formats/table/markline.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
 
@@ -180,8 +181,11 @@ static enum grammar grammar_of(struct bytes line) {
 static enum err line_read(struct blockfile *file, struct bytes line) {
     line = blanks_off(line);
     arena_reset(&file->arena);
-    if (line.size > 0 && (line.data[0] == '#' || line.data[0] == ';')) generate_comment(&file->generate, line);
-    if (line.size == 0 || line.data[0] == '#' || line.data[0] == ';') return OK;
+    if (line.size == 0) return OK;
+    if (line.data[0] == '#' || line.data[0] == ';' || markline_of(line).size > 0) {
+        generate_comment(&file->generate, line);
+        return OK;
+    }
     if (!pack_utf8_valid(line)) return refuse(file, "invalid UTF-8");
     if (file->grammar == GRAMMAR_NONE) file->grammar = grammar_of(line);
     switch (file->grammar) {

@@ -1,5 +1,6 @@
 #include "node/formats/table/generate.h"
 
+#include "node/formats/table/markline.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/text/encoding.h"
 #include "node/formats/markings/marklabel.h"
@@ -238,6 +239,8 @@ void generate_comment(struct generate *generate, struct bytes text) {
     while (text.size > 0 && strchr("#*=- \t\r", text.data[text.size - 1])) text.size--;
     if (text.size == 0) return;
     if (conditions_comment(generate, text)) return;
+    const struct bytes marking = memchr(text.data, '\n', text.size) ? bytes_of(NULL, 0) : markline_of(text);
+    if (marking.size > 0) text = marking;
     enum scheme_said said = scheme_tag(text, &heading->marks, &heading->tlp);
     /* "This list is TLP:GREEN" */
     if (said == SCHEME_OTHER && scheme_statement(text, &heading->marks, &heading->tlp) == SCHEME_GOOD) said = SCHEME_GOOD;

@@ -7,6 +7,7 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/generate.h"
+#include "node/formats/table/markline.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
@@ -34,6 +35,7 @@ struct list {
     enum prose_heading section; /* what the last heading announced; none: this is a bare list */
     bool commented;             /* that heading may be a mere comment, so it counts for bulleted lines only */
     struct bytes written;       /* the line under way */
+    struct bytes remark;        /* the comment behind it */
     bool bulleted;              /* that line */
     enum tlsprint print;        /* the hashes that follow are these fingerprints, as the last heading or comment says */
     enum tlsprint labelled;     /* the same for the line under way, by its label */
@@ -355,6 +357,15 @@ static bool identifier_put(struct list *list, struct generate_source *source, st
     return true;
 }
 
+/* If the line under way is nothing but a marking, applies it to the values that follow. */
+static bool marking_line(struct list *list) {
+    if (markline_of(list->written).size == 0) return false;
+    generate_comment(&list->generate, list->written);
+    generate_comment(&list->generate, list->remark);
+    list->place.index--;
+    return true;
+}
+
 static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct observable networks[READING_NETWORKS_MAX];
     struct reading reading;
@@ -367,6 +378,7 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes rest = plain;
     words = words && word_take(&rest).size < plain.size;
     if (!words && value_read(list, &reading, plain, &reason) == OK) return value_put(list, source, &reading);
+    if (marking_line(list)) return OK;
     if (identifier_put(list, source, plain, &err)) return err;
     const struct bytes unlabelled = words ? server_unlabelled(reading_labelled(plain, &print)) : plain;
     if (unlabelled.size < plain.size) {
@@ -407,10 +419,11 @@ static enum err line_read(struct list *list, struct bytes line) {
     const uint8_t *end = text.data + text.size;
     arena_reset(&list->arena);
     list->written = text;
-    list->labelled = prose_fingerprint_note(bytes_of(end, (size_t)(line.data + line.size - end)));
+    list->remark = bytes_of(end, (size_t)(line.data + line.size - end));
+    list->labelled = prose_fingerprint_note(list->remark);
     list->bulleted = text.data != trimmed(line).data;
     list->marks = (struct marks){0};
-    if (pack_utf8_valid(line)) comment_read(list, bytes_of(end, (size_t)(line.data + line.size - end)), &source);
+    if (pack_utf8_valid(line)) comment_read(list, list->remark, &source);
     return text_read(list, &source, text);
 }
 
@@ -471,7 +484,7 @@ bool list_heads(struct bytes line) {
     const struct bytes text = bared(line);
     const bool comment = text.size == 0;
     if (prose_fingerprint_title(comment ? line : text) != TLSPRINT_NONE && (comment || !prose_valued(text))) return true;
-    if (!comment) return false;
+    if (!comment) return markline_of(text).size > 0;
     const struct intake_options options = {0};
     struct list *list = list_new(&options, 0);
     if (list) generate_comment(&list->generate, line);

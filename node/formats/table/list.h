@@ -19,7 +19,7 @@ void list_free(struct list *list);
 enum err list_feed(struct list *list, struct bytes chunk) MUST_USE;
 enum err list_finish(struct list *list) MUST_USE;
 
-/* Would this line give the values after it a marking ("# TLP:RED") or a kind ("# JA3")? Without memory, it may. */
+/* Would this line give the values after it a marking ("# TLP:RED", "TLP:RED") or a kind ("# JA3")? Without memory, it may. */
 bool list_heads(struct bytes line);
 
 #endif

@@ -1,5 +1,9 @@
 #include "node/formats/table/tablerows.h"
 
+#include "node/formats/table/markline.h"
+
+#include <string.h>
+
 void tablerows_begin(struct tablerows *rows, struct bytes text, bool last, char delimiter) {
     csvrow_init(&rows->row, delimiter);
     rows->text = text;
@@ -17,8 +21,18 @@ void tablerows_from(struct tablerows *rows, size_t at, uint64_t line) {
     rows->row.lines = 0;
 }
 
+/* Does the text begin with a row that is nothing but a marking? A spreadsheet writes empty cells behind it. */
+static bool marking_row(struct bytes text, char delimiter) {
+    size_t cell = 0;
+    while (cell < text.size && text.data[cell] != '\n' && text.data[cell] != (uint8_t)delimiter) cell++;
+    for (size_t i = cell; i < text.size && text.data[i] != '\n'; i++)
+        if (text.data[i] != (uint8_t)delimiter && text.data[i] != '\r') return false;
+    return markline_of(bytes_of(text.data, cell)).size > 0;
+}
+
 bool tablerows_comment(struct bytes text, char delimiter) {
     if (text.size == 0) return false;
+    if (marking_row(text, delimiter)) return true;
     return text.data[0] == '#' || (delimiter == ';' && text.size > 1 && text.data[0] == ';' && text.data[1] == ' ');
 }
 

@@ -253,6 +253,25 @@ static void test_options(void **state) {
     assert_string_equal(last, "none");
     assert_int_equal(take("# Classification: level 4\nvalue\nevil.example\n", INTAKE_CSV, NULL), OK);
     assert_string_equal(last, "none unknown=Classification: level 4");
+    /* A line that is only a marking counts as such a comment. */
+    static const char *const bare[][2] = {
+        {"TLP:RED\nevil.example\n", "TLP:RED"},
+        {"a.example\r\nTLP: AMBER+STRICT\r\nevil.example\r\n", "TLP:AMBER+STRICT"},
+        {"[tlp:red]\ndomain\nevil.example\n", "TLP:RED"},
+        {"**pap:amber** # TLP:GREEN\nevil.example\n", "TLP:GREEN PAP:AMBER"},
+        {"[PAP:PURPLE]\nevil.example\n", "none unknown=PAP:PURPLE"},
+        {"TLP:RED\nvalue,comment\na.example,x\nevil.example,y\n", "TLP:RED"},
+        {"value,comment\na.example,x\nb.example,x\nTLP:RED,\nevil.example,y\n", "TLP:RED"},
+        {"$TTL 60\nTLP:RED\nevil.example CNAME .\n", "TLP:RED"},
+        {"tlp.red\npap.green\nevil.example\n", "none"},
+    };
+    for (size_t i = 0; i < sizeof bare / sizeof *bare; i++) {
+        last[0] = 0;
+        refusals = 0;
+        assert_int_equal(take(bare[i][0], INTAKE_AUTO, NULL), OK);
+        assert_string_equal(last, bare[i][1]);
+        assert_int_equal(refusals, 0);
+    }
     /* Of two words on who hears of sightings the more restrictive holds. */
     marks = (struct marks){.sightings = SIGHTINGS_TO_AUTHOR};
     assert_int_equal(take(TOOL(OURS("\"sightings\":\"audience\"")), INTAKE_STIX, &marks), OK);
