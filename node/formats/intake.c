@@ -29,7 +29,8 @@ struct intake {
     struct buf head; /* the text so far, while the format is not clear */
     struct stix *stix;
     struct list *list;
-    struct blockfile *blocks; /* a list, too */
+    struct list_section *section; /* as given to intake_continue */
+    struct blockfile *blocks;     /* a list, too */
     struct csv *csv;
     struct jsonrows *rows;     /* a table, too */
     struct markdown *markdown; /* tables, too */
@@ -58,6 +59,8 @@ void intake_free(struct intake *intake) {
     misp_free(intake->misp);
     free(intake);
 }
+
+void intake_continue(struct intake *intake, struct list_section *section) { intake->section = section; }
 
 enum intake_format intake_format(const struct intake *intake) { return intake->format; }
 
@@ -117,7 +120,9 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
     case INTAKE_STIX: return (intake->stix = stix_new(&intake->options, offset_first)) != NULL;
     case INTAKE_LIST:
         if (blockfile_likely(head)) return (intake->blocks = blockfile_new(&intake->options, offset_first)) != NULL;
-        return (intake->list = list_new(&intake->options, offset_first)) != NULL;
+        intake->list = list_new(&intake->options, offset_first);
+        if (intake->list && intake->section) list_continue(intake->list, intake->section);
+        return intake->list != NULL;
     case INTAKE_CSV:
         if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
         if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;

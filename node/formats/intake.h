@@ -5,10 +5,14 @@
 #include "node/formats/text/input.h"
 
 struct intake;
+struct list_section;
 
 /* Copies the options; null without memory. */
 struct intake *intake_new(const struct intake_options *options);
 void intake_free(struct intake *intake);
+
+/* Before the first intake_feed: if the input is a list, it continues an earlier one (list_continue). Null: it does not. */
+void intake_continue(struct intake *intake, struct list_section *section);
 
 /* Feeds the next piece of the input, of any size. Returns OK even if objects in it were refused. Returns ERR_SYNTAX if the input
    cannot be read further (reported once through `refuse`; the objects before the error were delivered), or the error that `accept`

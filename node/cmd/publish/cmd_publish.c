@@ -253,6 +253,11 @@ static enum outcome source_publish(struct work *work, struct source *source) {
     struct intake *intake = intake_new(&work->options);
     enum outcome outcome = OUTCOME_SUCCESS;
     enum err err = chunk && intake ? OK : ERR_MEMORY;
+    struct publish_part *part = work->task->part;
+    if (intake && part && part->before) {
+        part->after = *part->before;
+        intake_continue(intake, &part->after);
+    }
     while (err == OK) {
         ssize_t got = source_read(source, chunk, CHUNK_BYTES);
         if (got < 0) outcome = command_fail(work->invocation, OUTCOME_INTERNAL, "reading %s: %s", work->path, strerror(errno));

@@ -5,6 +5,7 @@
 #include "gossip/records/marks.h"
 #include "node/cmd/publish/audience.h"
 #include "node/cmd/publish/marking_questions.h"
+#include "node/formats/table/list.h"
 
 #define PUBLISH_IDS_MAX 256
 
@@ -19,8 +20,10 @@ struct publish_ids {
 struct publish_part {
     enum intake_format format;
     uint64_t lines, lines_before, bytes_before;
-    bool durable;   /* each line is on disk or refused */
-    bool cut_short; /* a fault in one line ended the reading, and other lines may follow it */
+    const struct list_section *before; /* where the stream's headings stand before this part; null: headings do not count */
+    struct list_section after;         /* and after it */
+    bool durable;                      /* each line is on disk or refused */
+    bool cut_short;                    /* a fault in one line ended the reading, and other lines may follow it */
 };
 
 struct publish_task {

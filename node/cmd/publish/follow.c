@@ -24,6 +24,7 @@ struct follow {
     const char *path; /* for messages */
     int fd;
     struct stream_lines lines;
+    struct list_section section; /* as the published lines left it */
     uint64_t published_ms;
     bool refused;
 };
@@ -76,7 +77,8 @@ static enum outcome part_publish(struct follow *follow, const struct stream_part
     struct publish_part place = {.format = part->format,
                                  .lines = part->lines,
                                  .lines_before = follow->lines.lines_before,
-                                 .bytes_before = follow->lines.bytes_before};
+                                 .bytes_before = follow->lines.bytes_before,
+                                 .before = follow->lines.format == INTAKE_AUTO ? &follow->section : NULL};
     struct publish_task task = *follow->task;
     task.path = follow->path;
     task.data = part->text;
@@ -88,6 +90,7 @@ static enum outcome part_publish(struct follow *follow, const struct stream_part
         const enum outcome outcome = publish_run(follow->invocation, &task);
         follow->refused |= outcome == OUTCOME_REFUSED;
         *durable = place.durable;
+        if (place.durable && place.before) follow->section = place.after;
         if (place.durable || place.cut_short) return OUTCOME_SUCCESS;
         if (outcome != OUTCOME_NOT_RUNNING || stopped) return outcome;
         command_fail(follow->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 " and those after it wait for the node",

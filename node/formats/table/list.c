@@ -30,17 +30,16 @@ struct list {
     struct intake_place place; /* of the line being read */
     struct arena arena;
     struct generate generate;
-    struct marks marks;         /* of the value under way */
-    enum err error;             /* sticky */
-    enum prose_heading section; /* what the last heading announced; none: this is a bare list */
-    bool commented;             /* that heading may be a mere comment, so it counts for bulleted lines only */
-    struct bytes written;       /* the line under way */
-    struct bytes remark;        /* the comment behind it */
-    bool bulleted;              /* that line */
-    enum tlsprint print;        /* the hashes that follow are these fingerprints, as the last heading or comment says */
-    enum tlsprint labelled;     /* the same for the line under way, by its label */
-    enum person_field field;    /* the lines hold this field of persons, as the first line says */
-    bool headed;                /* the first line was the name of the column */
+    struct marks marks; /* of the value under way */
+    enum err error;     /* sticky */
+    struct list_section section;
+    struct list_section *continued; /* as given to list_continue; null: the input is a whole list */
+    struct bytes written;           /* the line under way */
+    struct bytes remark;            /* the comment behind it */
+    bool bulleted;                  /* that line */
+    enum tlsprint print;            /* the hashes that follow are these fingerprints, as the last heading or comment says */
+    enum tlsprint labelled;         /* the same for the line under way, by its label */
+    enum person_field field;        /* the lines hold this field of persons, as the first line says */
 };
 
 struct list *list_new(const struct intake_options *options, uint64_t offset_first) {
@@ -51,6 +50,11 @@ struct list *list_new(const struct intake_options *options, uint64_t offset_firs
     list->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
     generate_init(&list->generate, options);
     return list;
+}
+
+void list_continue(struct list *list, struct list_section *section) {
+    list->section = *section;
+    list->continued = section;
 }
 
 void list_free(struct list *list) {
@@ -155,8 +159,8 @@ static enum err value_read(struct list *list, struct reading *out, struct bytes 
 
 /* Why a value is no indicator, in a list that has headings like a report; null: it is one. */
 static const char *aside(struct list *list, struct observable value) {
-    const enum prose_heading section = list->commented && !list->bulleted ? PROSE_NO_HEADING : list->section;
-    if (section == PROSE_NO_HEADING || list->options->format == INTAKE_LIST) return NULL;
+    const enum prose_heading section = list->section.commented && !list->bulleted ? PROSE_NO_HEADING : list->section.heading;
+    if (section == PROSE_NO_HEADING || (list->options->format == INTAKE_LIST && !list->continued)) return NULL;
     return prose_aside(section, value, !bytes_equal(observable_refang(list->written, &list->arena), list->written));
 }
 
@@ -305,9 +309,10 @@ static bool several_put(struct list *list, struct generate_source *source, struc
 static bool heading(struct list *list, struct bytes text) {
     struct column column = column_of_name(text);
     const bool people = person_field_identifier(column.field) != IDENTIFIER_NONE || column.field == PERSON_FULL_NAME;
-    if (list->headed || list->place.index != 1 || (column.use != COLUMN_VALUE && !people) || prose_valued(text)) return false;
+    if (list->section.begun || list->place.index != 1 || (column.use != COLUMN_VALUE && !people) || prose_valued(text))
+        return false;
     if (people) list->field = column.field;
-    list->headed = true;
+    list->section.begun = true;
     list->print = kinds_print(column.kinds);
     list->place.index = 0;
     return true;
@@ -326,10 +331,10 @@ static void section_note(struct list *list, struct bytes line, bool comment) {
     if (print != TLSPRINT_NONE || section != PROSE_NO_HEADING || kindwords_type(line, &kinds) == KINDWORDS_KINDS)
         list->print = print;
     /* Where the references themselves are comments, the values below them are none. */
-    if (section == PROSE_NO_HEADING && comment && list->section == PROSE_REFERENCES) list->commented = true;
+    if (section == PROSE_NO_HEADING && comment && list->section.heading == PROSE_REFERENCES) list->section.commented = true;
     if (section == PROSE_NO_HEADING) return;
-    list->section = section;
-    list->commented = comment && !sets_aside(line, section);
+    list->section.heading = section;
+    list->section.commented = comment && !sets_aside(line, section);
 }
 
 /* Publishes a line that is an identifier, or that begins with one as its first word. False: it is none. */
@@ -477,6 +482,8 @@ enum err list_feed(struct list *list, struct bytes chunk) {
 
 enum err list_finish(struct list *list) {
     if (list->error == OK && list->line_bytes > 0) line_end(list, bytes_of(NULL, 0));
+    if (list->place.index > 0) list->section.begun = true;
+    if (list->continued) *list->continued = list->section;
     return list->error;
 }
 

@@ -6,14 +6,26 @@
 #define NODE_LIST_H
 
 #include "node/formats/text/input.h"
+#include "node/formats/values/prose.h"
 
 #define LIST_LINE_BYTES_MAX 8192
 
 struct list;
 
+/* What the lines of a list so far mean for those that follow. Zeros: the list has not begun. */
+struct list_section {
+    enum prose_heading heading; /* what the last heading announced; none: this is a bare list */
+    bool commented;             /* that heading may be a mere comment, so it counts for bulleted lines only */
+    bool begun;                 /* the first line, which may name the column, is past */
+};
+
 /* `options` is borrowed for the list's life; `offset_first` as in json_new. Null without memory. */
 struct list *list_new(const struct intake_options *options, uint64_t offset_first);
 void list_free(struct list *list);
+
+/* Before the first list_feed: the input continues a list that has reached `*section`, and its headings count whatever the format
+   option says. list_finish updates `*section`. */
+void list_continue(struct list *list, struct list_section *section);
 
 /* As intake_feed and intake_finish. A list has no fatal errors of its own: each bad line is refused by itself. */
 enum err list_feed(struct list *list, struct bytes chunk) MUST_USE;

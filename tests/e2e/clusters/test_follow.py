@@ -71,6 +71,8 @@ def lines_stand_alone(place):
     a = place.alone("agency.a")
     result = a(*WORDS, input=b"one.example\n# TLP:RED\nsecret.example\n")
     check_equal((result.code, result.values[-1]["durable_line"]), (REFUSED, 1), "a marking for later lines stops it", result)
+    result = a(*WORDS, input=b"tlp.red\n[tlp:red]\nsecret.example\n")
+    check_equal((result.code, result.values[-1]["durable_line"]), (REFUSED, 1), "so does one without #, but no domain", result)
     check(not a.finds("secret.example"), "and they are not published under a weaker label")
     result = a(*WORDS, input=b"# a remark\n" + b"x" * (17 << 20) + b"\nthree.example\n[2001:db8::7]\ncut.example.co")
     check_equal(refused_lines(result.values), [2, 5], "a line past the limit and a value without an end are refused", result)
@@ -88,6 +90,26 @@ def lines_stand_alone(place):
     check_equal(a(*WORDS, "--format", "csv").code, USAGE, "tables are not followed")
     a.stop()
     check_equal(a(*WORDS, input=b"late.example\n").code, NOT_RUNNING, "without a node it does not begin")
+
+
+@story
+def headings_hold(place):
+    """A heading counts as in a file, also for lines that are published later."""
+    a = place.alone("agency.a")
+    pipe = Pipe(a)
+    lines = ["## Legitimate domains", "kind.example", indicator("stix.example"), "gentle.example", "Domains", "bad.example",
+             "# References", "https://blog.example/report"]
+    for number, line in enumerate(lines, 1):
+        pipe.write(line)
+        must(lambda: pipe.durable() == number, 10, "each line is published by itself", pipe.reports, pipe.said)
+    pipe.process.stdin.close()
+    check_equal(pipe.process.wait(10 * PATIENCE), REFUSED, "the exit code tells of the refusals")
+    check_equal(refused_lines(pipe.reports()), [2, 4, 5, 8], "harmless values, references and a bare heading are refused")
+    check(a.finds("bad.example") and not a.finds("gentle.example"), "the next heading ends the section")
+    text = b"## Legitimate domains\nkind.example\n"
+    check_equal(refused_lines(a(*WORDS, input=text).values), [2], "the same holds for lines that come together")
+    check_equal(a(*WORDS, "--format", "list", input=text).code, OK, "--format list switches headings off")
+    check(a.finds("kind.example"), "and publishes the value")
 
 
 main()
