@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """A node is backed up while it works, lost, and restored: under a new key, without a fork, and without what was recalled meanwhile."""
 import os
+import pathlib
 import shutil
 import stat
 import threading
@@ -201,10 +202,15 @@ def by_hand(place):
     objects, values = indicators("one", 2)
     a.publish_good(objects, "TLP:GREEN", [b])
     a.stop()
+    kept = {"markings.yaml": "# no meanings yet\n", "misp-events/5e": "comity misp events 1\n", "stolen": ""}
+    os.mkdir(os.path.join(a.dir, "misp-events"))
+    for name, text in kept.items():
+        pathlib.Path(a.dir, name).write_text(text)
     path, told = backed_up(a, "backup")
     check(not told["running"], "nobody ran")
     new, result = restored(place, a, path, "--offline")
     check_equal(result.code, OK, "it is restored", str(result))
+    check_equal({name: pathlib.Path(new.dir, name).read_text() for name in kept}, kept, "with the files that commands keep")
     new.spawn()
     must(lambda: new("status").code in (OK, REFUSED), 30, "it runs", new.log_tail)
     check(new.finds(values[0]), "and shows what it has at once")

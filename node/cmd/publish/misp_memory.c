@@ -1,13 +1,13 @@
 #include "node/cmd/publish/misp_memory.h"
 
 #include "node/base/dir.h"
+#include "node/engine/admin/backup.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define FOLDER          "misp-events"
 #define HEAD            "comity misp events 1\n"
 #define SHARDS          256
 #define SHARD_BYTES_MAX (256 * 1024 * 1024)
@@ -25,7 +25,7 @@ struct misp_memory {
 
 struct misp_memory *misp_memory_new(const char *dir) {
     struct misp_memory *memory = calloc(1, sizeof *memory);
-    if (memory && dir_path(memory->folder, dir, FOLDER) == OK) return memory;
+    if (memory && dir_path(memory->folder, dir, MISP_EVENTS_FOLDER) == OK) return memory;
     free(memory);
     return NULL;
 }

@@ -1,13 +1,17 @@
 #include "node/engine/admin/backup.h"
 
+#include "node/access/changed_by.h"
 #include "node/access/user_rights.h"
 #include "node/neverblock/collect.h"
 #include "node/base/folder.h"
 #include "node/engine/policy/policy_file.h"
+#include "node/formats/markings/answers_file.h"
 #include "node/identity/agency_secret.h"
 #include "node/sso/rules/sso_file.h"
 
+#include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
     {DIR_CONFIG, true, false},      {DIR_CARD, true, false},           {DIR_NODE_KEY, true, false},     {DIR_OPS_KEY, false, true},
@@ -15,6 +19,7 @@ const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
     {DIR_WEB_CERT, false, true},    {DIR_WEB_KEY, false, true},        {DIR_CLIENTS, false, true},      {DIR_LIVE_KEY, false, true},
     {DIR_HOOKS, false, true},       {DIR_ROOT_NEXT, false, true},      {DIR_JOINED, false, true},       {COLLECT_OWN, false, true},
     {COLLECT_POPULAR, false, true}, {AGENCY_SECRET_FILE, false, true}, {USER_RIGHTS_FILE, false, true}, {SSO_FILE, false, true},
+    {ANSWERS_FILE, false, true},    {DIR_STOLEN, false, true},         {CHANGED_BY_FILE, false, true},
 };
 
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) {
@@ -28,7 +33,11 @@ enum err backup_files_copy(const char *from, const char *to, bool restoring, con
         if (err == ERR_NOT_FOUND && !backup_files[i].needed) continue;
         if (err != OK) return err;
     }
-    return OK;
+    *name = MISP_EVENTS_FOLDER;
+    enum err err = dir_path(source, from, *name);
+    if (err == OK) err = dir_path(target, to, *name);
+    if (err != OK) return err;
+    return access(source, F_OK) != 0 && errno == ENOENT ? OK : folder_copy(source, target);
 }
 
 enum err backup_check(const char *path) {

@@ -8,16 +8,19 @@
 #define BACKUP_MARK "comity-backup"
 #define BACKUP_TEXT "comity backup 1\n"
 
-/* The individual files, in addition to DIR_TRUST and DIR_STORE. */
+#define MISP_EVENTS_FOLDER "misp-events" /* in the node's directory (node/cmd/publish/misp_memory.h) */
+
+/* The individual files, in addition to the folders DIR_TRUST, DIR_STORE and MISP_EVENTS_FOLDER. */
 struct backup_file {
     const char *name;
     bool needed;   /* every node has this file */
     bool restored; /* copied to the new directory unchanged; the other files are created again there */
 };
-#define BACKUP_FILE_COUNT 20
+#define BACKUP_FILE_COUNT 23
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
-/* Copies the files that exist; with `restoring`, only the files marked `restored`. `name` reports the file that failed. */
+/* Copies the files that exist, and MISP_EVENTS_FOLDER; with `restoring`, only the files marked `restored`. `name` reports the file
+   that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) MUST_USE;
 
 /* ERR_NOT_FOUND: there is no complete backup. ERR_VERSION: this program does not know the backup's format. */
