@@ -1,8 +1,10 @@
 /* One-time codes at an agency with two nodes: enrolment, login, no second use, links and resets. */
+#include "node/base/dir.h"
 #include "node/control/requests_console.h"
 #include "node/control/requests_login.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/sso/rules/sso_file.h"
 #include "tests/world/askers.h"
 #include "tests/world/parts.h"
 
@@ -199,8 +201,33 @@ static void test_link_keeps_codes_and_reset_ends_them(void **state) {
     world_close(world);
 }
 
+static bool matter_open(const char *id) { return strstr(world_must(world, A, "matter list --json"), id) != NULL; }
+
+static void test_theft_names_login_secrets(void **state) {
+    char id[2 * NODE_ID_BYTES + 1];
+    struct buf settings = {0};
+    (void)state;
+    anna_enrols(4);
+    assert_false(matter_open("trust-codes-"));
+    hex_encode(id, bytes_of(world->nodes[second].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, second);
+    world_must(world, A, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
+    world_run(world, MINUTE);
+    assert_true(matter_open("trust-codes-"));
+    assert_false(matter_open("trust-sso-secret-"));
+    assert_int_equal(dir_read_path(&settings, "deploy/examples/sso.yaml.example", SSO_FILE_BYTES_MAX), OK);
+    assert_int_equal(dir_write(world_dir(world, A), SSO_FILE, bytes_of_buf(&settings), 0600), OK);
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_true(matter_open("trust-sso-secret-"));
+    buf_free(&settings);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_login_needs_an_unused_code), world_test(test_session_knows_when),
-                                       world_test(test_link_keeps_codes_and_reset_ends_them)};
+                                       world_test(test_link_keeps_codes_and_reset_ends_them),
+                                       world_test(test_theft_names_login_secrets)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

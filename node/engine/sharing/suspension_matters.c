@@ -2,8 +2,11 @@
    secrets that the thief also has, and nodes that have not reviewed their grants yet. */
 #include "node/base/dir.h"
 #include "node/engine/ownlog/preshared.h"
+#include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/suspensions.h"
+#include "node/sso/rules/sso_file.h"
 
 #include <string.h>
 
@@ -67,6 +70,38 @@ static void secrets_tell(const struct engine *engine, const struct matter_visito
         matter_cause(&matter, "the stolen node %s may have the pre-shared key %s %s. Replace it, then acknowledge this matter",
                      theft->stolen, i > 0 ? "with" : "of the nodes of", name);
         matter_command(&matter, "comity trust psk %s --create FILE", name);
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
+static bool codes_kept(const struct engine *engine) {
+    struct access_line line;
+    for (size_t i = 0; access_each(engine, ACCESS_FACTOR, &i, &line); i++)
+        if (line.text.size > 0) return true;
+    return false;
+}
+
+/* Reports the secrets of console logins that the thief may have. */
+static void logins_tell(struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
+    const struct sso_file *provider = accounts_provider(engine);
+    if (codes_kept(engine)) {
+        struct matter matter = urgent_matter(true);
+        matter_id(&matter, MATTER_TRUST, "codes-%s-%s", theft->stolen, theft->here);
+        matter_cause(&matter,
+                     "the stolen node %s may have the secrets of users' one-time codes. Run `comity user reset NAME` for each user "
+                     "who has codes, then acknowledge this matter",
+                     theft->stolen);
+        matter_command(&matter, "comity user list");
+        visitor->visit(visitor->context, &matter);
+    }
+    if (provider && provider->client_secret_file[0]) {
+        struct matter matter = urgent_matter(true);
+        matter_id(&matter, MATTER_TRUST, "sso-secret-%s-%s", theft->stolen, theft->here);
+        matter_cause(&matter,
+                     "the stolen node %s may have the client secret of single sign-on. Replace it at the provider and in the file "
+                     "that sso.yaml names, and restart this node",
+                     theft->stolen);
+        matter_command(&matter, "comity matter acknowledge %s", matter.id);
         visitor->visit(visitor->context, &matter);
     }
 }
@@ -148,6 +183,7 @@ void suspensions_matters(struct engine *engine, const struct matter_visitor *vis
         hex_encode(theft.stolen, bytes_of(own->nodes[i].id, 4));
         theft.stolen_id = own->nodes[i].id;
         secrets_tell(engine, visitor, &theft);
+        logins_tell(engine, visitor, &theft);
         introduced_tell(engine, visitor, &theft);
         for (size_t k = 0; k < own->node_count; k++) {
             if (!suspensions_of(engine)->stolen[k]) passed_on_tell(engine, visitor, &theft, &own->nodes[k]);

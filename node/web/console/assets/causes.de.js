@@ -299,6 +299,18 @@ export const formats = [
     "Der gestohlene Knoten {1} hat vielleicht den Schlüssel der Knoten von {2}. Ersetzen Sie ihn, und bestätigen Sie dann",
   ],
   [
+    "the stolen node {} may have the secrets of users' one-time codes. Run `comity user reset NAME` for each user " +
+      "who has codes, then acknowledge this matter",
+    "Der gestohlene Knoten {1} hat vielleicht die Geheimnisse der Einmalcodes. Führen Sie `comity user reset NAME` für jedes " +
+      "Konto mit Codes aus, und bestätigen Sie dann",
+  ],
+  [
+    "the stolen node {} may have the client secret of single sign-on. Replace it at the provider and in the file " +
+      "that sso.yaml names, and restart this node",
+    "Der gestohlene Knoten {1} hat vielleicht das Client-Geheimnis für Single Sign-on. Ersetzen Sie es beim Anbieter und in " +
+      "der Datei, die sso.yaml nennt, und starten Sie diesen Knoten neu",
+  ],
+  [
     "this agency's node {} has not suspended the grants of the stolen node {}. If it runs an earlier release, it still " +
       "sends objects to suspended partners, and may have tokens, clients and users from the thief: check them there, and " +
       "upgrade or stop it",
