@@ -136,7 +136,7 @@ const struct command cmd_user = {
     .summary = "create, list and remove the accounts of people who use the console in a browser",
     .details =
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
-        "also sees the ledger, and an operator also this node's own state.\n"
+        "also sees the ledger. An operator sees the same as an officer.\n"
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
         "answer), decide (permissions, quarantine, matters), act (these three), records (see own records), evidence, groups, pin\n"
         "(invite partners), accounts (users and tokens), confirm (as second person), or none.\n"

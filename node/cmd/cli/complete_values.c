@@ -5,6 +5,7 @@
 #include "gossip/policy/policy_facts.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/synopsis.h"
+#include "node/control/matter.h"
 #include "node/export/export.h"
 #include "node/formats/json/document.h"
 #include "node/identity/trust_files.h"
@@ -15,7 +16,8 @@
 
 #define ANSWER_MS 2000 /* a node that is busy for longer is not waited for */
 
-#define LABELS "clear green amber amber+strict red"
+#define LABELS                "clear green amber amber+strict red"
+#define KIND_WORD(name, word) word " "
 
 /* Options with fixed values; the first row that fits holds. Tests try each of them. */
 static const struct fixed {
@@ -33,7 +35,7 @@ static const struct fixed {
     {"export", "kind", "ipv4 ipv6 domain url email md5 sha1 sha256 sha512 text"},
     {"ledger", "kind", "begin out in look act erase"},
     {"request", "urgency", "normal urgent immediate"},
-    {"matter", "kind", "trust certificate clock alert request permission signature agreement held seen delivery problem"},
+    {"matter", "kind", MATTER_KINDS(KIND_WORD)},
     {NULL, "tlp", LABELS},
     {NULL, "tlp-max", LABELS},
     {NULL, "pap", "clear green amber red"},

@@ -127,9 +127,10 @@ static const struct command_verb verbs[] = {{"list", "", list},
                                             {"refuse", "ID...", second_run},
                                             {0}};
 
+#define KIND_WORD(name, word) " " word
+
 static const struct command_option options[] = {
-    {"kind", "KIND",
-     "list: trust, certificate, clock, alert, request, permission, signature, agreement, held, seen, delivery or problem"},
+    {"kind", "KIND", "list: one of" MATTER_KINDS(KIND_WORD)},
     {"note", "TEXT", "acknowledge: a note for your colleagues on how you are handling the matter"},
     {0},
 };
