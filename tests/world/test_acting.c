@@ -70,7 +70,7 @@ static enum err knock(struct asker *asker, const struct request *request) {
     struct buf body = {0}, said = {0};
     pack_write_array(&body, 15);
     if (request->verb && request->verb[0] >= '0' && request->verb[0] <= '9')
-        pack_write_uint(&body, (uint64_t)atoi(request->verb));
+        pack_write_uint(&body, strtoull(request->verb, NULL, 10));
     else
         pack_write_str(&body, bytes_of_text(request->verb ? request->verb : ""));
     for (int i = 1; i < 15; i++) pack_write_bool(&body, true);
@@ -238,6 +238,57 @@ static void test_second_person(void **state) {
     world_close(world);
 }
 
+/* Two accounts that one person set up are one person, and a user asks only for what the user's own groups allow. */
+static void test_one_person_with_two_accounts(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 6);
+    struct asker first, second, other;
+    policy_set(world, A, "two_persons: [close]\n");
+    world_must(world, A, "group create nightfall");
+    world_must(world, A, "group create daylight");
+    world_user(world, 1002);
+    user_enter(&other, world, A, "other", "--may confirm --max-label amber+strict");
+    world_user(world, 1001);
+    user_enter(&first, world, A, "first", "--may groups --groups daylight");
+    user_enter(&second, world, A, "second", "--may confirm --max-label amber+strict");
+    assert_int_equal(asker_do(&first, "group close", "{\"name\":\"nightfall\"}"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&first, "group close", "{\"name\":\"daylight\"}"), ERR_UNCONFIRMED);
+    const char *id = waiting_act(world);
+    assert_int_equal(asker_do(&second, "matter confirm", "{\"name\":\"%s\"}", id), ERR_DENIED);
+    assert_int_equal(asker_do(&other, "matter confirm", "{\"name\":\"%s\"}", id), OK);
+    asker_close(&first);
+    asker_close(&second);
+    asker_close(&other);
+    world_close(world);
+}
+
+/* A case's name may be a person's. Without the right `records`, neither a waiting erasure nor the ledger tells it. */
+static void test_names_of_cases(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 7);
+    struct asker users[2];
+    policy_set(world, A, "two_persons: [erase]\nexits: {console: {own_records: yes}}\n");
+    world_user(world, 1002);
+    user_enter(&users[0], world, A, "without", "--may confirm,evidence --max-label amber+strict");
+    user_enter(&users[1], world, A, "with", "--may confirm,evidence,records --max-label amber+strict");
+    world_user(world, 1001);
+    world_must(world, A, "case open Beispiel");
+    world_refused(world, A, "two_persons", "case erase Beispiel --reason acquitted");
+    for (int right = 0; right <= 1; right++) {
+        struct asker *user = &users[right];
+        assert_int_equal(asker_do(user, "matter list", "{\"limit\":100}"), OK);
+        assert_null(strstr(asker_said(), "Beispiel"));
+        assert_int_equal(asker_do(user, "matter confirm", "{\"name\":\"%s\"}", waiting_act(world)), ERR_NOT_FOUND);
+        assert_int_equal(asker_do(user, "ledger newest", "{}"), OK);
+        assert_int_equal(strstr(asker_said(), "Beispiel") != NULL, right);
+        assert_int_equal(asker_do(user, "ledger sign", "{}"), OK);
+        assert_int_equal(asker_do(user, "ledger part", "{\"end\":%lu}", strtoul(asker_said() + 1, NULL, 10)), OK);
+        assert_int_equal(strstr(asker_said(), "Beispiel") != NULL, right);
+        asker_close(user);
+    }
+    world_close(world);
+}
+
 /* Whoever set up an account also controls the accounts that it sets up, and an overflow of the list counts against everybody. */
 static void test_setting_up_is_inherited(void **state) {
     (void)state;
@@ -294,6 +345,8 @@ int main(void) {
         world_test(test_rights_are_kept_and_shared),
         world_test(test_rights_from_a_stolen_node),
         world_test(test_second_person),
+        world_test(test_one_person_with_two_accounts),
+        world_test(test_names_of_cases),
         cmocka_unit_test(test_setting_up_is_inherited),
         cmocka_unit_test(test_requests_from_json),
     };

@@ -1,6 +1,8 @@
 /* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
+#include "node/engine/policy/accounts.h"
 #include "tests/world/askers.h"
 #include "tests/world/parts.h"
+#include "tests/world/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -46,6 +48,7 @@ static void test_users(void **state) {
         {"user add", USER("bert", "analyst", "TLP:AMBER", "all,group:future", "none"), ERR_DENIED},
         {"user add", USER("bert", "analyst", "TLP:AMBER", "all", "pin"), ERR_DENIED},
         {"user add", USER("bert", "analyst", "TLP:AMBER", "all", "confirm"), ERR_DENIED},
+        {"user add", USER("sso.bert", "analyst", "TLP:AMBER", "all", "none"), ERR_DENIED},
         {"user add", USER("bert", "analyst", "TLP:AMBER", "all,group:daylight", "share"), OK},
         {"user change", USER("bert", "operator", "", "", ""), ERR_DENIED},
         {"user change", USER("anna", "", "", "*", ""), ERR_DENIED},
@@ -115,6 +118,48 @@ static void test_tokens(void **state) {
     world_close(world);
 }
 
+/* A token is no way around the limits of the console, or of a user who sees nothing but groups. */
+static void test_tokens_widen_nothing(void **state) {
+    static const struct row of_a_group[] = {
+        {"token add", TOKEN("out", "TLP:AMBER", "group:daylight", ",\"write\":true,\"recipients\":\"b\""), ERR_DENIED},
+        {"token add", TOKEN("in", "TLP:AMBER", "group:daylight", ",\"write\":true"), OK},
+    };
+    struct asker anna;
+    (void)state;
+    struct world *world = world_with(&anna, "accounts,share");
+    asker_close(&anna);
+    world_must(world, A, "user add bert --role analyst --may accounts,share");
+    struct user *bert = users_of_name(accounts_users(world->nodes[A].engine), bytes_of_text("bert"));
+    (void)snprintf(bert->scope, sizeof bert->scope, "group:daylight");
+    asker_of_user(&anna, world, A, "bert");
+    rows_ask(&anna, of_a_group, COUNT(of_a_group));
+    asker_close(&anna);
+    static const char *const narrower[] = {"exits: {console: {pap_max: \"PAP:AMBER\"}}\n", "exits: {console: closed}\n"};
+    for (size_t i = 0; i < COUNT(narrower); i++) {
+        police_policy(world, A, narrower[i]);
+        asker_of_user(&anna, world, A, "anna");
+        assert_int_equal(asker_do(&anna, "token add", TOKEN("edge", "TLP:GREEN", "all", "")), ERR_DENIED);
+        asker_close(&anna);
+    }
+    world_close(world);
+}
+
+static void test_a_reader_does_not_act(void **state) {
+    struct asker anna;
+    (void)state;
+    struct world *world = world_with(&anna, "accounts,share,records");
+    asker_close(&anna);
+    world_must(world, A, "user change anna --role reader");
+    asker_of_user(&anna, world, A, "anna");
+    assert_int_equal(asker_do(&anna, "token add", TOKEN("edge", "TLP:GREEN", "all", "")), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "correct", "{}"), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "case list", "{}"), OK);
+    assert_int_equal(asker_do(&anna, "user self", "{}"), OK);
+    assert_non_null(strstr(asker_said(), "rights=[records,]"));
+    asker_close(&anna);
+    world_close(world);
+}
+
 static void test_groups(void **state) {
     static const struct row limited[] = {
         {"group show", NAMED("nightfall"), ERR_NOT_FOUND},
@@ -144,6 +189,7 @@ static void test_groups(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_users), world_test(test_tokens), world_test(test_groups)};
+    const struct CMUnitTest tests[] = {world_test(test_users), world_test(test_tokens), world_test(test_tokens_widen_nothing),
+                                       world_test(test_a_reader_does_not_act), world_test(test_groups)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

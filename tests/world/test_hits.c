@@ -287,6 +287,12 @@ static void test_console_user(void **state) {
     assert_false(has(asker_said(), "listed.example"));
     assert_int_equal(asker_do(&user, "matter list", "{}"), OK);
     assert_false(has(asker_said(), "lark"));
+
+    /* The web process waits for the answer, so a partner that is away holds a user for a few seconds only. */
+    world_cut(world, A, B);
+    const uint64_t asked_ms = world_now_ms(world);
+    assert_int_equal(asker_do(&user, "hit ask", "{\"case_name\": \"lark\", \"wait_ms\": 60000}"), OK);
+    assert_in_range(world_now_ms(world) - asked_ms, 5 * SECOND, 10 * SECOND);
     asker_close(&user);
     assert_true(has(world_must(world, A, "hit audit --json"), "\"by\":\"user anna\""));
 }

@@ -12,6 +12,8 @@
 
 #include <sodium.h>
 #include <stdio.h>
+#include <string.h>
+#include <strings.h>
 
 enum err accounts_keep(struct engine *engine) {
     enum err err = accounts_save(engine);
@@ -125,6 +127,10 @@ enum err accounts_ask_add(struct engine *engine, struct client *client, const st
     enum err err = users_of(engine, client, &users);
     if (err == OK && !fields_name_valid(name))
         err = server_refuse(client, ERR_FORMAT, "a name is 1 to 64 of letters, digits, dot, dash and underscore");
+    /* An operator who gives rights to such a name means the person whom the provider knows by it. */
+    if (err == OK && client->principal.role != BY_LOGIN && name.size >= strlen(SSO_NAME_PREFIX) &&
+        strncasecmp((const char *)name.data, SSO_NAME_PREFIX, strlen(SSO_NAME_PREFIX)) == 0)
+        err = server_refuse(client, ERR_DENIED, "names that begin with " SSO_NAME_PREFIX " are for accounts from single sign-on");
     if (err == OK) err = facts_read(engine, client, ask, &user);
     if (err != OK) return err;
     memcpy(user.name, name.data, name.size);
@@ -286,7 +292,7 @@ enum err accounts_ask_self(struct engine *engine, struct client *client, const s
     const struct session *session = accounts_session_numbered(engine, client->principal.session);
     struct document_rows sessions = sessions_of(engine, user->name);
     struct document_rows rights = {0};
-    rights.count = user_rights_pack(&rights.values, user->rights);
+    rights.count = user_rights_pack(&rights.values, client->principal.rights);
     reply(client, frame, KEY("agency", engine->own_name), KEY("collections", user->scope), KEY("factor", factor_kind(engine, user)),
           KEY("factor_needed", (bool)!engine->settings.factor_optional), KEY("factor_shown_ms", session ? session->factor_ms : 0),
           KEY("label", tlp_name(user->label_max)), KEY("name", user->name), KEY("now_ms", engine_wall_ms(engine)),

@@ -5,6 +5,8 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/answer.h"
 
+#define SSO_NAME_PREFIX "sso." /* begins the name of each account from single sign-on */
+
 /* Saves the console's users to disk (accounts_save), and notifies the agency's other nodes of the change. */
 enum err accounts_keep(struct engine *engine) MUST_USE;
 

@@ -1,6 +1,7 @@
 /* The disclosure ledger for the console: its rows from the newest on, and an export in parts. */
 #define _GNU_SOURCE /* for memmem */
 #include "node/base/dir.h"
+#include "node/base/fields.h"
 #include "node/control/requests_console.h"
 #include "node/control/requests_login.h"
 #include "node/engine/ledger/ledger.h"
@@ -19,6 +20,22 @@
 #define ROWS_MAX    100
 #define PART_BYTES  (512 * 1024) /* a part of an export ends with the row that passes this size */
 
+/* --- the names of cases --- */
+
+static bool cases_shown(const struct engine *engine, const struct principal *principal) {
+    return principal->role == BY_LOGIN || ((principal->rights & RIGHT_RECORDS) && engine->policy.exits[POLICY_CONSOLE].own_records);
+}
+
+/* Does the row record a request about a case, or that one waited for a second person? It then names the case. */
+static bool names_case(const struct disclosure_record *record) {
+    static const char *const keys[] = {"act", "about"};
+    for (size_t i = 0; record->details_state == DISCLOSURE_GOOD && i < sizeof keys / sizeof *keys; i++) {
+        struct bytes text = ledger_details_str(bytes_of_buf(&record->details), keys[i]);
+        if (bytes_equal_text(fields_split(&text, ' '), "case")) return true;
+    }
+    return false;
+}
+
 /* --- rows --- */
 
 struct reading {
@@ -27,6 +44,7 @@ struct reading {
     /* the id of the partner by which the rows are filtered; zeros: no agency is pinned under the given name */
     uint8_t partner[AGENCY_ID_BYTES];
     uint64_t from;
+    bool cases;                  /* the asker may see the names of cases */
     struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
 };
 
@@ -54,7 +72,8 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
         return true;
     if (row.time_ms < ask->since_ms || (ask->until_ms != 0 && row.time_ms >= ask->until_ms)) return true;
     if (ask->kind.size > 0 && !bytes_equal_text(ask->kind, disclosure_kind_name(row.kind))) return true;
-    const struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
+    const bool told = record->details_state == DISCLOSURE_GOOD && (reading->cases || !names_case(record));
+    const struct bytes details = told ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
     const struct bytes by = details.size > 0 ? ledger_details_str(details, "by") : bytes_of(NULL, 0);
     if (ask->by.size > 0 && (by.size == 0 || !memmem(by.data, by.size, ask->by.data, ask->by.size))) return true;
     if (ask->partner.size > 0 && (details.size == 0 || !concerns_partner(reading, details))) return true;
@@ -95,6 +114,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     if (before == 0 || before > last + 1) before = last + 1;
     reading->engine = engine;
     reading->ask = ask;
+    reading->cases = cases_shown(engine, &client->principal);
     if (!engine_agency_of_name(engine, ask->partner, reading->partner)) memset(reading->partner, 0, sizeof reading->partner);
     for (int i = 0; err == OK && i < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
         err = batch_read(reading, &before, &rows);
@@ -112,6 +132,7 @@ struct exporting {
     struct ledger_export export;
     struct disclosure_head head; /* the signed head of the ledger, with which the export ends */
     uint64_t next;
+    bool cases; /* the asker may see the names of cases */
     struct buf text;
 };
 
@@ -122,7 +143,9 @@ static bool head_take(void *context, const struct disclosure_head *head) {
 
 static bool line_take(void *context, uint64_t number, const struct disclosure_record *record) {
     struct exporting *exporting = context;
-    ledger_export_row(&exporting->text, &exporting->export, number, record);
+    struct disclosure_record shown = *record;
+    if (!exporting->cases && names_case(record)) shown.details_state = DISCLOSURE_MISSING;
+    ledger_export_row(&exporting->text, &exporting->export, number, &shown);
     exporting->next = number + 1;
     return exporting->text.size < PART_BYTES;
 }
@@ -140,7 +163,8 @@ static enum err first_line(struct engine *engine, struct exporting *exporting) {
 enum err ledger_pages_ask_part(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_ledger_part *ask = frame->record;
     struct exporting exporting = {.export = {ask->since_ms, ask->until_ms ? ask->until_ms : UINT64_MAX, .rows = ask->rows},
-                                  .next = ask->next ? ask->next : 1};
+                                  .next = ask->next ? ask->next : 1,
+                                  .cases = cases_shown(engine, &client->principal)};
     enum err err = store_disclosure_heads(engine->store, ask->end, head_take, &exporting.head);
     if (err == OK && (ask->end == 0 || exporting.head.number != ask->end || exporting.next > ask->end))
         return server_refuse(client, ERR_NOT_FOUND, "an export ends with a signed row: ask for 'ledger sign' first");

@@ -6,6 +6,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/formats/json/document_map.h"
 #include "node/base/moment.h"
@@ -125,17 +126,26 @@ static bool confirmed_here(const struct client *client, const struct request *re
 
 /* --- asking --- */
 
+/* The act is carried out with the second person's groups, so a console user's own are checked when the user asks for it. */
+static enum err first_person_check(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct group_known *known;
+    if (client->principal.role == BY_LOGIN || frame->type != FRAME_ASK_GROUP) return OK;
+    return group_to_change(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+}
+
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) {
     const struct bytes acts = acts_of(engine, request, frame->body);
     char number[17], until[MOMENT_TEXT_BYTES], row[REQUEST_ABOUT_BYTES + 64];
     if (acts.size == 0) return OK;
     if (confirmed_here(client, request, frame->body)) return OK;
+    enum err err = first_person_check(engine, client, frame);
+    if (err != OK) return err;
     struct waiting_act act = {.at_ms = engine_wall_ms(engine), .type = frame->type, .body = frame->body};
     principal_text(act.by, &client->principal);
     snprintf(act.name, sizeof act.name, "%s", request->name);
     request_about(act.about, request, frame->body);
-    enum err err = act_keep(engine, &act, number);
+    err = act_keep(engine, &act, number);
     if (err != OK)
         return server_refuse(client, err,
                              err == ERR_FULL
@@ -185,17 +195,28 @@ static struct bytes first_person(const struct waiting_act *act) {
     return person;
 }
 
-/* Refuses a client who may be the first person: by the same name, or because one of the two set up the other's account. */
+/* Returns a person who set up both accounts; empty: there is none. */
+static struct bytes set_up_both(const struct user *one, const struct user *other) {
+    for (struct bytes rest = bytes_of_text(one->set_up_by); rest.size > 0;) {
+        const struct bytes person = fields_split(&rest, ',');
+        if (user_set_up_by(other, person)) return person;
+    }
+    return bytes_of(NULL, 0);
+}
+
+/* Refuses a client who may be the first person: by the same name, because one of the two set up the other's account, or because
+   one person set up both accounts. */
 static enum err other_person_check(struct engine *engine, struct client *client, const struct waiting_act *act) {
     const struct users *users = accounts_users(engine);
     const struct bytes first = first_person(act);
+    const struct user *asker = NULL;
     struct bytes name = first;
     char second[PRINCIPAL_TEXT_BYTES];
     principal_text(second, &client->principal);
     if (bytes_equal_text(first, second))
         return server_refuse(client, ERR_DENIED, "%s asked for it: another person has to confirm it", second);
     if (bytes_equal_text(fields_split(&name, ' '), "user")) {
-        const struct user *asker = users ? users_of_name(users, name) : NULL;
+        asker = users ? users_of_name(users, name) : NULL;
         if (!asker || asker->made_ms > act->at_ms)
             return server_refuse(client, ERR_DENIED, "the account that asked for it was removed: refuse it, and ask again");
         if (user_set_up_by(asker, bytes_of_text(second)))
@@ -204,9 +225,14 @@ static enum err other_person_check(struct engine *engine, struct client *client,
     }
     if (client->principal.role == BY_LOGIN) return OK;
     const struct user *own = users ? users_of_name(users, bytes_of_text(client->principal.name)) : NULL;
-    if (own && !user_set_up_by(own, first)) return OK;
-    return server_refuse(client, ERR_DENIED, "%s created or reset the account of %s: another person has to confirm it", act->by,
-                         second);
+    if (!own || user_set_up_by(own, first))
+        return server_refuse(client, ERR_DENIED, "%s created or reset the account of %s: another person has to confirm it", act->by,
+                             second);
+    const struct bytes both = asker ? set_up_both(asker, own) : bytes_of(NULL, 0);
+    if (both.size == 0) return OK;
+    return server_refuse(client, ERR_DENIED,
+                         "%.*s created or reset the accounts of both %s and %s: another person has to confirm it", (int)both.size,
+                         (const char *)both.data, act->by, second);
 }
 
 /* Who may see the act, and so confirm it. */
@@ -215,6 +241,12 @@ static struct secrecy act_secrecy(const struct waiting_act *act) {
     /* The value to erase may occur in objects of any label. */
     if (act->type == FRAME_ASK_ERASE || act->type == FRAME_ASK_ERASE_FOR_NODE || act->type == FRAME_ASK_NODES)
         return secrecy_unknown();
+    /* So may a case's records, and its name may be a person's. */
+    if (act->type == FRAME_ASK_CASE) {
+        secrecy = secrecy_unknown();
+        secrecy.closed = SECRECY_OWN_RECORD;
+        return secrecy;
+    }
     secrecy.any_group = act->type == FRAME_ASK_GROUP;
     return secrecy;
 }

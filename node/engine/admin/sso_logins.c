@@ -12,7 +12,6 @@
 #include <string.h>
 
 #define DERIVED_BYTES 44 /* a hash in base64url, with its zero */
-#define NAME_PREFIX   "sso."
 #define NAME_BYTES    48 /* most bytes of an account's name that come from the provider */
 #define BEGIN_AGAIN   ": begin again at the login page"
 
@@ -91,8 +90,8 @@ enum err sso_ask_begin(struct engine *engine, struct client *client, const struc
 
 /* Names a new account "sso.NAME". If the name is taken or the provider gives none, digits of the account's salt follow. */
 static void name_choose(struct user *user, const struct users *users, const char *wanted) {
-    size_t size = sizeof NAME_PREFIX - 1;
-    memcpy(user->name, NAME_PREFIX, size);
+    size_t size = sizeof SSO_NAME_PREFIX - 1;
+    memcpy(user->name, SSO_NAME_PREFIX, size);
     for (size_t i = 0; wanted[i] && i < NAME_BYTES; i++)
         user->name[size++] = fields_name_valid(bytes_of(wanted + i, 1)) ? wanted[i] : '_';
     if (wanted[0] && !users_of_name(users, bytes_of_text(user->name))) return;

@@ -14,6 +14,8 @@
 #define RECORDS_READ  2048
 #define QUESTIONS_MAX (2 * KEYS_MAX / HIT_POINTS_MAX + COMPARISON_KIND_COUNT)
 #define SKIPPED_MAX   64
+/* A console user waits with a thread of the web process, which ends if the engine is silent for half a minute. */
+#define USER_WAIT_MS 5000
 
 enum err hit_partners_named(const struct engine *engine, struct client *client, const struct schema_list *names, struct buf *ids) {
     struct pack_reader each = pack_reader_of(names->values);
@@ -150,7 +152,8 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
         hit_ask_left(engine, client);
         return err;
     }
-    waiting->until_ms = engine_monotonic_ms(engine) + ask->wait_ms;
+    const uint64_t wait_ms = client->principal.role == BY_LOGIN ? ask->wait_ms : MIN(ask->wait_ms, USER_WAIT_MS);
+    waiting->until_ms = engine_monotonic_ms(engine) + wait_ms;
     server_later(client, frame->tag, answers_await);
     return answers_await(engine, client);
 }

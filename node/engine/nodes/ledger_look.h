@@ -26,6 +26,7 @@ enum err ledger_look_turn(struct engine *engine, struct ledger_look *look) MUST_
 /* The check of this node's ledger that a console user waits for. */
 struct own_check {
     struct ledger_look *look; /* the check of the ledger that is running; null: none */
+    uint64_t until_ms;        /* when the check is given up (monotonic) */
 };
 CLIENT_STATE(own_check);
 void own_check_left(struct engine *engine, struct client *client);

@@ -22,6 +22,9 @@
 #define AWAY_MS 5000
 /* additional time to wait for the answer of a node that has reported that it has begun to search */
 #define ANSWER_MS (10ull * 60000)
+/* the longest that a console user waits for this node's check, and for the answer of a node that has begun: the web process ends
+   if the engine is silent for half a minute */
+#define USER_WAIT_MS 12000
 /* appended to the requester's name in an erasure request that a second person has confirmed */
 #define SECOND_PERSON " (second person)"
 
@@ -32,7 +35,8 @@ SCHEMA(node_answer, IS(1), FIXED(id), UINT(part, 0, ANSWER_PARTS_MAX), UINT(part
 
 struct asked {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t due_ms; /* when to stop waiting for this node's answer (monotonic) */
+    uint64_t due_ms;      /* when to stop waiting for this node's answer (monotonic) */
+    uint64_t patience_ms; /* how long the node may take once it has begun */
     bool begun, over;
     struct buf *parts;
     uint64_t part_count, here;
@@ -180,7 +184,7 @@ void node_answer_take(struct engine *engine, struct store_batch *batch, const st
     if (answer.parts > 0) erasure_done(engine, batch, questions_of(engine)->erasures, answer.id, seen->node_id);
     struct asked *asked = asked_find(questions_of(engine), answer.id, seen->node_id);
     if (!asked || asked->over) return;
-    if (!asked->begun) asked->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
+    if (!asked->begun) asked->due_ms = engine_monotonic_ms(engine) + asked->patience_ms;
     asked->begun = true;
     if (!asked->parts && answer.parts > 0) {
         asked->parts = calloc(answer.parts, sizeof *asked->parts);
@@ -322,6 +326,7 @@ static void nodes_add(struct engine *engine, struct question *question, struct c
         struct asked *asked = &question->asked[question->count++];
         memcpy(asked->node_id, node_id, NODE_ID_BYTES);
         asked->due_ms = engine_monotonic_ms(engine) + (linked(engine, node_id) ? FIRST_WORD_MS : AWAY_MS);
+        asked->patience_ms = client->principal.role == BY_LOGIN ? ANSWER_MS : USER_WAIT_MS;
     }
 }
 
@@ -377,6 +382,10 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
 /* Sends the result of this node's own check once it is complete, and then asks the other nodes. */
 static enum err own_check_go_on(struct engine *engine, struct client *client) {
     struct buf document = {0};
+    if (engine_monotonic_ms(engine) >= own_check_of(client)->until_ms) {
+        own_check_left(engine, client);
+        return server_refuse(client, ERR_TIMEOUT, "the ledger is too long to be checked here: run `comity ledger verify`");
+    }
     enum err err = ledger_look_turn(engine, own_check_of(client)->look);
     engine_wake_at(engine, engine_monotonic_ms(engine));
     if (err == ERR_BUSY) return OK;
@@ -396,6 +405,7 @@ enum err nodes_ask_verify(struct engine *engine, struct client *client, const st
         return nodes_ask(engine, client, frame, (struct node_question){.what = QUESTION_LEDGER});
     own_check_of(client)->look = calloc(1, sizeof *own_check_of(client)->look);
     if (!own_check_of(client)->look) return ERR_MEMORY;
+    own_check_of(client)->until_ms = engine_monotonic_ms(engine) + USER_WAIT_MS;
     ledger_look_begin(engine, own_check_of(client)->look);
     server_later(client, frame->tag, own_check_go_on);
     return own_check_go_on(engine, client);

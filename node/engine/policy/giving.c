@@ -31,10 +31,24 @@ const char *giving_user_beyond(const struct engine *engine, const struct princip
     return reading_beyond(engine, giver, &token);
 }
 
+/* Does the policy let objects out to tokens that it keeps from the console, whatever their label? */
+static bool tokens_see_more(const struct policy_settings *policy) {
+    static const enum policy_exit exits[] = {POLICY_TAXII, POLICY_LIVE, POLICY_LIST, POLICY_BLOCKING};
+    const struct policy_exit_limits *console = &policy->exits[POLICY_CONSOLE];
+    for (size_t i = 0; i < sizeof exits / sizeof *exits; i++) {
+        const struct policy_exit_limits *limits = &policy->exits[exits[i]];
+        const bool wider = console->closed || limits->pap_max > console->pap_max || (console->world && !limits->world);
+        if (wider && !limits->closed) return true;
+    }
+    return false;
+}
+
 const char *giving_token_beyond(const struct engine *engine, const struct principal *giver, const struct token *token) {
     if (giver->role == BY_LOGIN) return NULL;
     if ((token->write || token->sightings) && !(giver->rights & RIGHT_SHARE)) return "the right to share, which you lack";
     /* Else a user could read through a token what the policy keeps from the console. */
     if (token->label_max > engine->policy.exits[POLICY_CONSOLE].label_max) return "a stricter label than the console may show";
+    if (token->read && tokens_see_more(&engine->policy)) return "objects that the policy keeps from the console";
+    if (giver->scope.only && token->write && !bytes_equal_text(token->recipients, "-")) return "recipients outside your groups";
     return reading_beyond(engine, giver, token);
 }

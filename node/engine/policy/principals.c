@@ -172,8 +172,9 @@ static void user_take(struct engine *engine, struct principal *out, const struct
     principal_of_token(engine, out, &token);
     out->role = roles[user->role];
     out->exits = 1u << POLICY_CONSOLE;
-    out->rights = user->rights;
-    out->writes = (user->rights & RIGHT_SHARE) != 0;
+    /* A reader never acts, whatever rights are left from a higher role that an operator or the provider has taken away. */
+    out->rights = out->role == BY_READER ? user->rights & RIGHT_RECORDS : user->rights;
+    out->writes = (out->rights & RIGHT_SHARE) != 0;
 }
 
 static const struct live_client *client_of(const struct engine *engine, struct bytes key) {

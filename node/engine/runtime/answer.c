@@ -14,13 +14,25 @@ void server_later(struct client *client, uint64_t tag, client_go_on *go_on) {
     client->go_on = go_on;
 }
 
+/* Ends the reply with an error in place of a frame that is too long, such as one that repeats a client's longest text. The
+   request runs to its end, and the client passes over the rest of its frames. */
+static enum err too_long_queue(struct client *client, uint64_t tag) {
+    const struct told_error told = {ERR_TOO_BIG, bytes_of_text("the answer is too long: shorten the request, or ask for less")};
+    struct buf body = {0};
+    enum err err = told_error_write(&body, &told);
+    if (err == OK) err = channel_queue(&client->channel, FRAME_ANSWER_ERROR, tag, bytes_of_buf(&body));
+    buf_free(&body);
+    return err;
+}
+
 void server_answer(struct client *client, enum frame_type type, uint64_t tag, struct bytes body) {
     const bool last = type == FRAME_ANSWER_DONE || type == FRAME_ANSWER_ERROR;
     if (last && tag == client->tag) {
         client->later = false;
         client->go_on = NULL;
     }
-    if (channel_queue(&client->channel, type, tag, body) != OK) client->closing = true;
+    const bool fits = body.size <= FRAME_BODY_BYTES_MAX;
+    if ((fits ? channel_queue(&client->channel, type, tag, body) : too_long_queue(client, tag)) != OK) client->closing = true;
 }
 
 enum err server_counts(struct client *client, uint64_t tag, const uint64_t *counts, uint32_t count) {

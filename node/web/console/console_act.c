@@ -50,10 +50,20 @@ static void reply_put(struct console_ask *ask, struct buf *out, struct bytes doc
         console_refuse(ask, out, MHD_HTTP_INTERNAL_SERVER_ERROR, err, "the request was carried out, but its answer is unreadable");
 }
 
+/* These requests have routes of their own, which fill in the browser's address, check the passphrase's length, and keep the new
+   session's secret from the page's scripts. */
+static bool sets_credentials(struct bytes request) {
+    return bytes_equal_text(request, "factor enrol") || bytes_equal_text(request, "own passphrase");
+}
+
 void console_do(struct console_ask *ask, struct buf *out) {
     struct request_json made;
     struct buf documents = {0};
     struct link_end end;
+    if (sets_credentials(console_field(ask, "request"))) {
+        console_refuse(ask, out, MHD_HTTP_NOT_FOUND, ERR_NOT_FOUND, "credentials are changed on the page of your account");
+        return;
+    }
     enum err err = request_json_read(&made, console_field(ask, "request"), console_field(ask, "body"));
     if (err != OK) {
         console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, err, made.problem);

@@ -390,6 +390,11 @@ def guards(place):
     check_equal(anna("share", **fields)[1].get("error"), "ERR_DENIED", "nor can an operator without the right")
     check_equal(anna("do", request="status")[1].get("error"), "ERR_DENIED", "the command line's other requests are closed")
     check_equal(anna("do", request="recall", body="{\"ids\": 7}")[0], 400, "and a wrong body is named as such")
+    check_equal([anna("do", request=name)[0] for name in ("factor enrol", "own passphrase")], [404, 404],
+                "credentials change only by their own routes")
+    longest = json.dumps({"name": "a" * (1200 * 1024 - 20)})
+    check_equal([anna("do", request="dossier value", body=longest)[1].get("error"), anna("self")[1].get("name")],
+                ["ERR_TOO_BIG", "anna"], "an answer that is too long is an error, and the node goes on")
     node("user", "change", "anna", "--may", "share")
     check_equal(anna("share", **fields)[1].get("error"), "ERR_PASSPHRASE", "the right needs a second factor")
     one_time_codes.enrol(anna)

@@ -128,10 +128,12 @@ def accounts(node, mock):
     check_equal(who(enter(sub="1003", preferred_username="a\tb\n<c>"))[0], "sso.a_b__c_", "a name is made harmless")
     check_equal([node("user", *words).code for words in (("link", "sso.anna"), ("change", "sso.anna", "--role", "operator"))],
                 [REFUSED, REFUSED], "it gets neither a passphrase nor a role here")
-    check_equal(acts(enter(amr=["mfa"])), "ERR_DENIED", "the provider gives no right to act")
+    check_equal(acts(enter(amr=["mfa"], groups=["chiefs"])), "ERR_DENIED", "the provider gives no right to act")
     node("user", "change", "sso.anna", "--may", "accounts")
-    check_equal([acts(enter(**claims)) for claims in ({"amr": ["pwd"]}, {"amr": ["mfa"], "auth_time": int(time.time()) - 900},
-                                                      {"amr": ["mfa"], "auth_time": None}, {"amr": ["pwd", "mfa"]})],
+    check_equal(acts(enter(amr=["mfa"])), "ERR_DENIED", "nor does a right count while the provider makes her a reader")
+    shown = ({"amr": ["pwd"]}, {"amr": ["mfa"], "auth_time": int(time.time()) - 900}, {"amr": ["mfa"], "auth_time": None},
+             {"amr": ["pwd", "mfa"]})
+    check_equal([acts(enter(groups=["chiefs"], **claims)) for claims in shown],
                 ["ERR_PASSPHRASE"] * 3 + [None], "with the right, acting needs a second factor that the provider has just seen")
     check_equal((enter(groups=[])("self")[1], first("self")[1]), ({}, {}), "who has left the groups is out, in all sessions")
     return enter(groups="chiefs")
