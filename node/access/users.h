@@ -22,7 +22,7 @@ enum user_role {
     USER_READER,   /* may see objects, within the user's label and groups */
     USER_ANALYST,  /* a reader who also sees the mesh, open matters, and why an agency may read an object */
     USER_OFFICER,  /* an analyst who also sees the ledger */
-    USER_OPERATOR, /* a console role: has all rights of USER_OFFICER, and may also see this node's own state */
+    USER_OPERATOR, /* a console role with the same rights as USER_OFFICER */
     USER_ROLE_COUNT
 };
 const char *user_role_name(enum user_role role);

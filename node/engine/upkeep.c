@@ -250,7 +250,7 @@ static bool prekey_look(struct engine *engine, uint64_t now_ms) {
 static void minute(struct engine *engine, uint64_t now_ms, uint64_t monotonic_ms) {
     uint8_t body[13];
     author_expire(publisher_of(engine)->author, now_ms);
-    epochs_retry(engine, NULL); /* a payload for which they wait may be overdue by now */
+    epochs_retry(engine, NULL);                         /* a payload for which they wait may be overdue by now */
     if (!clock_check(engine)->clocks.confirmed) return; /* the code below deletes old data */
     post_store_forget(engine, now_ms);
     pair_texts_forget(engine, now_ms);

@@ -33,8 +33,7 @@ bool https_load(char why[static HTTPS_WHY_BYTES]) {
                        find(&curl.perform, library, "curl_easy_perform") && find(&curl.get, library, "curl_easy_getinfo") &&
                        find(&curl.cleanup, library, "curl_easy_cleanup");
     /* These two sources of names are part of the C library. Any other would be loaded as code, which the sandbox forbids. */
-    if (found && names_configure("hosts", "files dns") == 0 && curl.global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK)
-        return true;
+    if (found && names_configure("hosts", "files dns") == 0 && curl.global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK) return true;
     snprintf(why, HTTPS_WHY_BYTES, LIBRARY " cannot be loaded: install libcurl3-gnutls");
     return false;
 }

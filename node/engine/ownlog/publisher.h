@@ -29,9 +29,9 @@ struct client;
 
 /* An entry of this node's log in progress: drafted, then signed, then stored and distributed. */
 struct draft {
-    uint64_t seq; /* the entry's sequence number in the log; 0: free slot */
+    uint64_t seq;         /* the entry's sequence number in the log; 0: free slot */
     enum entry_type type; /* ENTRY_KEM_TEXTS also for a BLOCK entry whose payload is ML-KEM ciphertexts */
-    struct buf entry; /* the encoded entry: header and body, then the signature */
+    struct buf entry;     /* the encoded entry: header and body, then the signature */
     struct buf payload;
     struct block *block;       /* the plaintext items, kept to build the store's pages; returned to the pool afterwards */
     struct store_batch *batch; /* the store batch to write into; set only while the gossip core processes the draft */
