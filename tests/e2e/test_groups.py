@@ -221,7 +221,7 @@ def test_end_without_the_author(place):
     check_equal(publish_to(b, apart, "cert.a").code, OK, "and something to A that belongs to none")
     must_hold(a, 72, 30, "A has both", a.log_tail)
     must_hold(c, 70, 30, "C has the one", c.log_tail)
-    must(lambda: carried_unread(e) >= 2, 30, "E, an outsider, carries both", e.log_tail)
+    must(lambda: carried_unread(e) >= 2 and e("verify", "--with", b.name).code == OK, 30, "E, an outsider, carries both", e.log_tail)
     for node in (a, c):
         check(stands(node, values[40], some[40]["id"]), "with %s's keys it is found" % node.name)
     e.stop()
@@ -260,7 +260,7 @@ def test_one_object_after_the_end(place):
     d.stop()
     lone, values = indicators("lone", 1)
     check_equal(publish_to(b, lone, "group:nightfall").code, OK, "B gives one object to the operation")
-    must(lambda: carried_unread(e) >= 1, 30, "E, an outsider, carries it", e.log_tail)
+    must(lambda: carried_unread(e) >= 1 and e("verify", "--with", b.name).code == OK, 30, "E, an outsider, carries it", e.log_tail)
     e.stop()
     b.kill()
     check_equal(group(a, "close", "nightfall")["state"], "over", "B is gone, and A closes the operation")

@@ -40,10 +40,11 @@ static void entry_key(char out[static KEY_BYTES], const char *prefix, const uint
 
 static uint64_t key_seq(const char *key) { return strtoull(strrchr(key, '/') + 1, NULL, 16); }
 
-/* Makes this module's latest rows visible to reads. */
-static void rows_settle(struct engine *engine) {
-    if (pair_texts_of(engine)->written) store_wait(engine->store);
-    pair_texts_of(engine)->written = false;
+/* Waits until reads see what was committed, if the flag says that this module has written. Never call it between adding a row to a
+   batch and committing that batch: the flag would be cleared too early. */
+static void settle(struct engine *engine, bool *written) {
+    if (*written) store_wait(engine->store);
+    *written = false;
 }
 
 /* --- searching --- */
@@ -83,7 +84,7 @@ void pair_texts_entry(struct engine *engine, struct store_batch *batch, const st
     if (body.expires_ms <= row[ROW_ARRIVED] && before_this_node(engine, entry->time_ms)) return;
     entry_key(key, META_PAIR_ASKED, entry->node_id, entry->seq);
     meta_numbers_put(batch, key, row, ROW_NUMBERS);
-    pair_texts_of(engine)->written = true;
+    pair_texts_of(engine)->rows_written = true;
 }
 
 void pair_texts_payload(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
@@ -93,7 +94,7 @@ void pair_texts_payload(struct engine *engine, struct store_batch *batch, const 
     if (!gossip_log_find(engine->gossip, node_id, &log) || search(engine, log.agency_id, node_id, seq, payload)) return;
     entry_key(key, META_PAIR_ASKED, node_id, seq);
     store_batch_meta_delete(batch, key);
-    pair_texts_of(engine)->written = true;
+    pair_texts_of(engine)->rows_written = true;
 }
 
 void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
@@ -112,7 +113,7 @@ void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
         store_batch_meta(batch, key, bytes_of(value, sizeof value));
     }
     store_commit(engine->store, batch, 0);
-    pair_texts_of(engine)->written = true;
+    pair_texts_of(engine)->rows_written = true;
     /* Retries opening the node's epochs if an ML-KEM ciphertext for this node was found. Otherwise they are retried only after the
        last awaited payload, not after each one. */
     if (found || (epochs_await_texts(engine, node_id) && !pair_texts_unsearched(engine, node_id, UINT64_MAX, 0).awaited))
@@ -162,7 +163,7 @@ static bool text_give(void *context, const char *key, struct bytes value) {
 void pair_texts_give(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct buf *out) {
     struct buf texts = {0};
     char prefix[KEY_BYTES];
-    rows_settle(engine);
+    settle(engine, &pair_texts_of(engine)->texts_written);
     log_key(prefix, META_PAIR_TEXT, node_id);
     if (store_meta_each(engine->store, prefix, text_give, &texts) != OK) buf_clear(&texts);
     buf_put_u8(out, (uint8_t)(texts.size / PAIR_GIVEN_BYTES));
@@ -198,7 +199,7 @@ struct unsearched pair_texts_unsearched(struct engine *engine, const uint8_t nod
                               .dated_ms = dated_ms,
                               .now_ms = engine_wall_ms(engine),
                               .just_started = engine_monotonic_ms(engine) - engine->started_monotonic_ms < PAIR_TEXTS_WAIT_MS};
-    rows_settle(engine);
+    settle(engine, &pair_texts_of(engine)->rows_written);
     log_key(prefix, META_PAIR_ASKED, node_id);
     if (store_meta_each(engine->store, prefix, unsearched_visit, &looking) != OK) looking.result.awaited = true;
     return looking.result;
@@ -221,11 +222,11 @@ static bool delete_from_seq(void *context, const char *key, struct bytes value) 
 void pair_texts_truncate(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t seq) {
     char prefix[KEY_BYTES];
     struct deleting deleting = {batch, seq};
-    rows_settle(engine);
+    settle(engine, &pair_texts_of(engine)->rows_written);
     log_key(prefix, META_PAIR_ASKED, node_id);
     if (store_meta_each(engine->store, prefix, delete_from_seq, &deleting) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of pending ML-KEM ciphertexts cannot be read");
-    pair_texts_of(engine)->written = true;
+    pair_texts_of(engine)->rows_written = true;
 }
 
 /* Deletes a row that arrived before the given time. Rows of ciphertexts and rows of pending searches both begin with their arrival

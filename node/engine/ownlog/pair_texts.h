@@ -19,7 +19,8 @@ struct engine;
 struct store_batch;
 
 struct pair_texts {
-    bool written;       /* rows were committed that a read from the store may not see yet */
+    /* ciphertexts, and rows of unsearched payloads, were written that a read from the store may not see yet */
+    bool texts_written, rows_written;
     uint64_t forget_ms; /* when old rows are deleted next */
 };
 MODULE_STATE(pair_texts);
