@@ -26,9 +26,10 @@ function last_visit(user) {
 function unlinked({ peers, links }) {
   const reasons = new Map(links.unlinked.map((each) => [each.node, each.why]));
   const cause = (each) => each.agency + " is not linked" + (reasons.get(each.node) ? ": " + reasons.get(each.node) : "");
+  const link = () => el("a", { href: address("partners") }, t("page.partners"));
   return peers.nodes
     .filter((each) => each.state === "not linked")
-    .map((each) => ({ id: "link-" + each.node, kind: "link", cause: cause(each), tlp: "none" }));
+    .map((each) => ({ id: "link-" + each.node, kind: "link", cause: cause(each), tlp: "none", link: link() }));
 }
 
 function waiting({ rows, counts }, mesh, page) {
@@ -197,7 +198,7 @@ export async function show(page) {
   const load = () =>
     Promise.all([
       ask("today", { hours }, signal),
-      matters(signal, { limit: 200 }),
+      matters(signal, { limit: 500 }),
       subjects({ hours, limit: 20 }, signal),
       user.role !== "reader" && ask("mesh", {}, signal),
     ]);

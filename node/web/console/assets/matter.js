@@ -7,9 +7,12 @@ import { slots } from "./slots.js";
 import { joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
 
-/** @param {any} each a row of api/matters @param {import("./app.js").Page} page */
+/**
+ * @param {any} each a row of api/matters; or a page's own row, which nobody can settle and which has a `link` in place of buttons
+ * @param {import("./app.js").Page} page
+ */
 export function matter(each, page) {
-  const buttons = el("div", { class: "buttons" }, slots.matter?.(each, page)),
+  const buttons = el("div", { class: "buttons" }, each.link ?? slots.matter?.(each, page)),
     seen = each.acknowledged_by;
   const notes = [
     t_or("matter." + each.kind, each.kind),
