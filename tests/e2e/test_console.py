@@ -63,9 +63,9 @@ def keyboard(page, node, amber):
     """Four tasks, without a mouse: the next request that is due, who has not erased what was recalled, who reports a value, who may
     not read it and why."""
     page.sees("agency.b asks for information", "due in 3 hours")
-    check(page.tab_to("Work"), "the way to the pages is a few tabs long")
+    check(page.tab_to("Sent"), "the way to the pages is a few tabs long")
     page.type(browser.Keys.ENTER)
-    page.sees("one missing", "withdrawn for the test", "agency.c", "not reached")
+    page.sees("one receipt missing", "withdrawn for the test", "agency.c", "not reached")
     page.type("/")
     page.type("amber.example", browser.Keys.ENTER)
     page.sees("Sources", "agency.b", "about amber.example")
@@ -94,8 +94,13 @@ def pages(page, node):
     page.open(node, "#feed?filter=tlp%20%3D%20green")
     page.sees("One row")
     page.open(node, "#work")
-    page.sees("not reached", MARKUP, "U+202E", "comity request answer", "nightfall")
-    page.picture("work")
+    page.sees("Needs attention", "agency.b asks for information")
+    check(page.all("li.matter a[href^='#requests?id=']"), "a request leads to the page that answers it", page.text)
+    page.open(node, "#sent")
+    page.sees("not reached", MARKUP, "U+202E")
+    page.picture("sent")
+    page.open(node, "#groups")
+    page.sees("nightfall")
     page.open(node, "#mesh")
     page.sees("agency.b", "agency.c", "ms")
     page.picture("mesh")
@@ -114,15 +119,16 @@ def foreign(page, node):
     page.open(node, "#search?value=turned.example")
     page.sees("invoice", "U+202E", "U+200B")
     page.open(node, "#search?value=long.example")
-    page.sees("more characters")
-    page.all("button.more")[0].click()
+    page.sees("more characters", "its author")
+    must(lambda: page.all("svg.timeline"), 20, "the pictures above the text have taken their room")
+    page.click("1,705 more characters")
     page.sees("x" * 1900)
     check(page.driver.title.endswith("Comity"), "no text has become a script", page.driver.title)
 
 
 def narrow(page, node):
     page.size(390, 844)
-    for name in ("today", "search?value=amber.example", "feed", "work", "mesh", "ledger"):
+    for name in ("today", "search?value=amber.example", "feed", "sent", "mesh", "ledger"):
         page.open(node, "#" + name)
         must(lambda: page.all("main h1"), 20, "%s is shown on a telephone" % name)
         must(lambda: page.driver.execute_script("return document.documentElement.scrollWidth") <= 390, 5, "and fits", page.text)
@@ -133,7 +139,7 @@ def narrow(page, node):
 def accessible(page, node):
     for dark in (False, True):
         page.dark(dark)
-        for name in ("today", "search?value=amber.example", "feed", "work", "mesh", "ledger"):
+        for name in ("today", "search?value=amber.example", "feed", "sent", "mesh", "ledger"):
             page.open(node, "#" + name)
             must(lambda: page.all("main h1") and page.all("main section, main table, main .rows li"), 20, "%s is shown" % name,
                  page.text)

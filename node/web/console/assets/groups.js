@@ -3,6 +3,7 @@ import "./groups.words.js";
 import { may, request } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
 import { button, check, dialog, field, toast } from "./forms.js";
+import { filter_text } from "./newest.js";
 import { address, badge, card, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
 import { t, t_or } from "./words.js";
 
@@ -168,6 +169,7 @@ async function one_show(page) {
       group.change_waiting ? el("p", {}, badge(t("groups.waiting"), "warn")) : null,
     ),
     section(t("groups.members"), members(group, remove)),
+    el("p", {}, el("a", { href: address("feed", { filter: "group = " + filter_text(group.name) }) }, t("groups.objects"))),
   );
   page.tell("group", "show", group.name);
 }

@@ -34,6 +34,7 @@ words({
   "groups.admins": ["Admins", "Leitung"],
   "groups.starts": ["Begins", "Beginn"],
   "groups.ends": ["Ends", "Ende"],
+  "groups.objects": ["The objects of this group", "Die Objekte dieser Gruppe"],
   "groups.known": ["Members are known to", "Die Mitglieder kennt"],
   "groups.known.all": ["all members", "jedes Mitglied"],
   "groups.known.admins": ["the admins only", "nur die Leitung"],

@@ -27,7 +27,6 @@ export const pages = {
   hits: { section: "share", may: (user) => from("analyst")(user) && user.rights.includes("records"), title: ["Hits", "Treffer"] },
   alerts: { section: "share", may: from("analyst"), title: ["Alerts", "Alarme"] },
   quarantine: { section: "share", may: from("analyst"), title: ["Quarantine", "Quarantäne"] },
-  work: { section: "share", may: from("analyst"), title: ["Work", "Aufgaben"] },
 
   // This agency
   partners: { section: "agency", may: from("analyst"), title: ["Partners", "Partner"] },
@@ -41,6 +40,7 @@ export const pages = {
 /** Addresses of earlier versions, and the pages that they lead to. @type {Record<string, string>} */
 export const moved = {
   today: "inbox",
+  work: "inbox",
   value: "search",
   lookup: "search",
   mesh: "partners",
