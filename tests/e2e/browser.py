@@ -158,8 +158,7 @@ class Browser:
         script = """const [selector, text] = arguments, root = [...document.querySelectorAll("dialog[open]")].pop() || document;
             return [...root.querySelectorAll(selector)].find(
                 (each) => each.checkVisibility() && (each.innerText ?? each.textContent).trim().startsWith(text))"""
-        must(lambda: self.driver.execute_script(script, selector, text), 20, "the page offers '%s'" % text[:60], self.text)
-        return self.driver.execute_script(script, selector, text)
+        return must(lambda: self.driver.execute_script(script, selector, text), 20, "the page offers '%s'" % text[:60], self.text)
 
     def click(self, text, within=""):
         """The link or button that begins so; `within` is a selector, such as "main"."""
@@ -194,7 +193,8 @@ class Browser:
         self.size(1280)
 
     def text(self):
-        return self.driver.find_element(By.TAG_NAME, "body").text
+        """What is in sight. WebDriver's own `text` takes seconds for a long table."""
+        return self.driver.execute_script("return document.body?.innerText ?? ''").replace("\t", " ").replace("\xa0", " ")
 
     def sees(self, *texts, seconds=20):
         for text in texts:
