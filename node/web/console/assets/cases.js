@@ -27,17 +27,23 @@ function part(title, columns, rows, count, none) {
   return section([title, el("small", {}, number(count))], rows.length > 0 ? long_table(title, columns, rows) : none, rest);
 }
 
+// A record without a name is summed up by its pattern. Of a pattern for one plain value, the value says enough.
+function record_title(summary) {
+  const value = /^\[[\w-]+:value = '([^'\\]+)'\]$/.exec(summary)?.[1];
+  return value ? el("span", { class: "value" }, foreign(value, 160)) : foreign(summary, 160);
+}
+
 function dossier(file) {
   const theirs = (row) => link_to({ id: row.object, title: row.object_summary, type: row.object.split("--")[0] });
   const meetings = [
     { head: t("case.theirs"), cell: (row) => [theirs(row), row.new && [" ", badge(t("new"), "info")]] },
-    { head: t("case.ours"), cell: (row) => foreign(row.record_summary, 120) },
+    { head: t("case.ours"), cell: (row) => record_title(row.record_summary) },
     { head: t("case.match"), cell: (row) => t_or("case.match." + row.match, row.match) },
     { head: t("source"), cell: (row) => foreign(row.agency, 60), class: "name" },
     { head: t("time"), cell: (row) => when(row.arrived), class: "tight" },
   ];
   const records = [
-    { head: t("case.ours"), cell: (row) => foreign(row.summary || type_name(row.type), 160) },
+    { head: t("case.ours"), cell: (row) => record_title(row.summary || type_name(row.type)) },
     { head: t("kind"), cell: (row) => type_name(row.type), class: "tight" },
     { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
   ];

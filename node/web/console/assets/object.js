@@ -1,6 +1,6 @@
 // object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
 import { markdown } from "./markdown.js";
-import { address, badge, el, facts, foreign, tlp, when } from "./show.js";
+import { address, badge, el, facts, foreign, plain, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { conditions, cut, joined, title_of, type_name } from "./terms.js";
 import { number, t } from "./words.js";
@@ -24,6 +24,7 @@ export const title = (object) =>
     type: string(object.type),
     title: [object.name, object.value, misp(object)?.attribute?.value, [...new Set(quoted(object.pattern))].join(", ")]
       .concat(object.pattern, object.abstract, Object.values(object.hashes || {})[0])
+      .concat(object.type === "x-comity-alert" && plain(string(object.description), 80))
       .find(string),
   });
 

@@ -154,6 +154,9 @@ function fan_draw(place, source, list, rows) {
   put(place, svg("svg", { width: box.width, height: box.height, "aria-hidden": "true" }, lines.reverse(), origin));
 }
 
+// Empty steps would say "not sent" about an author, and about an agency of which nothing is known.
+const has_steps = (row) => !["author", "unknown"].includes(style_of(row.state)[3]);
+
 function row_node(row) {
   const [tone, , done] = style_of(row.state);
   const refusal = row.may === false && row.rule ? why(row) + " [" + row.rule + "]" : "";
@@ -173,7 +176,7 @@ function row_node(row) {
       el("p", {}, foreign(row.agency, 80), badge(state_text(row.state), tone)),
       text ? el("small", {}, foreign(text)) : null,
     ),
-    el("span", { class: "steps", "aria-hidden": "true" }, steps),
+    has_steps(row) ? el("span", { class: "steps", "aria-hidden": "true" }, steps) : null,
   );
 }
 
@@ -182,7 +185,7 @@ function drawing(rows) {
     source = el("p", { class: "source" }, line(asker.user.agency)),
     fan = el("div", { class: "fan" }),
     list = el("ul", { class: "plain" }, shown.map(row_node));
-  const heads = STEPS.map((step) => el("span", {}, t("reach.step." + step)));
+  const heads = (shown.some(has_steps) ? STEPS : []).map((step) => el("span", {}, t("reach.step." + step)));
   new ResizeObserver(() => fan_draw(fan, source, list, shown)).observe(list);
   return el(
     "div",
@@ -284,6 +287,8 @@ export function reach_of(object, signal, title = t("reach")) {
   return place;
 }
 
-/** A page may show several agencies' objects, so the title names the author. @type {import("./slots.js").Slots["reach"]} */
-export const object_reach = (object, page) =>
-  page.user.role !== "reader" && reach_of(object, page.signal, t("reach.of", { agency: plain(object.author, 60) }));
+/** A page may show several agencies' objects, so the title names a foreign author. @type {import("./slots.js").Slots["reach"]} */
+export function object_reach(object, page) {
+  const title = object.author === page.user.agency ? t("reach.own") : t("reach.of", { agency: plain(object.author, 60) });
+  return page.user.role !== "reader" && reach_of(object, page.signal, title);
+}

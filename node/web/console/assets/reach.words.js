@@ -3,7 +3,8 @@ import { words } from "./words.js";
 
 words({
   "reach": ["Who has this", "Wer hat das"],
-  "reach.of": ["Who has the object of {agency}", "Wer hat das Objekt von {agency}"],
+  "reach.of": ["Who has what {agency} wrote", "Wer hat, was {agency} schrieb"],
+  "reach.own": ["Who has what we wrote", "Wer hat, was wir schrieben"],
   "reach.nobody": ["No other agency is concerned.", "Keine andere Behörde ist betroffen."],
   "reach.refused": ["refused", "abgelehnt"],
   "reach.planned": ["will get it", "bekommt es"],

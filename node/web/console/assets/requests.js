@@ -6,6 +6,7 @@ import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
 import { title as title_of } from "./object.js";
 import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, table, tlp, when } from "./show.js";
+import { type_name } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 await style("act.css");
@@ -111,7 +112,7 @@ const found = (value) => el("a", { class: "value", href: address("search", { val
 
 // The link shows the object's type. Its title takes a query, which the ledger records, so only `titled` ones get it.
 function object_link(id, titled, page) {
-  const link = el("a", { href: address("search", { value: id }) }, foreign(id.split("--")[0], 40));
+  const link = el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]));
   const name = ({ objects }) => objects.length > 0 && put(link, foreign(title_of(objects[0].object), 120));
   if (titled) ask("search", { value: id }, page.signal).then(name, () => {});
   return link;
