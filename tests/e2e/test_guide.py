@@ -130,7 +130,9 @@ class Scene:
         shutil.copy(os.path.join(self.own.dir, "root.key"), place.dir)
         evil = indicator("evil.example", id="indicator--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b6001", pattern=
                          "[domain-name:value = 'evil.example' OR ipv4-addr:value = '198.51.100.7']")
-        self.police.publish_good(bundle([evil]), "green", ["cert.example"])
+        actor = {"type": "intrusion-set", "spec_version": "2.1", "id": "intrusion-set--5b1f0c1e-6f0b-4f43-9d0a-2f6a3d1c7e01",
+                 "created": evil["created"], "modified": evil["created"], "name": "Sandworm Team"}
+        self.police.publish_good(bundle([evil, actor]), "green", ["cert.example"])
         self.police.publish_good(bundle([indicator("botnet.example")]), "amber", ["cert.example"])
         self.own.publish_good(bundle([indicator("mistake.example")]), "green", ["police.example"])
         for node, line in ((self.own, "group create nightfall"), (self.own, "group add nightfall police.example court.example"),

@@ -40,7 +40,7 @@ def exposure(place):
     if "'/run/systemd/': Permission denied" in said:
         skip("where systemd does not run, its judge needs root")
     overall = [line for line in said.splitlines() if "Overall exposure level" in line]
-    check(len(overall) == 1 and float(overall[0].split(":")[-1].split()[0]) <= EXPOSURE_MAX, "exposure is at most %s" % EXPOSURE_MAX, said)
+    check(len(overall) == 1 and float(overall[0].split(": ")[-1].split()[0]) <= EXPOSURE_MAX, "exposure is at most %s" % EXPOSURE_MAX, said)
     for word in ("Unknown", "ignoring", "Failed to parse"):
         check(word not in said, "the unit holds nothing that systemd does not understand (%s)" % word, said)
 

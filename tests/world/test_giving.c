@@ -69,7 +69,7 @@ static void test_users(void **state) {
     rows_ask(&anna, rows, COUNT(rows));
     assert_null(strstr(asker_said(), "nightfall"));
     assert_non_null(strstr(world_must(world, A, "user list --json"),
-                           "\"name\":\"bert\",\"passphrase\":false,\"rights\":[],\"role\":\"reader\""));
+                           "\"name\":\"bert\",\"passphrase\":false,\"rights\":\"none\",\"role\":\"reader\""));
     asker_close(&anna);
     world_close(world);
 }

@@ -267,14 +267,17 @@ enum err accounts_ask_list(struct engine *engine, struct client *client, const s
         const struct user *user = &users->items[i];
         bool open = user->linked && user->link_ends_ms > now_ms;
         struct buf names = {0};
-        const uint32_t count = user_rights_pack(&names, user->rights);
+        /* One text, like the collections, so that the command can print the users as a table. */
+        for (unsigned right = 1; right <= RIGHTS_ALL; right *= 2)
+            if (user->rights & right) buf_put_format(&names, "%s%s", names.size > 0 ? "," : "", user_right_name(right));
+        if (names.size == 0) buf_put_text(&names, "none");
         const struct token token = user_token(user);
         const bool within = giving_user_beyond(engine, &client->principal, user) == NULL;
         document_row(&rows, KEY_IF(giving_groups_known(engine, &client->principal, &token), KEY("collections", user->scope)),
                      KEY("factor", factor_kind(engine, user)), KEY("label", tlp_name(user->label_max)),
                      KEY("link_ends_ms", open ? user->link_ends_ms : 0), KEY("made_ms", user->made_ms), KEY("name", user->name),
-                     KEY("passphrase", user->keyed), KEY("rights", ((struct schema_list){count, bytes_of_buf(&names)})),
-                     KEY("role", user_role_name(user->role)), KEY("sessions", sessions_open(engine, user->name)),
+                     KEY("passphrase", user->keyed), KEY("rights", bytes_of_buf(&names)), KEY("role", user_role_name(user->role)),
+                     KEY("sessions", sessions_open(engine, user->name)),
                      KEY_IF(client->principal.role != BY_LOGIN, KEY("within", within)));
         rows.values.failed |= names.failed;
         buf_free(&names);

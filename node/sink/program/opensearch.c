@@ -74,12 +74,13 @@ static void index_close(struct cluster *cluster) {
 
 /* --- listing --- */
 
-/* A search answers 200 even if it missed shards. */
+/* A search answers 200 even if it missed shards, and a refresh does not count a shard that is still starting as failed. */
 static bool whole(struct cluster *cluster, const char *what) {
     struct http *http = &((struct opensearch *)cluster->state)->http;
     if (!http_good(http, what)) return false;
     const uint32_t late = cluster_member(&http->tree, http->root, "timed_out");
     if (cluster_number(&http->tree, http->root, "_shards.failed") == 0 &&
+        cluster_number(&http->tree, http->root, "_shards.successful") > 0 &&
         (!late || jsontree_at(&http->tree, late)->kind != JSONTREE_TRUE))
         return true;
     return cluster_fail(cluster, "%s: not all shards of %s answered", what, cluster->settings->name);

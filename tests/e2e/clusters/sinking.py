@@ -310,5 +310,6 @@ def endures(place, store):
     sink.settles(len(changes.wanted), 60 + 6 * kills)
     found = lambda: {key[1]: each["name"] for key, each in (store.objects() or {}).items()}
     must(lambda: found() == changes.wanted, 30, "the cluster has exactly the newest versions of what is left", sink.said,
-         lambda: repr(sorted(set(found().items()) ^ set(changes.wanted.items()))[:10]))
+         lambda: "extra: %r" % sorted(found().items() - changes.wanted.items())[:10],
+         lambda: "missing: %r" % sorted(changes.wanted.items() - found().items())[:10])
     equal(sink)

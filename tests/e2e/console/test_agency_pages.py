@@ -143,7 +143,7 @@ def users(page, node):
     check("#welcome/" in handed(page)[0], "the page has the new user's link")
     page.judge("users")
     bert, = [each for each in node("user", "list", "--json").value["users"] if each["name"] == "bert"]
-    check_equal([bert[key] for key in ("role", "collections", "rights")], ["analyst", "all,group:nightfall", ["share"]],
+    check_equal([bert[key] for key in ("role", "collections", "rights")], ["analyst", "all,group:nightfall", "share"],
                 "and the node has the user")
 
 

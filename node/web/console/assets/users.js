@@ -110,6 +110,7 @@ const login_of = (row) =>
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const [{ users }] = (await request("user list", {}, page.signal)).documents;
+  for (const user of users) user.rights = user.rights === "none" ? [] : user.rights.split(",");
   const name = (row) => [
     el("strong", {}, foreign(row.name)),
     row.sessions > 0 ? el("p", { class: "quiet" }, t("users.online")) : null,
