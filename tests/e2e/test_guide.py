@@ -171,8 +171,8 @@ class Scene:
             with open(os.path.join(node.dir, "policy.yaml"), "w", encoding="utf-8") as file:
                 file.write("version: 1\nagencies: {%s: {hit_no_hit: yes}}\n" % other)
             node("reload")
-        text = ("agreement: Hits\nparties: [self, police.example]\nclauses: [{from: any, to: any, label_max: TLP:RED}]\n"
-                "hit_no_hit: {kinds: [person]}\n")
+        text = ("agreement: Hits\nparties: [self, police.example]\nclauses: [{from: any, to: any, label_max: TLP:RED, "
+                "reshare: yes}]\nhit_no_hit: {kinds: [person]}\n")
         made = self.own("agreement", "propose", self.place.path("hits.yaml", text), "--json").value["id"]
         must(lambda: self.police("agreement", "sign", made).code == 0, 20, "the partner signs")
         must(lambda: "in-force" in self.own("agreement", "list").text, 20, "the agreement is in force")

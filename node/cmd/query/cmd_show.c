@@ -143,7 +143,7 @@ static enum outcome show(struct showing *showing, struct bytes text) {
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    struct showing showing = {0};
+    struct showing showing = {.client.invocation = invocation};
     struct buf text = {0};
     for (size_t i = 0; i < invocation->argument_count; i++)
         buf_put_format(&text, "%s%s", i > 0 ? " " : "", invocation->arguments[i]);
