@@ -171,6 +171,7 @@ static void test_three_results(void **state) {
     world_stop(world, B);
     assert_int_equal(ask(world, A, IBAN), UNANSWERED);
     assert_true(said(world, "\"result\":\"waiting\""));
+    world_close(world);
 }
 
 /* The holder sees no asked value, the asker no listed one, no log grows, and both ledgers have the exchange. */
@@ -191,6 +192,7 @@ static void test_nothing_is_disclosed(void **state) {
     world_must(world, A, "ledger show --json");
     assert_true(count_of(world_said(world), "hit asked") == 4 && count_of(world_said(world), "hit result") == 4);
     for (size_t i = 0; i < sizeof asked / sizeof *asked; i++) assert_false(said(world, asked[i]));
+    world_close(world);
 }
 
 /* Each of these is needed: both policies, an agreement with the kind and the use, a budget, a list, and a release that knows
@@ -222,6 +224,7 @@ static void test_nothing_unless_allowed(void **state) {
     assert_int_equal(world_ask(world, A, "hit ask lark " IBAN), UNANSWERED);
     assert_int_equal(count_of(world_must(world, C, "ledger show --json"), "hit answered"), 1);
     assert_false(said(world, "hit refused"));
+    world_close(world);
 }
 
 /* A case is hit only by the partners that it is listed for, and an answer covers all lists of the asker. */
@@ -243,6 +246,7 @@ static void test_lists(void **state) {
     world_must(world, A, "hit withdraw both --to b");
     assert_int_equal(world_ask(world, B, "hit ask heron both.example"), NO_HIT);
     assert_int_equal(world_ask(world, C, "hit ask crane both.example"), HIT);
+    world_close(world);
 }
 
 /* A wrong proof, signature or filter is no answer, and never "no hit". A repeated message is counted once. */
@@ -265,6 +269,7 @@ static void test_dishonest_holder(void **state) {
     taps[A].damaged = NULL;
     assert_int_equal(ask(world, A, IBAN), HIT);
     assert_true(has(world_must(world, B, "hit status --json"), "\"kind\":\"iban\",\"left\":24,"));
+    world_close(world);
 }
 
 /* A console user asks about the records that he or she may see, and sees no value or hit of the others. */
@@ -295,6 +300,7 @@ static void test_console_user(void **state) {
     assert_in_range(world_now_ms(world) - asked_ms, 5 * SECOND, 10 * SECOND);
     asker_close(&user);
     assert_true(has(world_must(world, A, "hit audit --json"), "\"by\":\"user anna\""));
+    world_close(world);
 }
 
 /* --- budgets --- */
@@ -338,6 +344,7 @@ static void test_budget_of_an_agency(void **state) {
     assert_int_equal(ask(world, A, IBAN), HIT);
     assert_true(has(world_must(world, holder, "hit status --json"), "\"kind\":\"iban\",\"left\":16,"));
     assert_true(has(world_must(world, B, "hit status --json"), "\"answers_here\":false"));
+    world_close(world);
 }
 
 /* The backup knows of no question, so the restored node answers none on its first day. */
@@ -361,6 +368,7 @@ static void test_budget_after_a_restore(void **state) {
     assert_spent(world, A);
     world_sleep(world, DAY);
     assert_int_equal(ask(world, A, IBAN), HIT);
+    world_close(world);
 }
 
 /* --- keys and erasure --- */
@@ -394,6 +402,7 @@ static void test_keys(void **state) {
     assert_true(second != first && key_of(world) != second);
     world_must(world, B, "case close heron");
     assert_int_equal(ask(world, A, IBAN), UNANSWERED);
+    world_close(world);
 }
 
 /* --- the audit --- */
@@ -429,6 +438,7 @@ static void test_audit(void **state) {
     world_must(world, A, "case erase lark --reason 'the case is over'");
     assert_false(knows(world, A, "6605550998") || knows(world, A, "Zwetschke") || knows(world, A, "19710709"));
     assert_int_equal(count_of(world_must(world, A, "hit audit %s --json", heard(world)), "\"result\":\"erased\""), 2);
+    world_close(world);
 }
 
 /* --- deconfliction --- */
@@ -471,6 +481,7 @@ static void test_both_learn(void **state) {
     world_run(world, 20 * MINUTE);
     assert_true(answered(world, B) > before);
     assert_false(has_matter(world, A));
+    world_close(world);
 }
 
 /* A covert case learns of the other side's case, which learns nothing. */
@@ -485,6 +496,7 @@ static void test_covert(void **state) {
     assert_true(has_matter(world, A) && !has_matter(world, B));
     assert_int_equal(world_ask(world, B, "hit ask heron " IBAN), NO_HIT);
     assert_true(has(world_must(world, A, "hit audit --json"), "\"use\":\"covert\""));
+    world_close(world);
 }
 
 /* A case that is larger than the budget is asked over several days, and people can still ask. */
@@ -503,6 +515,7 @@ static void test_large_case(void **state) {
     world_sleep(world, DAY);
     world_run(world, 20 * MINUTE);
     assert_true(has_matter(world, A));
+    world_close(world);
 }
 
 int main(void) {
