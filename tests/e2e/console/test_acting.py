@@ -284,6 +284,7 @@ def matters(page, node):
     must(lambda: ("user anna",
                   MARKUP) in [(each["acknowledged_by"], each["note"]) for each in node("matter", "--json").value["matters"]],
          20, "a matter is acknowledged under her name")
+    must(lambda: page.all("li.matter.seen"), 20, "the inbox is drawn anew", page.text)
     page.click("Confirm as second person")
     page.sees("Close the group nightfall")
     page.click("Confirm and carry out")
