@@ -12,6 +12,7 @@ from lib import PATIENCE, check_equal, must, skip
 
 try:
     from selenium import webdriver
+    from selenium.common.exceptions import StaleElementReferenceException
     from selenium.webdriver.chrome.service import Service
     from selenium.webdriver.common.by import By
     from selenium.webdriver.common.keys import Keys  # for the stories, too
@@ -162,9 +163,15 @@ class Browser:
 
     def click(self, text, within=""):
         """The link or button that begins so; `within` is a selector, such as "main"."""
-        found = self._find("%s :is(a, button, summary, label)" % within, text)
-        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", found)
-        found.click()
+        for last in (False, False, True):
+            try:
+                found = self._find("%s :is(a, button, summary, label)" % within, text)
+                self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", found)
+                found.click()
+                return
+            except StaleElementReferenceException:  # the page was drawn anew before the click
+                if last:
+                    raise
 
     def fill(self, label, text):
         """Replaces the text of the field with this label, as by pasting; in a list, chooses the entry that begins so."""

@@ -160,6 +160,8 @@ def evidence(page, place, node):
     os.mkdir(folder)
     page.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": folder})
     page.open(node, "#sent?id=" + stored(node, VALUES[0])[0]["object"]["id"])
+    page.sees(VALUES[0])
+    must(lambda: page.all("main:not([aria-busy]) h1"), 20, "the object's page is there", page.text)
     page.click("Export evidence")
     must(lambda: glob.glob(os.path.join(folder, "*.json")), 20, "the evidence is downloaded", page.text)
     verified = subprocess.run(["/usr/bin/python3", "-B", os.path.join(ROOT, "deploy", "audit", "verify_evidence.py"),
