@@ -149,7 +149,7 @@ static void test_rights_are_kept_and_shared(void **state) {
     world_crash(world, second);
     world_start(world, second);
     assert_int_equal(user_at(world, second, "anna")->rights, RIGHTS_ACT | RIGHT_CONFIRM);
-    assert_non_null(strstr(world_must(world, second, "user list --json"), "[\"share\",\"requests\",\"decide\",\"confirm\"]"));
+    assert_non_null(strstr(world_must(world, second, "user list --json"), "\"share,requests,decide,confirm\""));
     assert_non_null(strstr(world_must(world, second, "grant list --json"), "may share,requests,decide,confirm"));
 
     /* The line that a node of release 0.2.0 gets has that release's nine fields. */
