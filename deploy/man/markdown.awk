@@ -33,7 +33,7 @@ code { gsub(/\\/, "\\e"); gsub(/-/, "\\-"); if ($0 ~ /^[.']/) $0 = "\\&" $0; pri
 /^# / && !started { started = 1; fresh = 1; next }
 /^# / { leave(); print ".Sh " argument(toupper(substr($0, 3))); fresh = 1; blank = 0; next }
 /^##+ / { leave(); sub(/^#+ /, ""); print ".Ss " argument($0); fresh = 1; blank = 0; next }
-/\]\(#/ { next } # a table of contents
+/^[-* ]*\[[^]]*\]\(#[^)]*\)[,.]?$/ { next } # a line of a table of contents
 /^\|[-| ]+$/ { row = 1; next }
 /^\|/ {
     gsub(/\\\|/, "\001") # a bar within a cell
