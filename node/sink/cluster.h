@@ -34,6 +34,8 @@ struct cluster {
     bool (*waiting)(void *context);
     /* Called for each document of a listing. False: give up. *surplus: the handle of an earlier document with this key, or 0. */
     bool (*found)(void *context, const struct cluster_found *found, uint64_t *surplus);
+    /* What `count_writes` gives if only this sink has written since the last listing began. `list` sets it, `write` adds to it. */
+    uint64_t writes;
     uint64_t foreign; /* entries of the last listing that no sink wrote; they are left alone */
     size_t server;    /* the index of the cluster's server that is tried first */
     void *state;      /* private state of the cluster's kind (OpenSearch or JetStream); null while the cluster is closed */
@@ -49,9 +51,8 @@ struct cluster_kind {
     bool (*list)(struct cluster *cluster);
     /* No key stands twice among the changes. */
     bool (*write)(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents);
-    /* tells without waiting whether the connection to the cluster still stands; null: only a failing call shows a lost
-       connection */
-    bool (*alive)(struct cluster *cluster);
+    /* Gives the number of writes that the index or stream has taken from anybody since it was made. */
+    bool (*count_writes)(struct cluster *cluster, uint64_t *count);
     void (*close)(struct cluster *cluster);
 };
 

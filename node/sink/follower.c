@@ -13,6 +13,7 @@
 #define NODE_RETRY_MS    8000 /* the longest pause before a node that failed is tried again */
 #define CLUSTER_RETRY_MS 30000
 #define PASSES_APART_MS  500
+#define COUNTS_APART_MS  2000
 /* when a node lacks most of the cluster's objects: the pause before the next node is asked whether it lacks them too */
 #define OPINION_MS 10000
 
@@ -191,7 +192,8 @@ static bool session_turn(struct follower *follower, struct feed_session *session
 
 static bool cluster_read(struct follower *follower) {
     struct cluster *cluster = &follower->cluster;
-    behind(follower, clock_monotonic_ms());
+    const uint64_t began_ms = clock_monotonic_ms();
+    behind(follower, began_ms);
     feed_session_close(&follower->pass);
     if (cluster->state && !replica_flush(&follower->replica)) return false;
     if (cluster->state) cluster->kind->close(cluster);
@@ -200,7 +202,29 @@ static bool cluster_read(struct follower *follower) {
     if (!cluster->kind->open(cluster) || !cluster->kind->list(cluster)) return false;
     if (cluster->foreign > 0) log_warn("%" PRIu64 " entries in the cluster are not a sink's, and are left alone", cluster->foreign);
     follower->compare_ms = UINT64_MAX;
+    follower->reading_ms = clock_monotonic_ms() - began_ms;
+    follower->strayed = false;
     follower->doubt = true;
+    return true;
+}
+
+/* Checks that the cluster has taken this sink's writes and no others. A server may carry out a write of a killed sink, or one that
+   timed out, after the cluster was read, and so bring back an object that is recalled by now. It may also lose writes in a crash.
+   Then the cluster is read again, after the present pass, and for at most half of the time. */
+static bool cluster_watch(struct follower *follower) {
+    struct cluster *cluster = &follower->cluster;
+    const uint64_t now_ms = clock_monotonic_ms();
+    if (!cluster->read_only && !follower->strayed && now_ms >= follower->count_ms) {
+        uint64_t count;
+        if (!cluster->kind->count_writes(cluster, &count)) return false;
+        follower->count_ms = now_ms + COUNTS_APART_MS;
+        follower->strayed = count != cluster->writes;
+        if (follower->strayed)
+            log_warn("the cluster counts %" PRIu64 " writes, and this sink %" PRIu64 ": it is read again", count, cluster->writes);
+    }
+    const bool passed = follower->compare_ms != UINT64_MAX;
+    if (follower->strayed && passed && follower->compare_ms > now_ms + follower->reading_ms)
+        follower->compare_ms = now_ms + follower->reading_ms;
     return true;
 }
 
@@ -224,7 +248,7 @@ static void gauges_set(struct follower *follower) {
     gauges->rejected = counts->rejected;
     gauges->writes = counts->writes;
     gauges->removals = counts->removals;
-    if (follower->tail.socket && follower->current && !follower->pass.socket && !follower->doubt &&
+    if (follower->tail.socket && follower->current && !follower->pass.socket && !follower->doubt && !follower->strayed &&
         follower->replica.change_count == 0)
         gauges->behind_ms = 0;
     else
@@ -238,7 +262,7 @@ static bool turn(struct follower *follower) {
     const uint64_t passes = follower->gauges.passes;
     bool busy = false;
     if ((!cluster->state || clock_monotonic_ms() >= follower->compare_ms) && !cluster_read(follower)) return false;
-    if (cluster->kind->alive && !cluster->kind->alive(cluster)) return false;
+    if (!cluster_watch(follower)) return false;
     if (follower->review_ms != 0 && clock_wall_ms() >= follower->review_ms) follower->doubt = true;
     if (follower->doubt && !follower->pass.socket && clock_monotonic_ms() >= follower->node_retry.due_ms) pass_begin(follower);
     if (replica->change_count == 0) follower->gathered_ms = clock_monotonic_ms();

@@ -44,7 +44,10 @@ struct follower {
     size_t node;        /* the index of the node from which the next pass over the whole feed will read */
     /* the node after whose feed the sink last removed the documents that the feed did not name; SIZE_MAX: none */
     size_t swept_node;
-    unsigned agreeing; /* a bit for each node that lacks most of the cluster's objects */
+    unsigned agreeing;   /* a bit for each node that lacks most of the cluster's objects */
+    bool strayed;        /* the cluster has taken or lost writes that this sink does not know of, so it must be read again */
+    uint64_t count_ms;   /* the monotonic time at which the cluster's writes are next counted */
+    uint64_t reading_ms; /* how long the last reading of the whole cluster took */
     uint64_t began_ms, compare_ms, gathered_ms;
     struct retry node_retry, cluster_retry;
 };

@@ -71,7 +71,12 @@ static bool stream_open(struct cluster *cluster) {
     return nats_link_good(&stream->link, "looking for it") && stream_check(cluster);
 }
 
-static bool stream_alive(struct cluster *cluster) { return nats_link_alive(&((struct jetstream *)cluster->state)->link); }
+static bool stream_count_writes(struct cluster *cluster, uint64_t *count) {
+    const struct nats_link *link = &((struct jetstream *)cluster->state)->link;
+    if (!body_ask(cluster, "STREAM.INFO", "looking for it")) return false;
+    *count = cluster_number(&link->tree, link->root, "state.last_seq");
+    return true;
+}
 
 static void stream_close(struct cluster *cluster) {
     struct jetstream *stream = cluster->state;
@@ -176,9 +181,8 @@ static bool stream_list(struct cluster *cluster) {
     struct listing listing = {0};
     char subject[SUBJECT_BYTES];
     size_t number;
-    if (!body_ask(cluster, "STREAM.INFO", "looking for it")) return false;
+    if (!stream_count_writes(cluster, &cluster->writes)) return false;
     const uint64_t count = cluster_number(&link->tree, link->root, "state.messages");
-    const uint64_t last = cluster_number(&link->tree, link->root, "state.last_seq");
     if (count == 0) return true;
     buf_put_format(&stream->body,
                    "{\"stream_name\":\"%s\",\"config\":{\"deliver_policy\":\"all\",\"ack_policy\":\"none\",\"mem_storage\":true,"
@@ -191,7 +195,7 @@ static bool stream_list(struct cluster *cluster) {
     snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", name, listing.consumer);
     if (!nats_link_send(link, subject, bytes_of(NULL, 0), 0) || !nats_link_answer(link, &number)) return false;
     /* The listing may be incomplete, because its JetStream consumer may run on a server that is still catching up. */
-    if (listing.count < count && listing.last < last)
+    if (listing.count < count && listing.last < cluster->writes)
         return cluster_fail(cluster, "stream %s: a server gave %" PRIu64 " of its %" PRIu64 " messages", name, listing.count,
                             count);
     if (cluster->read_only) return true;
@@ -236,6 +240,7 @@ static bool stream_write(struct cluster *cluster, struct cluster_change *changes
         struct cluster_change *change = &changes[number];
         change->rejected = !change->cause[0] && nats_link_error(link) == JSStreamMessageExceedsMaximumErr;
         if (!nats_link_good(link, "writing") && !change->rejected) return false;
+        cluster->writes += !change->rejected;
         if (change->cause[0]) buf_put_u64(&stream->surplus, change->handle);
         change->handle = cluster_number(&link->tree, link->root, "seq");
     }
@@ -246,5 +251,5 @@ const struct cluster_kind jetstream_kind = {.document = document_message,
                                             .open = stream_open,
                                             .list = stream_list,
                                             .write = stream_write,
-                                            .alive = stream_alive,
+                                            .count_writes = stream_count_writes,
                                             .close = stream_close};

@@ -85,10 +85,6 @@ void nats_link_close(struct nats_link *link) {
     jsontree_free(&link->tree);
 }
 
-bool nats_link_alive(struct nats_link *link) {
-    return !natsConnection_IsClosed(link->connection) || cluster_fail(link->cluster, "NATS: the connection ended");
-}
-
 bool nats_link_send(struct nats_link *link, const char *subject, struct bytes body, size_t number) {
     char reply[SINK_TEXT_BYTES];
     snprintf(reply, sizeof reply, "%s.%zu", link->inbox, number);

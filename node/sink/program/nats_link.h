@@ -20,7 +20,6 @@ struct nats_link {
 /* Close it after a failure, too. */
 bool nats_link_open(struct nats_link *link, struct cluster *cluster) MUST_USE;
 void nats_link_close(struct nats_link *link);
-bool nats_link_alive(struct nats_link *link) MUST_USE;
 
 /* Sends a request without waiting. nats_link_answer later returns `number` with the answer to it. */
 bool nats_link_send(struct nats_link *link, const char *subject, struct bytes body, size_t number) MUST_USE;

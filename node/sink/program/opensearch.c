@@ -72,6 +72,36 @@ static void index_close(struct cluster *cluster) {
     cluster->state = NULL;
 }
 
+/* --- counting writes --- */
+
+/* A shard numbers its writes from 0, deletions included. `field` is "max_seq_no" for the last write that it has begun, or
+   "local_checkpoint" for the last up to which all are done. Of a shard's copies, the most advanced one counts. */
+static bool writes_sum(struct cluster *cluster, const char *field, uint64_t *count) {
+    struct http *http = &((struct opensearch *)cluster->state)->http;
+    const struct jsontree *tree = &http->tree;
+    if (!http_ask(http, "GET", cluster->settings->name, "/_stats/docs?level=shards&filter_path=error,indices.*.shards.*.seq_no",
+                  NO_BODY) ||
+        !http_good(http, "counting the index's writes"))
+        return false;
+    const uint32_t indices = cluster_member(tree, http->root, "indices");
+    const uint32_t shards = indices ? cluster_member(tree, jsontree_at(tree, indices)->child, "shards") : 0;
+    if (!shards) return cluster_fail(cluster, "no shard of %s answered", cluster->settings->name);
+    *count = 0;
+    for (uint32_t shard = jsontree_at(tree, shards)->child; shard; shard = jsontree_at(tree, shard)->next) {
+        uint64_t most = 0;
+        for (uint32_t copy = cluster_first(tree, shard); copy; copy = jsontree_at(tree, copy)->next) {
+            const uint32_t last = cluster_member(tree, cluster_member(tree, copy, "seq_no"), field);
+            const bool none = !last || bytes_equal_text(jsontree_at(tree, last)->text, "-1");
+            const uint64_t writes = none ? 0 : cluster_number(tree, last, "") + 1;
+            if (writes > most) most = writes;
+        }
+        *count += most;
+    }
+    return true;
+}
+
+static bool index_count_writes(struct cluster *cluster, uint64_t *count) { return writes_sum(cluster, "max_seq_no", count); }
+
 /* --- listing --- */
 
 /* A search answers 200 even if it missed shards, and a refresh does not count a shard that is still starting as failed. */
@@ -120,6 +150,7 @@ static bool index_list(struct cluster *cluster) {
     struct http *http = &index->http;
     const char *name = cluster->settings->name;
     const struct bytes query = bytes_of_text("{\"size\":" LISTED_AT_ONCE ",\"sort\":[\"_doc\"],\"track_total_hits\":true}");
+    if (!writes_sum(cluster, "local_checkpoint", &cluster->writes)) return false;
     if (!http_ask(http, "POST", name, "/_refresh", NO_BODY) || !whole(cluster, "refreshing the index")) return false;
     if (!http_ask(http, "POST", name, "/_search?scroll=" SCROLL_TIME, query) || !whole(cluster, "reading the index")) return false;
     const uint64_t total = cluster_number(&http->tree, http->root, "hits.total.value");
@@ -166,7 +197,9 @@ static bool items_check(struct cluster *cluster, struct cluster_change *changes,
         const struct bytes type = cluster_text(tree, result, "error.type"), reason = cluster_text(tree, result, "error.reason");
         char key[SINK_KEY_CHARS + 1];
         change->rejected = false;
-        if (type.size == 0 && (status / 100 == 2 || (status == 404 && change->cause[0]))) continue;
+        const bool done = type.size == 0 && (status / 100 == 2 || (status == 404 && change->cause[0]));
+        cluster->writes += done;
+        if (done) continue;
         hex_encode(key, bytes_of(change->key, SINK_KEY_BYTES));
         cluster_fail(cluster, "%s in %s: status %" PRIu64 ", %.*s: %.*s", key, cluster->settings->name, status, (int)type.size,
                      (const char *)type.data, (int)(reason.size < 500 ? reason.size : 500), (const char *)reason.data);
@@ -197,5 +230,10 @@ static bool index_write(struct cluster *cluster, struct cluster_change *changes,
     }
 }
 
-const struct cluster_kind opensearch_kind = {
-    .document = document_ecs, .ages = true, .open = index_open, .list = index_list, .write = index_write, .close = index_close};
+const struct cluster_kind opensearch_kind = {.document = document_ecs,
+                                             .ages = true,
+                                             .open = index_open,
+                                             .list = index_list,
+                                             .write = index_write,
+                                             .count_writes = index_count_writes,
+                                             .close = index_close};

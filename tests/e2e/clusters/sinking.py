@@ -201,10 +201,20 @@ def differences_show(place, store):
     check_equal((result.code, {each["key"]: each["difference"] for each in result.value["examples"]}, result.value["foreign"]),
                 (DIFFERENT, {lost: "missing", edited: "different", "ab" * 16: "extra"}, 1), "verify names what was changed", result)
     check(lost not in store.documents(), "and mends nothing")
-    sink.settings["compare_every"] = "1 second"
     sink.start().settles(5)
+    recall(b, next(each["id"] for each in made if each["id"] in json.dumps(documents[lost])))
+    sink.settles(4)
+    check(not wait_until(lambda: "read again" in sink.said(), 3 / PATIENCE),
+          "its own writes and removals do not make the sink read the cluster again", sink.said)
+    # As when a server carries out the write of a killed sink late.
+    store.put(lost, documents[lost])
+    must(lambda: sink.metric("removals_total") == 3 and lost not in (store.documents() or [lost]), 20,
+         "a late write does not bring a recalled object back for long", sink.metrics, sink.said)
+    sink.stop()
+    sink.settings["compare_every"] = "1 second"
+    sink.start().settles(4)
     store.remove(edited)
-    must(lambda: sink.metric("writes_total") == 3, 20, "a running sink finds a loss by itself", sink.metrics, sink.said)
+    must(lambda: sink.metric("writes_total") == 1, 20, "a running sink finds a loss by itself", sink.metrics, sink.said)
     check_equal(equal(sink)["foreign"], 1, "what no sink wrote is left alone")
     b.stop()
     must(lambda: sink.metric("lag_seconds") > 1 and sink.metric("node_up") == 0, 20, "without a node the lag grows", sink.metrics)
@@ -309,7 +319,7 @@ def endures(place, store):
     note("seed %d: %d objects, %d changes, %d kills" % (seed, changes.count, 200 * kills, kills))
     sink.settles(len(changes.wanted), 60 + 6 * kills)
     found = lambda: {key[1]: each["name"] for key, each in (store.objects() or {}).items()}
-    must(lambda: found() == changes.wanted, 30, "the cluster has exactly the newest versions of what is left", sink.said,
+    must(lambda: found() == changes.wanted, 60, "the cluster has exactly the newest versions of what is left", sink.said,
          lambda: "extra: %r" % sorted(found().items() - changes.wanted.items())[:10],
          lambda: "missing: %r" % sorted(changes.wanted.items() - found().items())[:10])
     equal(sink)
