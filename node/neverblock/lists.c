@@ -43,9 +43,10 @@ struct lists {
     struct table suffixes;
     /* below: names whose subdomains are only flagged. trees: names whose subdomains get the name's own verdict. */
     struct table below, trees;
-    struct table parents;                            /* the parent domains of the names in `stopped` */
-    char (*parents_names)[LISTS_NAME_BYTES_MAX + 1]; /* for each list, the name under which it stops them */
-    struct table own;                                /* this agency's own names; its networks follow */
+    struct table parents; /* the parent domains of the names in `stopped` */
+    /* for each list, the reason that is shown when a domain is not blocked because it is a parent of a domain on that list */
+    char (*parents_names)[LISTS_NAME_BYTES_MAX + 1];
+    struct table own; /* this agency's own names; its networks follow */
     struct ranges stopped_ranges, flagged_ranges, own_ranges;
     struct place *parts, *regexes;
     size_t part_count, regex_count;

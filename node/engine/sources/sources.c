@@ -461,7 +461,8 @@ static uint64_t copies_stamp(const struct sources *sources) {
     return stamp;
 }
 
-/* Puts the finished estimate in force. Under min_sources, a list that turns out to be a copy changes what is blocked. */
+/* Puts the new estimate of the sources' reliability in force. If policy blocks only values with several sources (min_sources), a
+   list that turns out to be a copy no longer counts as a source, so the blocking exports are made anew. */
 static void estimate_take(struct engine *engine, struct sources *sources) {
     const uint64_t before = copies_stamp(sources);
     estimate_end(sources);

@@ -13,7 +13,7 @@ enum latin_script {
     LATIN_CYRILLIC,
     LATIN_GREEK,
     LATIN_ABJAD,    /* Arabic, Hebrew and Syriac, which leave most vowels out */
-    LATIN_SYLLABLE, /* Chinese and Korean: a syllable, in a text that need not have blanks */
+    LATIN_SYLLABLE, /* Chinese and Korean: each character is a syllable, and words may lack blanks between them */
     LATIN_OTHER,
     LATIN_NONE /* ICU has no Latin form for it; `text` is the letter itself in UTF-8 */
 };

@@ -172,7 +172,7 @@ enum tlsprint prose_fingerprint_note(struct bytes note) {
         const char *at = fold_find(folded, *joint);
         if (at) folded[at - folded] = 0;
     }
-    /* "Dropper with a stolen certificate" is a file. */
+    /* The note's first word must name the fingerprint: a hash with the note "Dropper with a stolen certificate" is a file's. */
     if (tlsprint_named(bytes_of(folded, strcspn(folded, " "))) == TLSPRINT_NONE) return TLSPRINT_NONE;
     return prose_fingerprint(bytes_of_text(folded));
 }
