@@ -200,6 +200,8 @@ void tell_digest(struct gossip *gossip, struct link *link, bool reply);
 uint64_t tell_digest_of(const struct gossip *gossip, const struct link *link, uint8_t out[static WIRE_DIGEST_BYTES]);
 void tell_sums(struct gossip *gossip, struct link *link);
 void tell_sums_of(struct gossip *gossip, struct link *link, uint8_t out[static WIRE_BUCKETS * WIRE_SUM_BYTES]);
+/* Tells the peer, once, where its own log ends here, if that log is in one of these buckets. */
+void tell_peer_end(struct gossip *gossip, struct link *link, uint64_t buckets);
 bool tell_bucket_has(struct gossip *gossip, struct link *link, size_t index, uint64_t buckets);
 void tell_heads(struct gossip *gossip, struct link *link, uint64_t buckets, uint64_t credit);
 void tell_heads_due(struct gossip *gossip, struct link *link, size_t peer_index);

@@ -111,7 +111,7 @@ bool link_tables(struct link *link, const struct peers *peers) {
     free(link->logs), free(link->table);
     link->logs = logs, link->table = NULL;
     link->log_count = peers->count;
-    link->heads_known = link->offers_taken = false;
+    link->heads_known = link->end_told = link->offers_taken = false;
     link->stream.active = false;
     if (link->peer_agency_count > 1) qsort(link->peer_agencies, link->peer_agency_count, sizeof *link->peer_agencies, pair_compare);
     return mark_common(link, peers);

@@ -141,5 +141,6 @@ enum err recv_heads(struct gossip *gossip, struct link *link, struct message *me
         stream_start(gossip, link, buckets, message->heads.credit);
     else
         tell_heads(gossip, link, 0, 0);
+    tell_peer_end(gossip, link, buckets);
     return OK;
 }

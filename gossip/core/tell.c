@@ -252,6 +252,19 @@ void tell_sums(struct gossip *gossip, struct link *link) {
     emit_send(gossip, link, message);
 }
 
+/* The bit of the bucket that has the log of the link's peer; 0: that log is not common. */
+static uint64_t peer_bucket(struct gossip *gossip, struct link *link) {
+    const struct peer *peer = overlay_peer(gossip, link);
+    return peer && link_shares(link, peer->index) ? 1ull << bucket_of(gossip, link, peer->index) : 0;
+}
+
+/* A node that has just started writes nothing until a peer has said where its log ends. SUMS says that only if the log's bucket is
+   equal, and an equal DIGEST gets no answer. Without this, the node would wait for our next DIGEST on this one of many links. */
+void tell_peer_end(struct gossip *gossip, struct link *link, uint64_t buckets) {
+    const uint64_t bucket = link->end_told ? 0 : peer_bucket(gossip, link) & buckets;
+    if (bucket) tell_heads(gossip, link, bucket, 0);
+}
+
 /* `buckets`: every common log of these, so that the peer learns where it is ahead; 0: what changed and the peer does not have. */
 void tell_heads(struct gossip *gossip, struct link *link, uint64_t buckets, uint64_t credit) {
     struct wire_pair *pairs;
@@ -275,6 +288,7 @@ void tell_heads(struct gossip *gossip, struct link *link, uint64_t buckets, uint
     if (message) {
         wire_heads(message, link->generation_told, link->generation_heard, buckets, credit, pairs, count);
         emit_send(gossip, link, message);
+        if (buckets && (peer_bucket(gossip, link) & buckets)) link->end_told = true;
     }
     free(pairs);
 }

@@ -25,6 +25,26 @@ static void a_hundred_logs_from_one(void **state) {
     story_end(world);
 }
 
+/* Each partner pins only the centre, which has more logs than are told without sums. None has to wait for the centre's digests. */
+static void partners_of_a_centre_may_write_at_once(void **state) {
+    struct world *world = &story_world;
+    (void)state;
+    world_open(world, 53, SYNC_LOGS_PLAIN + 6);
+    for (size_t i = 1; i < SYNC_LOGS_PLAIN + 6; i++) {
+        world_pin(world, 0, i);
+        world_pin(world, i, 0);
+    }
+    world_start(world, 0);
+    for (size_t i = 1; i < SYNC_LOGS_PLAIN + 6; i++) {
+        world_start(world, i);
+        world_run(world, 5 * SECONDS);
+        assert_int_equal(gossip_own_ready(world->nodes[i].gossip), GOSSIP_OWN_READY);
+        world_publish_all(world, 0, 300);
+    }
+    assert_true(world_run_until(world, check_converged, 30 * SECONDS));
+    story_end(world);
+}
+
 /* More nodes than links: nobody churns, and all still hear of everything. */
 static void more_nodes_than_links(void **state) {
     struct world *world = &story_world;
@@ -57,6 +77,7 @@ static void a_thousand_entries_a_second(void **state) {
 
 int test_many(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(a_hundred_logs_from_one), cmocka_unit_test(a_thousand_entries_a_second),
-                                       cmocka_unit_test(more_nodes_than_links)};
+                                       cmocka_unit_test(more_nodes_than_links),
+                                       cmocka_unit_test(partners_of_a_centre_may_write_at_once)};
     return cmocka_run_group_tests_name("many", tests, NULL, NULL);
 }
