@@ -108,21 +108,30 @@ static void reverse_look(const struct logline *line, struct bytes name) {
     if (valueset_has_address(line->scan->set, address)) logline_tell(line, address, LOGSCAN_REVERSE);
 }
 
-static void name_look(struct logline *line, const struct valuescan_token *token) {
-    uint8_t ascii[ITEM_VALUE_BYTES_MAX], all = 0;
-    struct bytes name = token->text;
-    struct observable value;
-    for (size_t i = 0; i < name.size; i++) all |= name.data[i];
-    /* the domain name has non-ASCII characters: convert it to Punycode, the form in which the values searched for are kept */
-    if (all & 0x80) {
-        if (!normal(line, &value, OBSERVABLE_DOMAIN, name)) return;
-        memcpy(ascii, value.value.data, value.value.size);
-        name = bytes_of(ascii, value.value.size);
-    }
+static void ascii_name_look(const struct logline *line, struct bytes name) {
     if (line->scan->met) name_meet(line, name);
     if (line->scan->set->kinds[OBSERVABLE_DOMAIN]) names_look(line, name);
     if (lower(name.data[name.size - 1]) == 'a') reverse_look(line, name);
-    logurl_host(line, token->text);
+}
+
+/* Looks for a name with non-ASCII characters in Punycode, the form in which the set has it. False: it is no valid name. */
+static bool international_name_look(const struct logline *line, struct bytes name) {
+    uint8_t ascii[ITEM_VALUE_BYTES_MAX];
+    struct observable value;
+    if (!normal(line, &value, OBSERVABLE_DOMAIN, name)) return false;
+    memcpy(ascii, value.value.data, value.value.size);
+    ascii_name_look(line, bytes_of(ascii, value.value.size));
+    return true;
+}
+
+static void name_look(struct logline *line, struct bytes name) {
+    uint8_t all = 0;
+    for (size_t i = 0; i < name.size; i++) all |= name.data[i];
+    if (all < 0x80)
+        ascii_name_look(line, name);
+    else if (!international_name_look(line, name))
+        return;
+    logurl_host(line, name);
 }
 
 /* --- all kinds --- */
@@ -163,7 +172,7 @@ static void token_look(void *context, const struct valuescan_token *token) {
     struct observable value;
     switch (token->kind) {
     case VALUESCAN_ADDRESS: address_look(line, token); break;
-    case VALUESCAN_NAME: name_look(line, token); break;
+    case VALUESCAN_NAME: name_look(line, token->text); break;
     case VALUESCAN_URL: logurl_whole(line, token); break;
     case VALUESCAN_PATH: line->path = true; break;
     case VALUESCAN_HASH: hash_look(line, token->value); break;

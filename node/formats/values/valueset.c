@@ -149,16 +149,17 @@ bool valueset_has(const struct valueset *set, unsigned kind, struct bytes value)
 
 bool valueset_has_address(const struct valueset *set, struct observable address) {
     uint8_t masked[17];
-    size_t bytes = address.value.size - 1;
-    if (!set->kinds[address.kind]) return false;
+    const size_t bytes = address.value.size - 1;
+    const uint64_t *lengths = address.kind == OBSERVABLE_IPV4 ? &set->ipv4 : set->ipv6;
     memcpy(masked, address.value.data, bytes);
-    for (unsigned length = (unsigned)bytes * 8, cleared = length;; length--) {
-        uint64_t lengths = address.kind == OBSERVABLE_IPV4 ? set->ipv4 : set->ipv6[length / 64];
-        if (lengths >> length % 64 & 1) {
-            for (; cleared > length; cleared--) masked[(cleared - 1) / 8] &= (uint8_t) ~(0x80 >> (cleared - 1) % 8);
+    /* Only the prefix lengths that the set has are tried, longest first, so that each clears more of the address. */
+    for (size_t word = bytes / 8 + 1; word-- > 0;)
+        for (uint64_t left = lengths[word]; left != 0;) {
+            const size_t bit = 63 - (size_t)__builtin_clzll(left), length = 64 * word + bit;
+            left -= 1ull << bit;
+            for (size_t i = length / 8; i < bytes; i++) masked[i] &= (uint8_t)(i == length / 8 ? 0xff00 >> length % 8 : 0);
             masked[bytes] = (uint8_t)length;
             if (valueset_has_hash(set, hash_of(set, address.kind, bytes_of(masked, bytes + 1)))) return true;
         }
-        if (length == 0) return false;
-    }
+    return false;
 }

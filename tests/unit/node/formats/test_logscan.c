@@ -260,8 +260,33 @@ static void test_as_programs_write(void **state) {
     valueset_free(&set);
 }
 
+/* An address is in a network unless it differs in a bit of the prefix. A longer network of other addresses is held too. */
+static void test_every_prefix_length(void **state) {
+    (void)state;
+    for (size_t size = 4; size <= 16; size += 12)
+        for (size_t length = 0; length <= 8 * size; length++) {
+            const enum observable_kind kind = size == 4 ? OBSERVABLE_IPV4 : OBSERVABLE_IPV6;
+            uint8_t network[17] = {0}, other[17] = {0}, address[17];
+            struct valueset set;
+            for (size_t bit = 0; bit < length; bit++) network[bit / 8] |= (uint8_t)(0x80 >> bit % 8);
+            network[size] = (uint8_t)length;
+            other[size] = (uint8_t)(8 * size - 1);
+            assert_true(valueset_init(&set, length));
+            assert_true(valueset_add(&set, (struct observable){kind, bytes_of(network, size + 1)}));
+            assert_true(valueset_add(&set, (struct observable){kind, bytes_of(other, size + 1)}));
+            for (size_t bit = 0; bit < 8 * size; bit++) {
+                memset(address, 0xff, size);
+                address[size] = (uint8_t)(8 * size);
+                address[bit / 8] ^= (uint8_t)(0x80 >> bit % 8);
+                assert_int_equal(valueset_has_address(&set, (struct observable){kind, bytes_of(address, size + 1)}), bit >= length);
+            }
+            valueset_free(&set);
+        }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_as_programs_write), cmocka_unit_test(test_formats),
-                                       cmocka_unit_test(test_random), cmocka_unit_test(test_met)};
+                                       cmocka_unit_test(test_random), cmocka_unit_test(test_met),
+                                       cmocka_unit_test(test_every_prefix_length)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
