@@ -68,7 +68,7 @@ void json_out_string(struct json_out *json, struct bytes text) {
             at += size;
             continue;
         }
-        buf_put(json->out, bytes_of(text.data + plain, at - plain));
+        if (at > plain) buf_put(json->out, bytes_of(text.data + plain, at - plain));
         if (at == text.size) break;
         if (size == 0)
             buf_put_text(json->out, "\xef\xbf\xbd");
