@@ -54,13 +54,16 @@ def sent_to(node, object_id, partners):
 def share(page, node, police, energy, press):
     """Open, paste, tick, send. The preview, the result and the command line name the same recipients."""
     go(page, "Share")
-    page.fill("Values", "\n".join(VALUES + ["left.evil.example", HOSTILE]))
-    page.sees("What was read", "198.51.100.7", "refused")
+    page.fill("Values", "\n".join(VALUES + ["left.evil.example", "wiki.ours.example", HOSTILE]))
+    page.sees("What was read", "198.51.100.7", "refused", "One value is on a never-block list")
+    page.click("Leave it out")
+    page.sees("left out")
     page.click("left.evil.example", ".review")
     page.click(police.name, ".recipients")
     page.click(press.name, ".recipients")
     shows(page, {police.name: "blocked", press.name: "refused", energy.name: "unchosen"}, "the preview has a refusal")
     page.sees("reader.label", "goes to nobody")
+    check_equal(page.all(".review")[0].text.count("reader.label"), 1, "the review gives a shared reason once")
     dry = node("publish", "-", "--tlp", "amber", "--to", police.name + "," + press.name, "--dry-run", "--json",
                input=b"one.evil.example")
     check("reader.label" in dry.text, "which the command line's dry run has too", dry)
@@ -73,8 +76,8 @@ def share(page, node, police, energy, press):
     shows(page, {police.name: "sent", press.name: "unsent", energy.name: "unsent"}, "the picture has the recipient")
     page.judge("share-sent")
     check(all(police.finds(value) for value in VALUES), "the recipient has all five")
-    check(not police.finds("left.evil.example") and not energy.finds(VALUES[0]),
-          "but not the one left out, and nobody else has any")
+    check(not stored(police, "wiki.ours.example") and not police.finds("left.evil.example") and not energy.finds(VALUES[0]),
+          "but not those left out, and nobody else has any")
     check_equal(sent_to(node, stored(node, VALUES[0])[0]["object"]["id"], (police, energy, press)), {police.name}, "`why` agrees")
     page.click("Table", ".picture")
     rows = {cells[0]: (cells[1], cells[3]) for cells in page.driver.execute_script(
@@ -312,6 +315,8 @@ def day(place):
     web.configure(node, "web.second_factor", "optional")
     with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
         file.write("version: 1\ntwo_persons: [close]\nagencies:\n  press.example: {label_max: TLP:GREEN}\n")
+    with open(os.path.join(node.dir, "never-block.txt"), "a") as file:
+        file.write("wiki.ours.example\n")
     place.start(*nodes)
     must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
     page = Browser()

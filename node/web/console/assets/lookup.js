@@ -23,6 +23,17 @@ async function patiently(name, fields, signal) {
   }
 }
 
+/**
+ * Notes in `lists` which never-block list has each value; "" if none. Values that it already has are not asked for again.
+ * @param {string[]} values @param {Map<string, string>} lists @param {AbortSignal} signal
+ */
+export async function never_block_note(values, lists, signal) {
+  const open = [...new Set(values)].filter((value) => !lists.has(value) && !value.includes("\n"));
+  for (let at = 0; at < open.length; at += PIECE)
+    for (const row of await patiently("values", { values: open.slice(at, at + PIECE).join("\n") }, signal))
+      lists.set(row.value, row.never_block);
+}
+
 // The node's index knows the networks around a value. What lies inside one takes a pass over all objects.
 async function inside(row, signal) {
   let before = 0;
@@ -82,7 +93,7 @@ function results(rows, page) {
     { head: t("source"), cell: (row) => known(row) && sources(agencies(row)), class: "name" },
     { head: t("page.dossiers"), cell: (row) => joined(row.dossiers.map((each) => link_to(each, 40))) },
   ];
-  const of = (name) => rows.filter((row) => name === "all" || group_of(row) === name),
+  const of = (name) => rows.filter((row) => name === "all" || (name === "known" ? known(row) : group_of(row) === name)),
     place = el("div", {});
   const choose = (name) => {
     tabs.forEach((tab) => tab.setAttribute("aria-pressed", String(tab.value === name)));

@@ -15,9 +15,9 @@ function recipients_choice(partners, chosen) {
   const agencies = partners.agencies.map((each) =>
     box(each.agency, foreign(each.agency, 80), each.linked ? null : el("small", {}, " ", t("sending.offline"))),
   );
-  const groups = partners.groups.map((each) =>
-    box("group:" + each.name, t("group"), " ", foreign(each.name, 80), each.label === "none" ? null : [" ", tlp(each.label)]),
-  );
+  // A group's label is its limit, and TLP:RED limits nothing.
+  const limit = ({ label }) => !["none", "TLP:RED"].includes(label) && el("small", {}, " ", t("sending.up.to"), " ", tlp(label));
+  const groups = partners.groups.map((each) => box("group:" + each.name, t("group"), " ", foreign(each.name, 80), limit(each)));
   const boxes = [...groups, ...agencies];
   const narrow = (event) => {
     event.stopPropagation();
@@ -57,7 +57,7 @@ const conditions = () =>
 /**
  * @typedef {object} Plan
  * @property {() => Record<string, any> | null} content the fields of api/share that say what is sent; null: nothing yet
- * @property {(answer: any) => boolean | void} [checked] is shown each dry run (null: none); true: check again
+ * @property {(answer: any, signal: AbortSignal) => any} [checked] is shown each dry run (null: none); true: check again
  * @property {(answer: any, fields: Record<string, any>) => any} sent
  * @property {AbortSignal} signal
  * @property {string[]} [to] recipients that are chosen at first
@@ -95,7 +95,7 @@ export async function sending(plan) {
   async function dry_run(signal) {
     const fields = fields_now();
     const answer = fields && (await reasoned("share", { ...fields, step: fields.to ? "check" : "read" }, signal));
-    if (plan.checked?.(answer) === true) return dry_run(signal);
+    if ((await plan.checked?.(answer, signal)) === true) return dry_run(signal);
     const answers = [];
     for (const kind of answer?.kinds ?? []) {
       const tlp = ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"].indexOf(kind.tlp) + 1;
@@ -174,7 +174,7 @@ function outcome(answer, fields, rows) {
 /** "3 objects will be sent. One is refused." @param {any} answer of api/share @param {string} key of the first sentence */
 export const counts = (answer, key) =>
   [
-    t(key, { count: answer.accepted }),
+    t(answer.accepted > 0 ? key : key + ".none", { count: answer.accepted }),
     answer.known > 0 ? t("sending.known", { count: answer.known }) : "",
     answer.refused > 0 ? t("sending.refused", { count: answer.refused }) : "",
   ]

@@ -5,6 +5,7 @@ words({
   "sending.recipients": ["Recipients", "Empfänger"],
   "sending.all": ["All partners", "Alle Partner"],
   "sending.find": ["Find a partner", "Partner suchen"],
+  "sending.up.to": ["up to", "bis"],
   "sending.offline": ["off line", "nicht verbunden"],
   "sending.no.partner": ["This agency has no partner yet.", "Diese Behörde hat noch keinen Partner."],
   "sending.conditions": ["Conditions of use", "Nutzungsbedingungen"],
@@ -34,6 +35,8 @@ words({
     ["One object was sent.", "{count} objects were sent."],
     ["Ein Objekt wurde gesendet.", "{count} Objekte wurden gesendet."],
   ],
+  "sending.will.none": ["Nothing will be sent.", "Es wird nichts gesendet."],
+  "sending.done.none": ["Nothing was sent.", "Es wurde nichts gesendet."],
   "sending.known": [
     ["One had been sent before.", "{count} had been sent before."],
     ["Eines war schon gesendet.", "{count} waren schon gesendet."],
@@ -73,6 +76,23 @@ words({
   "share.state.goes": ["may go", "darf gehen"],
   "share.state.known": ["sent before", "schon gesendet"],
   "share.state.refused": ["refused", "abgelehnt"],
+  "share.same": [
+    ["This and the next:", "This and the next {count}:"],
+    ["Dieses und das nächste:", "Dieses und die nächsten {count}:"],
+  ],
+  "share.never": ["never block", "nie sperren"],
+  "share.never.count": [
+    ["One value is on a never-block list, and partners might block it.", "{count} values are on a never-block list, and partners might block them."],
+    ["Ein Wert steht auf einer Nie-sperren-Liste; Partner könnten ihn sperren.", "{count} Werte stehen auf einer Nie-sperren-Liste; Partner könnten sie sperren."],
+  ],
+  "share.never.leave": [
+    ["Leave it out", "Leave them out"],
+    ["Weglassen", "Alle weglassen"],
+  ],
+  "share.never.unknown": [
+    "The values could not be compared with the never-block lists.",
+    "Die Werte ließen sich nicht mit den Nie-sperren-Listen vergleichen.",
+  ],
   "share.withdrawn": [
     "The event marks {count} attributes as deleted. The console does not recall them; “comity publish” does.",
     "Das Ereignis markiert {count} Attribute als gelöscht. Die Konsole ruft sie nicht zurück; „comity publish“ tut es.",

@@ -2,6 +2,7 @@
 // `answer`, the objects answer that request for information.
 import { handed, lacking, may, request, told } from "./act.js";
 import { area, button, check, toast } from "./forms.js";
+import { never_block_note } from "./lookup.js";
 import { reach_of, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
@@ -64,7 +65,19 @@ const name_of = (row) => row.value || row.type || t("share.line", { line: row.li
 
 // `toggle` leaves an object out or takes it back in; without it the list is final.
 function review(rows, toggle = null, most = ROWS_SHOWN) {
-  const ordered = [...rows.filter((row) => row.state === "refused"), ...rows.filter((row) => row.state !== "refused")];
+  // Rows that are refused for the same reason follow each other, and only the first one gives it.
+  const refusals = new Map();
+  for (const row of rows.filter((each) => each.state === "refused")) {
+    if (!refusals.has(row.reason)) refusals.set(row.reason, []);
+    refusals.get(row.reason).push(row);
+  }
+  const others = rows.filter((row) => row.state !== "refused").sort((a, b) => Number(!a.list) - Number(!b.list)),
+    ordered = [...refusals.values(), others].flat();
+  const refusal = (row) => {
+    const same = refusals.get(row.reason),
+      text = [foreign(why(row)), row.rule === "input" ? "" : ` [${row.rule}]`];
+    return same[0] === row && el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
+  };
   const name = (row) => {
     const text = [
       row.values > 0 ? el("span", { class: "value" }, foreign(row.value, 120)) : foreign(name_of(row), 120),
@@ -74,7 +87,8 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
     const onchange = (event) => toggle(row.number, event.target.checked);
     return [
       toggle && row.type ? check(text, { checked: row.state !== "left", onchange, "data-row": row.number }) : text,
-      row.state === "refused" ? el("small", {}, foreign(why(row)), row.rule === "input" ? "" : ` [${row.rule}]`) : null,
+      row.list ? el("small", {}, badge(t("share.never"), "warn"), " ", foreign(row.list, 60)) : null,
+      row.state === "refused" && refusal(row),
     ];
   };
   const state = (row) => badge(t(row.state === "goes" && !toggle ? "reach.sent" : "share.state." + row.state), TONES[row.state]);
@@ -91,6 +105,26 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
     rows.length > most ? button(t("share.more", { count: rows.length - most }), more, "link") : null,
   );
   return node;
+}
+
+// Gives each row the never-block `list` that has its value. Returns the warning, if there is one.
+async function never_block(rows, lists, leave, signal) {
+  const valued = rows.filter((row) => row.values > 0);
+  try {
+    await never_block_note(
+      valued.map((row) => row.value),
+      lists,
+      signal,
+    );
+  } catch {
+    return el("p", { class: "notice" }, t("share.never.unknown"));
+  }
+  for (const row of valued) row.list = lists.get(row.value);
+  const listed = valued.filter((row) => row.list && row.state !== "left"),
+    count = listed.length;
+  const all_out = button(t("share.never.leave", { count }), () => leave(listed), "link");
+  all_out.dataset.row = listed[0]?.number; // the focus moves on to that row
+  return count > 0 && el("p", { class: "notice", role: "status" }, t("share.never.count", { count }), " ", all_out);
 }
 
 // --- after sending ---
@@ -125,6 +159,7 @@ export async function show(page) {
   if (!may("share")) return put(main, head(t("page.share")), lacking("act"));
   const asked = fields.answer ? await told("request asker", { id: fields.answer }, signal) : null;
   const left = new Set(),
+    lists = new Map(),
     reviewed = el("div", { class: "column" });
   let prose = null; // null: not decided for this text
   const input = source(handed.text || fields.value || "", () => {
@@ -138,21 +173,25 @@ export async function show(page) {
     left[taken ? "delete" : "add"](number);
     form.changed();
   };
+  const leave = (rows) => rows.forEach((row) => toggle(row.number, false));
   const prose_choose = (event) => {
     prose = event.target.checked;
     left.clear();
     form.changed();
   };
-  const checked = (answer) => {
+  const checked = async (answer, running) => {
     const plain_text = answer && answer.format !== "stix" && answer.format !== "misp";
     const unread = answer?.rows.filter((row) => row.rule === "input").length ?? 0;
     if (plain_text && prose === null && 2 * unread > answer.rows.length) return (prose = true);
+    const warning = answer && (await never_block(answer.rows, lists, leave, running));
+    if (running.aborted) return;
     const focused = /** @type {HTMLElement} */ (document.activeElement)?.dataset?.row;
     const parts = answer && [
       plain_text && (prose !== null || unread > 0)
         ? check(t("share.prose"), { checked: prose, onchange: prose_choose, "data-row": "prose" })
         : null,
       answer.withdrawn > 0 ? el("p", { class: "problem" }, t("share.withdrawn", { count: answer.withdrawn })) : null,
+      warning,
       answer.rows.length === 0 ? empty(t("share.nothing")) : review(answer.rows, toggle),
     ];
     put(reviewed, parts && section(t("share.review"), parts));
