@@ -4,26 +4,42 @@ import { may, request } from "./act.js";
 import { day_end, explained } from "./agency.js";
 import { ask } from "./ask.js";
 import { button, choice, field, progress, toast } from "./forms.js";
-import { address, badge, card, el, empty, facts, foreign, head, put, table, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, facts, foreign, head, person, put, table, tlp, when } from "./show.js";
+import { type_name } from "./terms.js";
 import { has, number, sentence, t, t_or } from "./words.js";
 
+const strong = (content) => el("strong", {}, content);
 const kinds = ["look", "out", "in", "act", "erase"];
 
 // --- a row as a sentence ---
 
-// "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000"
-function person(by) {
-  const [, role, name] = /^(\w*) ?(.*)$/s.exec(by);
-  if (role === "user") return el("strong", {}, foreign(name));
-  const key = "ledger.by." + (role || "none");
-  return el("strong", {}, has(key) ? sentence(key, { name: foreign(name) }) : foreign(by));
+const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
+const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/sharing/origins.c
+const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
+
+const object_link = (id) =>
+  el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]), " ", id.slice(-36, -28));
+
+// What an action was about, without the long ids. The row's details have the node's own text.
+function subject(act, about) {
+  const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
+  if (has("ledger.grant." + kind)) {
+    const origin = [by && person(by), where === "from" && t("ledger.that.node", { name: node })].filter(Boolean);
+    return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [" · ", each])];
+  }
+  const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);
+  const text = (piece) => foreign(piece.replace(/\b([0-9a-f]{8})[0-9a-f]{24,}\b/g, "$1…"), 160);
+  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_link(piece) : text(piece))), pieces.length > 7 && "…"];
 }
 
 function act_sentence(who, { act: [act] = [""], about: [about] = [""] }) {
-  const values = { who, about: foreign(about, 160), act: foreign(act) };
+  const values = { who, about: subject(act, about) };
   if (act === "publish") return sentence("ledger.act.publish", { who, count: parseInt(about, 10) || 0 });
   if (has("ledger.act." + act)) return sentence("ledger.act." + act, values);
-  return about ? sentence("ledger.act.other", values) : sentence("ledger.act.bare", values);
+  const asked = has("ledger.asked." + act)
+    ? sentence("ledger.asked", { who, deed: t("ledger.asked." + act) })
+    : sentence("ledger.act.other", { who, act: foreign(act) });
+  return [asked, about ? [": ", values.about] : "."];
 }
 
 function look_sentence(who, details) {
@@ -36,9 +52,9 @@ function look_sentence(who, details) {
 }
 
 function row_sentence(row, details) {
-  const who = person(row.by),
+  const who = strong(person(row.by)),
     count = Number(details.count?.[0] ?? 0),
-    names = (key) => el("strong", {}, foreign((details[key] ?? []).join(", "), 200));
+    names = (key) => strong(foreign((details[key] ?? []).join(", "), 200));
   if (row.fields.length === 0) return el("span", { class: "quiet" }, t("ledger.gone"));
   if (row.kind === "act") return act_sentence(who, details);
   if (row.kind === "look") return look_sentence(who, details);

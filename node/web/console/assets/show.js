@@ -1,6 +1,6 @@
 // show: pieces of a page. Everything becomes text nodes: nothing that another agency wrote is ever read as markup.
 import "./common.words.js";
-import { locale, t, t_or } from "./words.js";
+import { has, locale, sentence, t, t_or } from "./words.js";
 
 /** @typedef {Node | string | number | boolean | null | undefined | any[]} Content lists nest; null and false are left out */
 
@@ -109,6 +109,13 @@ export function foreign(text, most = 300) {
 
 // One line of it, for tables: the end is cut by the page's width.
 export const line = (text) => el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
+
+/** Who acted, as the node records it: "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000". @param {string} by */
+export function person(by) {
+  const [, role, name] = /^(\w*) ?(.*)$/s.exec(by),
+    key = "by." + (role || "none");
+  return role === "user" ? foreign(name) : has(key) ? sentence(key, { name: foreign(name) }) : foreign(by);
+}
 
 // --- labels and times ---
 
