@@ -200,7 +200,12 @@ def case(page, node):
     check_equal([node("case", "open", "Nightjar", "--tlp", "amber", "--text", "**Why** " + HOSTILE).code,
                  node("case", "add", "Nightjar", "--value", "known-5.example").code], [0, 0], "a case has a record")
     must(lambda: "case" in [each["kind"] for each in node("matter", "--json").value["matters"]], 30, "which a partner knows")
+    page.click("Inbox", "nav")
+    page.click("Open the case")
+    page.sees("What partners know")
     page.click("Cases", "nav")
+    page.sees("Kept until", "Own records stay")
+    page.judge("cases")
     page.click("Nightjar")
     page.sees("What partners know", "police.example", "<script>")
     page.judge("case")

@@ -2,7 +2,7 @@
 import "./cases.words.js";
 import { request } from "./act.js";
 import { markdown } from "./markdown.js";
-import { address, badge, card, command, el, empty, facts, foreign, head, put, section, table, tlp, when } from "./show.js";
+import { address, badge, card, command, el, empty, facts, foreign, head, person, put, section, table, tlp, when } from "./show.js";
 import { cut, link_to, long_table, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
@@ -11,14 +11,16 @@ const hint = (...words) => el("code", {}, command("case", ...words));
 
 function list({ cases }) {
   const columns = [
-    { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.name }) }, cut(row.name, 80)) },
+    { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.name }) }, el("strong", {}, cut(row.name, 80))) },
     { head: t("state"), cell: state, class: "tight" },
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
     { head: t("case.records"), cell: (row) => number(row.records), class: "number" },
-    { head: t("case.until"), cell: (row) => when(row.retain_until), class: "tight" },
+    { head: t("case.until"), cell: (row) => (row.retain_until ? when(row.retain_until) : t("case.no.end")), class: "tight" },
   ];
   const none = empty(t("case.none"), t("case.none.next"), " ", hint("open", "NAME"));
-  return [head(t("page.cases")), cases.length > 0 ? table(t("page.cases"), columns, cases) : none];
+  cases.sort((a, b) => Number(a.state !== "open") - Number(b.state !== "open") || a.name.localeCompare(b.name));
+  const note = el("p", { class: "quiet" }, t("case.note"), " ", hint("open", "NAME"));
+  return [head(t("page.cases")), cases.length > 0 ? [note, table(t("page.cases"), columns, cases)] : none];
 }
 
 // The node sends the first rows of a long list.
@@ -50,7 +52,7 @@ function dossier(file) {
   const about = facts([
     [t("case.purpose"), file.purpose && foreign(file.purpose)],
     [t("case.basis"), file.legal_basis && foreign(file.legal_basis)],
-    [t("case.opened"), [when(file.opened), " · ", foreign(file.by, 60)]],
+    [t("case.opened"), [when(file.opened), " · ", person(file.by)]],
     [t("case.until"), file.retain_until && when(file.retain_until)],
   ]);
   return [

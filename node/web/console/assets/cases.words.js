@@ -7,7 +7,12 @@ words({
   "case.closed": ["closed", "abgeschlossen"],
   "case.label": ["Label", "Stufe"],
   "case.records": ["Own records", "Eigene Einträge"],
-  "case.until": ["Erased on", "Löschung am"],
+  "case.until": ["Kept until", "Gespeichert bis"],
+  "case.no.end": ["no date set", "kein Datum"],
+  "case.note": [
+    "Own records stay in this agency, and are compared with what partners send. An operator opens a case with",
+    "Eigene Einträge bleiben in dieser Behörde und werden mit Meldungen der Partner verglichen. Einen Vorgang eröffnet",
+  ],
   "case.none": ["There is no case that you may see.", "Es gibt keinen Vorgang, den Sie sehen dürfen."],
   "case.none.next": [
     "Cases show here if the policy lets own records into the console. An operator opens one with",

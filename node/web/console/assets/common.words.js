@@ -47,7 +47,7 @@ words({
   "matter.signature": ["signature", "Unterschrift"],
   "matter.agreement": ["agreement", "Vereinbarung"],
   "matter.held": ["held back", "zurückgehalten"],
-  "matter.case": ["meets a case", "betrifft einen Fall"],
+  "matter.case": ["meets a case", "betrifft einen Vorgang"],
   "matter.hit": ["hit", "Treffer"],
   "matter.correction": ["correction", "Berichtigung"],
   "matter.seen": ["seen here", "hier gesehen"],

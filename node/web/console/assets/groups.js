@@ -19,6 +19,9 @@ const ticks = (legend, names) =>
   );
 const ticked = (form) => new FormData(form).getAll("agency");
 
+const objects_link = ({ name }) =>
+  el("a", { href: address("feed", { filter: "group = " + filter_text(name) }) }, t("groups.objects"));
+
 function state_badge({ state, membership }) {
   if (state === "over") return badge(t("groups.state.over"));
   if (membership && membership !== "member") return badge(t("groups.state." + membership), membership === "invited" ? "warn" : "");
@@ -61,6 +64,7 @@ async function all_show({ main, signal, user, tell }) {
     { head: t("name"), cell: link, class: "name" },
     { head: t("state"), cell: state_badge },
     { head: t("label"), cell: (row) => tlp(row.tlp_max) },
+    { head: el("span", { class: "unseen" }, t("objects")), cell: objects_link, class: "number" },
   ];
   groups.sort((a, b) => Number(a.state === "over") - Number(b.state === "over") || a.name.localeCompare(b.name));
   put(
@@ -68,7 +72,7 @@ async function all_show({ main, signal, user, tell }) {
     head(t("page.groups"), el("div", { class: "buttons" }, creates ? button(t("groups.create"), create, "main") : null)),
     groups.length === 0
       ? empty(t("groups.empty"), creates ? t("groups.empty.create") : t("groups.empty.ask"))
-      : table(t("page.groups"), columns, groups, { class: "narrow" }),
+      : table(t("page.groups"), columns, groups),
   );
   tell("group", "list");
 }
@@ -169,7 +173,7 @@ async function one_show(page) {
       group.change_waiting ? el("p", {}, badge(t("groups.waiting"), "warn")) : null,
     ),
     section(t("groups.members"), members(group, remove)),
-    el("p", {}, el("a", { href: address("feed", { filter: "group = " + filter_text(group.name) }) }, t("groups.objects"))),
+    el("p", {}, objects_link(group)),
   );
   page.tell("group", "show", group.name);
 }

@@ -46,7 +46,7 @@ function answers(question) {
     { head: t("agency"), cell: (partner) => foreign(partner.agency, 80), class: "name" },
     { head: t("hits.answer"), cell: result },
     { head: t("details"), cell: (partner) => notes(partner).length > 0 && foreign([...new Set(notes(partner))].join("; ")) },
-  ];
+  ].slice(0, question.unanswered.length > 0 ? 3 : 2);
   const values = foreign(question.values.map((each) => each.value).join(", "), 400);
   return [
     el("p", {}, t("hits.case"), " ", el("strong", {}, foreign(question.case)), " · ", when(question.asked), " · ", values),
@@ -116,7 +116,7 @@ export async function show(page) {
     page.main,
     head(t("page.hits")),
     may("requests") && section(t("hits.new"), el("div", { class: "conversations" }, await asking(page))),
-    section(t("hits.found"), hits.length > 0 ? hits_table(hits) : empty(t("hits.none")), more && el("p", {}, t("hits.more"))),
+    section(t("hits.found"), hits.length > 0 ? hits_table(hits) : empty(t("hits.none")), more > 0 && el("p", {}, t("hits.more"))),
   );
   page.tell("hit", "found");
 }

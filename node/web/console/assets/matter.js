@@ -2,10 +2,12 @@
 import "./inbox.words.js";
 import { cause } from "./causes.js";
 import { markdown } from "./markdown.js";
-import { badge, distance, el, foreign, tlp, when } from "./show.js";
+import { badge, distance, el, foreign, person, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
+
+const LONG = 160; // characters from which a cause is a paragraph, and no heading
 
 /**
  * @param {any} each a row of api/matters; or a page's own row, which nobody can settle and which has a `link` in place of buttons
@@ -17,7 +19,7 @@ export function matter(each, page) {
   const notes = [
     t_or("matter." + each.kind, each.kind),
     each.deadline ? el("strong", {}, t("due", { when: distance(each.deadline) })) : each.since && when(each.since),
-    seen && [sentence("matter.acknowledged", { name: foreign(seen, 60) }), each.note && [": ", foreign(each.note, 200)]],
+    seen && [sentence("matter.acknowledged", { name: person(seen) }), each.note && [": ", foreign(each.note, 200)]],
   ];
   return el(
     "li",
@@ -25,7 +27,7 @@ export function matter(each, page) {
       class: "matter" + (seen ? " seen" : each.urgent ? " urgent" : each.due ? " due" : ""),
       "data-key": each.id + (seen ? "!" : ""),
     },
-    el("p", { class: "cause" }, cause(each.cause)),
+    el("p", { class: each.cause.length > LONG ? null : "cause" }, cause(each.cause)),
     each.text && el("blockquote", {}, each.text.length > 400 ? foreign(each.text, 400) : markdown(each.text)),
     el(
       "p",

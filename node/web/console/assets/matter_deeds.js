@@ -1,19 +1,22 @@
 // matter_deeds: the buttons of an open matter: the way to the page that settles it, acknowledging, and the second person.
 import "./matter_deeds.words.js";
 import { may, request, told } from "./act.js";
+import { cause } from "./causes.js";
 import { button, dialog, field, toast } from "./forms.js";
-import { address, el, facts, foreign, when } from "./show.js";
+import { address, el, facts, foreign, person, when } from "./show.js";
 import { t, t_or } from "./words.js";
 
 /** @typedef {import("./app.js").Page} Page */
 
 // A matter names its subject in the command that settles it: "comity request answer ID FILE".
 function place_of(matter) {
-  const [, command, , id] = matter.command.split(" ");
+  const [, command, verb, id] = matter.command.split(" ");
+  if (command === "group" && verb === "join") return address("groups", { name: id });
   if (command !== matter.kind) return null;
   if (command === "request") return address("requests", { id });
   if (command === "alert") return address("alerts", { id });
   if (command === "held") return address("quarantine", { entry: id });
+  if (command === "case") return may("records") ? address("cases", { name: id }) : null;
   if (command === "hit") return may("records") ? address("hits") : null;
   return command === "permission" ? address("requests") : null;
 }
@@ -22,7 +25,7 @@ async function second_person(matter, verb, page) {
   const act = await told("matter act", { name: matter.id });
   const described = facts([
     [t("settle.action"), [t_or("settle.act." + act.name, act.name), " ", el("strong", {}, foreign(act.about))]],
-    [t("settle.by"), [foreign(act.by), ", ", when(act.at)]],
+    [t("settle.by"), [person(act.by), ", ", when(act.at)]],
   ]);
   const fields = [
     described,
@@ -38,7 +41,8 @@ async function second_person(matter, verb, page) {
 async function acknowledge(matter, page) {
   const note = field(t("settle.note"), { name: "note", maxlength: 120 }, t("settle.note.note"));
   const submit = (values) => request("matter acknowledge", { name: matter.id, note: values.note });
-  if (await dialog(t("settle.acknowledge"), note, t("settle.acknowledge"), submit)) await page.reload();
+  const fields = [el("p", {}, cause(matter.cause)), note];
+  if (await dialog(t("settle.acknowledge"), fields, t("settle.acknowledge"), submit)) await page.reload();
 }
 
 /** @param {any} matter a row of api/matters @param {Page} page */
@@ -51,7 +55,7 @@ export function matter_buttons(matter, page) {
   return [
     // Acknowledging settles nothing, so the command that does stays in sight.
     acknowledges && !place && matter.command ? el("code", {}, foreign(matter.command, 200)) : null,
-    place && el("a", { href: place }, t("settle.open." + matter.kind)),
+    place && el("a", { href: place }, t("settle.open." + matter.command.split(" ")[1])),
     waits &&
       may("confirm") && [
         button(t("settle.confirm"), () => second_person(matter, "confirm", page), "main"),

@@ -6,6 +6,8 @@ words({
   "settle.open.alert": ["Read the alert", "Alarm lesen"],
   "settle.open.permission": ["Grant or deny", "Erlauben oder verweigern"],
   "settle.open.held": ["Review the values", "Werte prüfen"],
+  "settle.open.case": ["Open the case", "Vorgang öffnen"],
+  "settle.open.group": ["Open the group", "Gruppe öffnen"],
   "settle.open.hit": ["See the hits", "Treffer ansehen"],
   "settle.seen": ["Mark as seen", "Als gesehen markieren"],
   "settle.acknowledge": ["Acknowledge", "Zur Kenntnis nehmen"],

@@ -40,7 +40,8 @@ function contact({ open, nodes, contact: last }) {
 
 function reliability({ trust, confirmed, contradicted, taken_back }) {
   if (confirmed + contradicted + taken_back === 0) return t("partners.unrated");
-  return [number(trust) + " %", el("p", { class: "quiet" }, t("partners.rated", { confirmed, contradicted, taken_back }))];
+  const counts = Object.entries({ confirmed, contradicted, taken_back }).filter(([, count]) => count > 0);
+  return [number(trust) + " %", counts.map(([key, count]) => el("p", {}, el("small", {}, t("partners." + key, { count }))))];
 }
 
 const list = (rows, draw) => (rows.length === 0 ? t("partners.nothing") : rows.map((each) => el("p", {}, draw(each))));
