@@ -27,7 +27,8 @@ function go(page, place) {
 export async function recall(objects, page) {
   const single = objects.length === 1;
   const fields = [
-    el("p", {}, single ? el("strong", {}, foreign(objects[0].title, 160)) : null, " ", t("recall.note")),
+    single && el("p", {}, el("strong", {}, foreign(objects[0].title, 160))),
+    el("p", {}, t("recall.note")),
     single ? reach_picture(t("reach"), holders(await reach_told(objects[0], page))) : null,
     field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note")),
   ];

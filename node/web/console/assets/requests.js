@@ -90,7 +90,7 @@ function request_buttons(row, page) {
     tell = (state, reason = "") => request("request tell", { id, state, reason });
   const does = (text, work, kind = undefined) => button(text, async () => (await work()) && page.reload(), kind);
   const with_words = (key, label, state) => () =>
-    words_dialog(t(key), t(label), t("requests.send"), (reason) => tell(state, reason));
+    words_dialog(t(key), t(label), t("requests.send"), (reason) => tell(state, reason), question(row, page));
   if (!of_us(row)) return does(t("requests.cancel"), with_words("requests.cancel", "act.reason", CANCEL));
   const days = field(t("requests.days"), { name: "days", type: "number", min: 1, max: 366, value: 3, required: true });
   const extend = (reason, values) => request("request extend", { id, by_ms: values.days * DAY_MS, reason });
@@ -122,9 +122,20 @@ const message = (ours, who, moment, ...content) =>
   el(
     "div",
     { class: ours ? "message ours" : "message" },
-    el("p", { class: "quiet" }, el("strong", {}, foreign(who, 80)), " · ", when(moment)),
+    el("p", { class: "quiet" }, el("strong", {}, foreign(who, 160)), moment && [" · ", when(moment)]),
     content,
   );
+
+function question(row, page) {
+  const grounds = [row.purpose, row.legal_basis, row.conditions].filter(Boolean).join(" · ");
+  return message(
+    !of_us(row),
+    of_us(row) ? row.agency : t("requests.from.to", { from: page.user.agency, to: row.agency }),
+    row.asked,
+    el("p", { class: "words" }, row.text ? foreign(row.text, 600) : t("requests.no.text")),
+    grounds ? el("p", {}, el("small", {}, foreign(grounds))) : null,
+  );
+}
 
 function state_badge(row) {
   const state = row.state === "acknowledged" && row.seen ? "seen" : row.state;
@@ -134,8 +145,7 @@ function state_badge(row) {
 
 function conversation(row, page) {
   const [asker, asked] = of_us(row) ? [row.agency, page.user.agency] : [page.user.agency, row.agency];
-  const cancelled = row.state.startsWith("cancel"),
-    grounds = [row.purpose, row.legal_basis, row.conditions].filter(Boolean).join(" · ");
+  const cancelled = row.state.startsWith("cancel");
   const kind = t_or("request.kind." + row.kind, row.kind);
   const reply = [
     row.reason ? el("p", { class: "words" }, row.reason === NO_RECORD ? t("requests.no.record") : foreign(row.reason, 600)) : null,
@@ -156,13 +166,7 @@ function conversation(row, page) {
       state_badge(row),
       is_open(row) ? el("span", { class: "quiet" }, t("due", { when: distance(row.deadline) })) : null,
     ),
-    message(
-      !of_us(row),
-      asker,
-      row.asked,
-      el("p", { class: "words" }, row.text ? foreign(row.text, 600) : t("requests.no.text")),
-      grounds ? el("p", {}, el("small", {}, foreign(grounds))) : null,
-    ),
+    question(row, page),
     row.delay ? message(of_us(row), asked, null, el("p", { class: "words" }, t("requests.delay"), " ", foreign(row.delay))) : null,
     reply.length > 0 ? message(of_us(row) !== cancelled, cancelled ? asker : asked, row.changed, reply) : null,
     is_open(row) && may("requests") ? el("div", { class: "buttons" }, request_buttons(row, page)) : null,
@@ -175,12 +179,12 @@ function permission_buttons(row, page) {
   const body = { object: row.object, other: row.agency, readers: [row.reader] };
   const names = { agency: plain(row.agency, 60), reader: plain(row.reader, 60) };
   const decides = (key, fields, submit, kind = undefined) =>
-    button(t(key), async () => (await dialog(t(key), fields(), t(key), submit)) && page.reload(), kind);
+    button(t(key), async () => (await dialog(t(key + ".title"), fields(), t(key), submit)) && page.reload(), kind);
   const reason = () => field(t("act.reason"), { name: "reason", maxlength: 200 });
   const until = () => [
     el("p", {}, t("permission.note", names)),
     field(t("permission.until"), { name: "until", type: "date" }),
-    Object.keys(CODES).map((code) => check(t("permission.code", { code }), { name: code })),
+    Object.keys(CODES).map((code) => check(t("permission.code." + code), { name: code })),
   ];
   const grant = async (values) => {
     const codes = Object.keys(CODES).reduce((bits, code) => bits | (values[code] ? CODES[code] : 0), 0),

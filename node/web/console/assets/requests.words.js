@@ -59,6 +59,7 @@ words({
   "requests.basis": ["Legal basis", "Rechtsgrundlage"],
   "requests.send": ["Send", "Senden"],
   "requests.sent": ["The request was sent.", "Die Anfrage wurde gesendet."],
+  "requests.from.to": ["{from} to {to}", "{from} an {to}"],
   "requests.no.text": ["The request has no text.", "Die Anfrage hat keinen Text."],
   "requests.delay": ["This takes longer:", "Das dauert länger:"],
   "requests.answer": ["Answer in words", "In Worten antworten"],
@@ -90,7 +91,17 @@ words({
     "{agency} may then pass this version of the object on to {reader}. A recall reaches that agency too.",
     "{agency} darf diese Fassung des Objekts dann an {reader} weitergeben. Ein Rückruf erreicht auch diese Behörde.",
   ],
-  "permission.code": ["Also lift the handling code {code}", "Auch den Handling-Code {code} aufheben"],
+  "permission.code.H1": [
+    "Also lift handling code H1 (not for judicial proceedings)",
+    "Auch Handling-Code H1 aufheben (nicht für Gerichtsverfahren)",
+  ],
+  "permission.code.H2": [
+    "Also lift handling code H2 (not to be passed on without consent)",
+    "Auch Handling-Code H2 aufheben (keine Weitergabe ohne Zustimmung)",
+  ],
+  "permission.grant.title": ["Grant the permission", "Erlaubnis erteilen"],
+  "permission.deny.title": ["Deny the permission", "Erlaubnis verweigern"],
+  "permission.withdraw.title": ["Withdraw the permission", "Erlaubnis widerrufen"],
   "permission.codes.stay": [
     "The handling code {codes} still forbids passing it on. Withdraw the permission, and grant it with the code.",
     "Der Handling-Code {codes} verbietet die Weitergabe weiterhin. Widerrufen Sie die Erlaubnis und erteilen Sie sie mit dem Code.",

@@ -4,11 +4,11 @@ import { words } from "./words.js";
 words({
   "users.add": ["Add a user", "Konto anlegen"],
   "users.add.go": ["Add and make a link", "Anlegen und Link erzeugen"],
-  "users.rights": ["Besides reading, may", "Darf außer lesen"],
+  "users.rights": ["Rights (of these, a reader can only see own records)", "Rechte (wer nur liest, kann davon nur eigene Einträge sehen)"],
   "users.role.reader": ["objects", "Objekte"],
   "users.role.analyst": ["also matters, partners and groups", "auch Vorgänge, Partner und Gruppen"],
   "users.role.officer": ["also the ledger", "auch das Protokoll"],
-  "users.role.operator": ["also this node's state", "auch der Zustand dieses Knotens"],
+  "users.role.operator": ["the same as an officer", "dasselbe, mit dem Protokoll"],
   "users.groups.note": ["Names with commas, * for all, or empty.", "Namen mit Kommas, * für alle oder leer."],
   "users.provided": [
     "Role, label and groups of this account come from single sign-on.",
@@ -23,9 +23,9 @@ words({
   "users.change.title": ["Change {name}", "{name} ändern"],
   "users.save": ["Save", "Speichern"],
   "users.changed": ["{name} is changed, with immediate effect.", "{name} ist mit sofortiger Wirkung geändert."],
-  "users.access": ["Login", "Zugang"],
+  "users.access": ["Reset login", "Zugang zurücksetzen"],
   "users.access.title": ["The login of {name}", "Der Zugang von {name}"],
-  "users.access.go": ["Do it", "Ausführen"],
+  "users.access.go": ["Carry out", "Ausführen"],
   "users.way.link": [
     "Forgotten passphrase: make a link. One-time codes stay.",
     "Passphrase vergessen: Link erzeugen. Die Einmalcodes bleiben.",
