@@ -100,9 +100,20 @@ function arrange(columns) {
   };
   const mean = (stop) =>
     stop.beside.length > 0 ? stop.beside.reduce((sum, other) => sum + other.y, 0) / stop.beside.length : stop.y;
+  // A passage takes the gap between two boxes that is nearest to its way.
+  const order = (stops) => {
+    stops.sort((a, b) => +(a.key === "rest") - +(b.key === "rest") || mean(a) - mean(b));
+    const boxes = stops.filter((stop) => stop.parts),
+      passages = stops.filter((stop) => !stop.parts);
+    let y = TOP + (height - need(stops)) / 2;
+    for (let at = 0; at < stops.length; y += stops[at++].high + GAP) {
+      const passes = passages.length > 0 && (boxes.length === 0 || mean(passages[0]) < y + (HIGH + GAP) / 2);
+      stops[at] = (passes ? passages : boxes).shift();
+    }
+    settle(stops);
+  };
   columns.forEach(settle);
-  for (const stops of [...columns, ...[...columns].reverse(), ...columns, ...columns])
-    settle(stops.sort((a, b) => +(a.key === "rest") - +(b.key === "rest") || mean(a) - mean(b)));
+  [...columns, ...[...columns].reverse(), ...columns, ...columns].forEach(order);
   return TOP + height + 2;
 }
 
