@@ -149,7 +149,7 @@ def users(page, node):
 
 def ledger(page, place, node):
     page.click("Ledger")
-    page.sees("olga asked to add the user bert", "Access was granted: the account of bert · olga")
+    page.sees("olga asked to add the user bert", "Access was granted: the account of bert, by olga")
     page.click("Verify")
     page.sees("intact")
     page.judge("ledger")

@@ -197,16 +197,16 @@ def hostile(page, place, node):
 
 def case(page, node):
     """An own record meets a partner's indicator, which leads on to its value."""
-    check_equal([node("case", "open", "Nightjar", "--tlp", "amber", "--text", "**Why** " + HOSTILE).code,
-                 node("case", "add", "Nightjar", "--value", "known-5.example").code], [0, 0], "a case has a record")
+    check_equal([node("case", "open", "Night jar", "--tlp", "amber", "--text", "**Why** " + HOSTILE).code,
+                 node("case", "add", "Night jar", "--value", "known-5.example").code], [0, 0], "a case has a record")
     must(lambda: "case" in [each["kind"] for each in node("matter", "--json").value["matters"]], 30, "which a partner knows")
     page.click("Inbox", "nav")
     page.click("Open the case")
     page.sees("What partners know")
     page.click("Cases", "nav")
-    page.sees("Kept until", "Own records stay")
+    page.sees("Kept until")
     page.judge("cases")
-    page.click("Nightjar")
+    page.click("Night jar")
     page.sees("What partners know", "police.example", "<script>")
     page.judge("case")
     page.all("main tbody a")[0].click()

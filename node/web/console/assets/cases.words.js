@@ -10,8 +10,8 @@ words({
   "case.until": ["Kept until", "Gespeichert bis"],
   "case.no.end": ["no date set", "kein Datum"],
   "case.note": [
-    "Own records stay in this agency, and are compared with what partners send. An operator opens a case with",
-    "Eigene Einträge bleiben in dieser Behörde und werden mit Meldungen der Partner verglichen. Einen Vorgang eröffnet",
+    "A case's records are compared with what partners send. An operator opens a case with",
+    "Die Einträge eines Vorgangs werden mit Meldungen der Partner verglichen. Einen Vorgang eröffnet",
   ],
   "case.none": ["There is no case that you may see.", "Es gibt keinen Vorgang, den Sie sehen dürfen."],
   "case.none.next": [

@@ -19,8 +19,8 @@ const ticks = (legend, names) =>
   );
 const ticked = (form) => new FormData(form).getAll("agency");
 
-const objects_link = ({ name }) =>
-  el("a", { href: address("feed", { filter: "group = " + filter_text(name) }) }, t("groups.objects"));
+const objects_link = (group) =>
+  el("a", { href: address("feed", { filter: "group = " + filter_text(group.name) }) }, t("groups.objects"));
 
 function state_badge({ state, membership }) {
   if (state === "over") return badge(t("groups.state.over"));

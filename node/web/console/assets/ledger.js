@@ -17,19 +17,18 @@ const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
 const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/sharing/origins.c
 const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
 
-const object_link = (id) =>
-  el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]), " ", id.slice(-36, -28));
+const object_name = (id) => [type_name(id.split("--")[0]), " ", el("code", {}, id.slice(-36, -28))];
 
 // What an action was about, without the long ids. The row's details have the node's own text.
 function subject(act, about) {
   const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
   if (has("ledger.grant." + kind)) {
-    const origin = [by && person(by), where === "from" && t("ledger.that.node", { name: node })].filter(Boolean);
-    return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [" · ", each])];
+    const origin = [by && sentence("ledger.grant.by", { who: person(by) }), where === "from" && t("ledger.that.node", { name: node })].filter(Boolean);
+    return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [", ", each])];
   }
   const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);
   const text = (piece) => foreign(piece.replace(/\b([0-9a-f]{8})[0-9a-f]{24,}\b/g, "$1…"), 160);
-  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_link(piece) : text(piece))), pieces.length > 7 && "…"];
+  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece) : text(piece))), pieces.length > 7 && "…"];
 }
 
 function act_sentence(who, { act: [act] = [""], about: [about] = [""] }) {

@@ -202,6 +202,7 @@ words({
   "ledger.asked.sighting": ["report a sighting", "eine Sichtung zu melden"],
   "ledger.asked.user end": ["log a user out", "ein Konto abzumelden"],
 
+  "ledger.grant.by": ["by {who}", "durch {who}"],
   "ledger.grant.token": ["the token of {name}", "das Token von {name}"],
   "ledger.grant.client": ["the live client {name}", "der Live-Client {name}"],
   "ledger.grant.user": ["the account of {name}", "das Konto von {name}"],

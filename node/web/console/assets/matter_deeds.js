@@ -8,7 +8,7 @@ import { t, t_or } from "./words.js";
 
 /** @typedef {import("./app.js").Page} Page */
 
-// A matter names its subject in the command that settles it: "comity request answer ID FILE".
+// A matter names its subject in the command that settles it: "comity request answer ID FILE", "comity case show 'A NAME'".
 function place_of(matter) {
   const [, command, verb, id] = matter.command.split(" ");
   if (command === "group" && verb === "join") return address("groups", { name: id });
@@ -16,7 +16,7 @@ function place_of(matter) {
   if (command === "request") return address("requests", { id });
   if (command === "alert") return address("alerts", { id });
   if (command === "held") return address("quarantine", { entry: id });
-  if (command === "case") return may("records") ? address("cases", { name: id }) : null;
+  if (command === "case") return may("records") ? address("cases", { name: matter.command.split("'")[1] ?? id }) : null;
   if (command === "hit") return may("records") ? address("hits") : null;
   return command === "permission" ? address("requests") : null;
 }

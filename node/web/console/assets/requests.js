@@ -203,13 +203,13 @@ function permissions(rows, page) {
   let titles = 0;
   const buttons = (row) => of_us(row) && el("div", { class: "buttons" }, permission_buttons(row, page));
   const columns = [
-    { head: t("permission.who"), cell: (row) => foreign(of_us(row) ? row.agency : page.user.agency, 80), class: "name" },
+    { head: t("permission.who"), cell: (row) => foreign(of_us(row) ? row.agency : page.user.agency, 80), class: "party" },
     {
       head: t("permission.what"),
       cell: (row) => object_link(row.object, row.state === "asked" && titles++ < TITLES_MAX, page),
       class: "name",
     },
-    { head: t("permission.whom"), cell: (row) => foreign(row.reader, 40), class: "name" },
+    { head: t("permission.whom"), cell: (row) => foreign(row.reader, 40), class: "party" },
     { head: t("act.reason"), cell: (row) => row.reason && foreign(row.reason, 160) },
     {
       head: t("state"),

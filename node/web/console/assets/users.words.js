@@ -23,7 +23,7 @@ words({
   "users.change.title": ["Change {name}", "{name} ändern"],
   "users.save": ["Save", "Speichern"],
   "users.changed": ["{name} is changed, with immediate effect.", "{name} ist mit sofortiger Wirkung geändert."],
-  "users.access": ["Reset login", "Zugang zurücksetzen"],
+  "users.access": ["Reset login", "Zugang"],
   "users.access.title": ["The login of {name}", "Der Zugang von {name}"],
   "users.access.go": ["Carry out", "Ausführen"],
   "users.way.link": [
