@@ -10,8 +10,9 @@ const state = (file) => badge(t_or("case." + file.state, file.state), file.state
 const hint = (...words) => el("code", {}, command("case", ...words));
 
 function list({ cases }) {
+  const link = (row) => el("a", { href: address("cases", { name: row.name }) }, el("strong", {}, cut(row.name, 80)));
   const columns = [
-    { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.name }) }, el("strong", {}, cut(row.name, 80))) },
+    { head: t("case"), cell: link },
     { head: t("state"), cell: state, class: "tight" },
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
     { head: t("case.records"), cell: (row) => number(row.records), class: "number" },

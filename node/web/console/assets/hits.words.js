@@ -7,15 +7,15 @@ words({
     "The partners learn how many values of each kind you ask about, but not which.",
     "Die Partner erfahren, wie viele Werte jeder Art Sie abfragen, aber nicht welche.",
   ],
-  "hits.case": ["Case", "Fall"],
+  "hits.case": ["Case", "Vorgang"],
   "hits.no.case": [
     "A question belongs to an open case, and there is none that you may see.",
-    "Eine Abfrage gehört zu einem offenen Fall, und es gibt keinen, den Sie sehen dürfen.",
+    "Eine Abfrage gehört zu einem offenen Vorgang, und es gibt keinen, den Sie sehen dürfen.",
   ],
   "hits.values": ["Values or persons", "Werte oder Personen"],
   "hits.values.note": [
     "One a line; a person as name and date of birth. Empty: all values of the case.",
-    "Einer je Zeile; eine Person mit Name und Geburtsdatum. Leer: alle Werte des Falls.",
+    "Einer je Zeile; eine Person mit Name und Geburtsdatum. Leer: alle Werte des Vorgangs.",
   ],
   "hits.partners": ["Partners", "Partner"],
   "hits.partners.note": ["None chosen: all that may be asked.", "Keiner gewählt: alle, die gefragt werden dürfen."],
@@ -25,7 +25,7 @@ words({
   "hits.none": ["No question has had a hit yet.", "Noch hatte keine Abfrage einen Treffer."],
   "hits.more": [
     "There are more hits: “comity hit found CASE” lists those of one case.",
-    "Es gibt weitere Treffer: „comity hit found FALL“ zeigt die eines Falls.",
+    "Es gibt weitere Treffer: „comity hit found FALL“ zeigt die eines Vorgangs.",
   ],
   "hits.answers": ["Answers", "Antworten"],
   "hits.answer": ["Answer", "Antwort"],

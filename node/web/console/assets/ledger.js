@@ -23,7 +23,10 @@ const object_name = (id) => [type_name(id.split("--")[0]), " ", el("code", {}, i
 function subject(act, about) {
   const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
   if (has("ledger.grant." + kind)) {
-    const origin = [by && sentence("ledger.grant.by", { who: person(by) }), where === "from" && t("ledger.that.node", { name: node })].filter(Boolean);
+    const origin = [
+      by && sentence("ledger.grant.by", { who: person(by) }),
+      where === "from" && t("ledger.that.node", { name: node }),
+    ].filter(Boolean);
     return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [", ", each])];
   }
   const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);

@@ -82,8 +82,14 @@ words({
   ],
   "share.never": ["never block", "nie sperren"],
   "share.never.count": [
-    ["One value is on a never-block list, and partners might block it.", "{count} values are on a never-block list, and partners might block them."],
-    ["Ein Wert steht auf einer Nie-sperren-Liste; Partner könnten ihn sperren.", "{count} Werte stehen auf einer Nie-sperren-Liste; Partner könnten sie sperren."],
+    [
+      "One value is on a never-block list, and partners might block it.",
+      "{count} values are on a never-block list, and partners might block them.",
+    ],
+    [
+      "Ein Wert steht auf einer Nie-sperren-Liste; Partner könnten ihn sperren.",
+      "{count} Werte stehen auf einer Nie-sperren-Liste; Partner könnten sie sperren.",
+    ],
   ],
   "share.never.leave": [
     ["Leave it out", "Leave them out"],

@@ -4,7 +4,10 @@ import { words } from "./words.js";
 words({
   "users.add": ["Add a user", "Konto anlegen"],
   "users.add.go": ["Add and make a link", "Anlegen und Link erzeugen"],
-  "users.rights": ["Rights (of these, a reader can only see own records)", "Rechte (wer nur liest, kann davon nur eigene Einträge sehen)"],
+  "users.rights": [
+    "Rights (of these, a reader can only see own records)",
+    "Rechte (wer nur liest, kann davon nur eigene Einträge sehen)",
+  ],
   "users.role.reader": ["objects", "Objekte"],
   "users.role.analyst": ["also matters, partners and groups", "auch Vorgänge, Partner und Gruppen"],
   "users.role.officer": ["also the ledger", "auch das Protokoll"],
