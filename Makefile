@@ -461,4 +461,4 @@ clean:
 format:
 	clang-format -i $(shell git ls-files '*.c' '*.h')
 
--include $(shell find $(addprefix $(B)/,crypto gossip node tests) -name '*.d' 2>/dev/null)
+-include $(shell find $(foreach build,$(B) $(FUZZ_B),$(addprefix $(build)/,crypto gossip node tests)) -name '*.d' 2>/dev/null)
