@@ -228,7 +228,7 @@ static void layout_find(struct table *table, struct tablerows *walk, struct tabl
         return;
     }
     size_t skipped = separator_line(sample.text, &table->delimiter);
-    struct bytes rest = bytes_of(sample.text.data + skipped, sample.text.size - skipped);
+    struct bytes rest = skipped > 0 ? bytes_of(sample.text.data + skipped, sample.text.size - skipped) : sample.text;
     struct split split = skipped > 0 ? split_by(rest, sample.last, table->delimiter, cells) : split_find(rest, sample.last, cells);
     table->delimiter = split.delimiter;
     tablerows_begin(walk, sample.text, sample.last, split.delimiter);

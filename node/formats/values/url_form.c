@@ -172,5 +172,7 @@ struct bytes url_form(struct bytes url, struct arena *arena) {
         memcpy(out + size, parts.rest.data, parts.rest.size);
         size += parts.rest.size;
     }
+    /* If ".." has removed the stray '%', the other escapes can be put into their normal form after all. */
+    if (!sound && escapes_sound(between(path, out + size))) return url_form(bytes_of(out, size), arena);
     return bytes_equal(bytes_of(out, size), url) ? url : bytes_of(out, size);
 }
