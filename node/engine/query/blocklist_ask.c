@@ -12,6 +12,9 @@
 #define FRAME_BYTES (128 * 1024)
 /* a reply freezes the block list while sending it; the freeze ends if the client reads nothing for this long */
 #define STALLED_MS 2000
+/* The first list of a large store takes longer than a client waits for a silent engine. So a reply sends a frame this often, even
+   an empty one. */
+#define SILENT_MS 5000
 
 void blocklist_ask_left(struct engine *engine, struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
@@ -29,7 +32,7 @@ static const char *who_asks(const struct client *client) { return client->princi
 
 static void out_send(struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
-    if (reply->out.size > 0) server_answer(client, FRAME_ANSWER_VALUES, client->tag, bytes_of_buf(&reply->out));
+    server_answer(client, FRAME_ANSWER_VALUES, client->tag, bytes_of_buf(&reply->out));
     client->closing |= reply->out.failed;
     buf_clear(&reply->out);
 }
@@ -126,10 +129,14 @@ static enum err go_on(struct engine *engine, struct client *client) {
         err = values_send(engine, client);
         ledger_session_shown(engine, client, POLICY_BLOCKING, who_asks(client), reply->told.count - before);
     }
+    if (err == ERR_BUSY && now_ms >= reply->sign_ms) {
+        reply->sign_ms = now_ms + SILENT_MS;
+        out_send(client);
+    }
     if (err == ERR_BUSY) return OK;
     if (err == OK) {
         reply->told.more = reply->told.position != blockset_position(&reply->list->set, reply->kinds);
-        out_send(client);
+        if (reply->out.size > 0 || reply->out.failed) out_send(client);
         server_record(client, FRAME_ANSWER_DONE, client->tag, told_blocklist_schema(), &reply->told);
     }
     blocklist_ask_left(engine, client);
@@ -148,6 +155,7 @@ enum err blocklist_ask(struct engine *engine, struct client *client, const struc
     reply->goal = blocklist_goal(engine, reply->list);
     reply->kinds = ask->kinds != 0 ? ask->kinds : ~0u;
     reply->told.position = ask->position;
+    reply->sign_ms = engine_monotonic_ms(engine) + SILENT_MS;
     ledger_session_look(engine, client, POLICY_BLOCKING, who_asks(client));
     server_later(client, frame->tag, go_on);
     return go_on(engine, client);

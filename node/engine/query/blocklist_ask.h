@@ -19,6 +19,7 @@ struct blocklist_reply {
     struct blockset_value *changes;
     size_t next, count;
     struct buf out;
+    uint64_t sign_ms; /* the monotonic time at which the reply next sends a frame to show the client that it goes on */
 };
 CLIENT_STATE(blocklist_reply);
 
