@@ -148,7 +148,9 @@ function fan_draw(place, source, list, rows) {
     const cross = svg("path", { d: `M${x - 6} ${y - 6}l12 12m0 -12l-12 12` }),
       way = above ? `M7 7V${y - 12}Q7 ${y} ${x - 8} ${y}` : `M7 ${start}C${x / 2} ${start} ${x / 2} ${y} ${x - 8} ${y}`;
     const end = kind === "stopped" ? cross : svg("circle", { cx: x, cy: y, r: 5 });
-    return svg("g", { class: `${kind} ${tone}` }, kind === "none" ? null : svg("path", { class: "way", d: way }), end);
+    // No line leads from this agency to those from which it got the object.
+    const unlinked = kind === "none" || style_of(row.state)[3] === "author";
+    return svg("g", { class: `${kind} ${tone}` }, unlinked ? null : svg("path", { class: "way", d: way }), end);
   });
   const origin = svg("circle", { class: "origin", cx: 7, cy: start, r: 7 });
   put(place, svg("svg", { width: box.width, height: box.height, "aria-hidden": "true" }, lines.reverse(), origin));
