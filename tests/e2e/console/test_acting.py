@@ -240,7 +240,7 @@ def alerts(page, node, police, energy, press):
     shows(page, {police.name: "sent", energy.name: "seen", press.name: "unsent"}, "which the picture shows")
 
 
-def quarantine(page, node, energy):
+def flood(node, energy):
     now = datetime.datetime.now(datetime.timezone.utc)
 
     def dated(number, days):
@@ -251,6 +251,10 @@ def quarantine(page, node, energy):
     must(lambda: node.finds("flood-49.example"), 20, "a partner's usual days arrive")
     energy.publish_good([dated(number, 0) for number in range(50, 412)], "TLP:GREEN", [node])
     must(lambda: node.finds("flood-411.example") and node("held", "--json").value["entries"], 20, "and then far more")
+
+
+def quarantine(page, node, energy):
+    flood(node, energy)
     go(page, "Quarantine")
     page.sees("sent far more than ever before", "Download the list")
     listed = page.driver.execute_script("return [...document.querySelectorAll('.held-values li')].map((each) => each.textContent)")
@@ -304,6 +308,22 @@ def german(page, node):
     page.driver.refresh()
     page.sees("Wer hat das", "über der Grenze für diesen Partner", "Zurückrufen")
     page.judge("reach-german")
+
+
+@story
+def green_matters(place):
+    """An analyst with the default rights gets the matters about TLP:GREEN objects that the command line lists."""
+    node, police, energy = place.mesh("cert.example", "police.example", "energy.example", start=False)
+    web.enable(node)
+    place.start(node, police, energy)
+    ours = indicator("ours.example")
+    node.publish_good([ours], "TLP:GREEN", [police])
+    must(lambda: police("permission", "ask", ours["id"], "--to", energy.name).code == 0, 20, "a partner wants to pass an object on")
+    flood(node, energy)
+    wanted = lambda matters: sorted((each["kind"], each["id"]) for each in matters if each.get("kind") in ("held", "permission"))
+    listed = lambda: wanted(node("matter", "--json").value["matters"])
+    must(lambda: len(listed()) == 2 and web.listens(node), 20, "both are matters", listed)
+    check_equal(wanted(Asker(node).enter("anna", "analyst")("matters")[1]), listed(), "in the console too")
 
 
 @story
