@@ -228,7 +228,7 @@ static void layout_find(struct table *table, struct tablerows *walk, struct tabl
         return;
     }
     size_t skipped = separator_line(sample.text, &table->delimiter);
-    struct bytes rest = skipped > 0 ? bytes_of(sample.text.data + skipped, sample.text.size - skipped) : sample.text;
+    struct bytes rest = bytes_of(sample.text.data + skipped, sample.text.size - skipped);
     struct split split = skipped > 0 ? split_by(rest, sample.last, table->delimiter, cells) : split_find(rest, sample.last, cells);
     table->delimiter = split.delimiter;
     tablerows_begin(walk, sample.text, sample.last, split.delimiter);
@@ -241,6 +241,7 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
     struct tablecells *cells = tablecells_new();
     memset(table, 0, sizeof *table);
     if (!cells) return fail(table, 1, "out of memory");
+    if (sample.text.size == 0) sample.text = bytes_of_text(""); /* no offset may be added to a null pointer */
     layout_find(table, &walk, sample, cells, arena);
     tablerows_from(&walk, table->first_at, table->first_line);
     for (size_t i = 0; i < table->count; i++) table->columns[i].column = column_of_name(table->columns[i].name);
