@@ -314,6 +314,7 @@ static void test_reason_for_looking(void **unused) {
     world_must(world, A, "feed --reason 'case K-8'");
     assert_non_null(strstr(world_must(world, A, "ledger show --kind act"), "case K-7"));
     assert_non_null(strstr(world_said(world), "her letter of 3 May"));
+    world_must(world, A, "ledger erase evil.example --reason 'her second letter'");
     world_close(world);
 }
 

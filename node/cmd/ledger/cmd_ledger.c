@@ -221,7 +221,7 @@ const struct command cmd_ledger = {
     .arguments_min = 1,
     .arguments_max = 2,
     .prints_json = true,
-    .looks = "subject show",
+    .looks = "subject show erase",
     .options = options,
     .run = run,
 };

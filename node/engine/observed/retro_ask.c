@@ -137,7 +137,7 @@ enum err retro_ask_begin(struct engine *engine, struct client *client, const str
     if (retro_of(engine)->window == 0) return server_refuse(client, ERR_DENIED, "%s", OFF);
     const struct retro_day *found = retro_day_open(engine, day ? day : retro_today(engine));
     if (!found)
-        return server_refuse(client, ERR_RANGE, "this node remembers the last %llu days only",
+        return server_refuse(client, ERR_RANGE, "the day must be one of the last %llu, which this node remembers",
                              (unsigned long long)retro_of(engine)->window);
     struct told_observed_day told = {.day = found->day};
     memcpy(told.key, found->hash_key, sizeof told.key);
