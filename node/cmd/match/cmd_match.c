@@ -192,7 +192,7 @@ static enum outcome lines_look(struct matching *matching, struct match_log *log,
         if (!match_scan_run(matching->scan, lines, &count)) return open_fail(matching, log->name, ERR_MEMORY);
         outcome = hits_print(matching, log);
     } while (node_back(matching, &outcome));
-    for (size_t i = 0; i < MATCH_WORKERS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
+    for (size_t i = 0; i < MATCH_PARTS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
         outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
     /* do not count an unterminated last line: its rest comes in the next chunk, under the same number */
     log->input.lines += count - (lines.data[lines.size - 1] != '\n');

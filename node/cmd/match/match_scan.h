@@ -4,7 +4,7 @@
 
 #include "node/formats/values/logscan.h"
 
-#define MATCH_WORKERS_MAX 16
+#define MATCH_PARTS_MAX 32 /* most parts into which the lines of one run are split among the threads */
 
 struct match_scan;
 
@@ -26,9 +26,9 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
 /* From now on, also collects the fingerprints of all values in the lines, under this key (node/formats/values/fingerprint.h). Null
    turns that off. */
 void match_scan_remember(struct match_scan *scan, const uint8_t *key);
-/* Returns the fingerprints of the values that one worker thread saw in the last match_scan_run, as an array of uint64_t. `worker`
-   is below MATCH_WORKERS_MAX. */
-struct bytes match_scan_met(const struct match_scan *scan, size_t worker);
+/* Returns the fingerprints of the values in one part of the last match_scan_run's lines, as an array of uint64_t. `part` is below
+   MATCH_PARTS_MAX. */
+struct bytes match_scan_met(const struct match_scan *scan, size_t part);
 
 /* Gets the next match of the last match_scan_run; false if there is none. It points into the lines and into `scan`, and is valid
    until the next run. */
