@@ -399,7 +399,7 @@ def figure_console(bench):
                           env=dict(os.environ, COMITY_BUILD=bench.build), capture_output=True, text=True, check=False)
     if done.returncode != 0:
         raise RuntimeError(done.stderr[-400:])
-    got = json.loads(done.stdout)
+    got = json.loads(done.stdout.splitlines()[-1])
     for key, name, most in (("inbox", "inbox", 300), ("dossier", "5,000 parts", 500), ("look-up", "10,000 values", 2000)):
         bench.table.add("console, %s, %d objects held" % (name, held), "ms", [1000 * each for each in got[key]["seconds"]],
                         at_most=most)

@@ -7,6 +7,7 @@ import subprocess
 import time
 
 import busy
+from verdicts import settle
 
 HELD = 1_000_000
 LINES = 3_000_000
@@ -62,9 +63,13 @@ def growth(bench, runs, say):
         with open(bench.path("kinds"), "w", encoding="ascii") as file:
             file.write("203.0.113.0/24\n2001:db8::7\nhttp://drop.example/a?b\n" + "ab" * 32)
         pair.a.must("publish", bench.path("kinds"), "--tlp", "green", "--to-all")
+        settle(pair.a)
+        clocked = [run([bench.comity, "match", long, "--dir", pair.a.dir])[1] for _ in range(runs)]
         times = [[processor_seconds([bench.comity, "match", log, "--dir", pair.a.dir]) for log in (short, long)]
                  for _ in range(runs)]
-    bench.table.add("match, by processor time", "lines/s", [10 * GROWTH_LINES / each[1] for each in times], at_least=1_000_000)
+    bench.table.add("match, %d indicators held" % GROWTH_HELD, "lines/s", [10 * GROWTH_LINES / each for each in clocked],
+                    at_least=1_000_000)
+    bench.table.add("match, by processor time", "lines/s", [10 * GROWTH_LINES / each[1] for each in times])
     bench.table.add("match, ten times the lines", "times the time", [each[1] / each[0] for each in times], at_most=11)
 
 
@@ -77,6 +82,8 @@ def figure(bench, runs, say):
     with bench.pair("match").start() as pair:
         say("%d objects for one node" % HELD)
         busy.fill(pair.a, 0, HELD)
+        settle(pair.a)
+        settle(pair.b)
         firsts, rates = [], []
         for _ in range(runs):
             first, whole, count = run([bench.comity, "match", log, "--dir", pair.a.dir])
