@@ -42,6 +42,12 @@ def timed(node, work):
     return {"seconds": took, "processor": (console.computed(node) - before) / RUNS}
 
 
+def idle(node):
+    before = console.computed(node)
+    time.sleep(2)
+    return console.computed(node) - before < 0.05
+
+
 def measure(place, count):
     node, _ = console.filled(place, count)
     large = report("large", PARTS)
@@ -50,6 +56,7 @@ def measure(place, count):
     wait_until(lambda: node.finds("small29-0.example"), 120)
     asker = Asker(node).enter("anna", "analyst")
     wait_until(lambda: not asker("today")[1]["counting"], 1200, 0.5)
+    wait_until(lambda: all(idle(each) for each in place.nodes), 1200)
 
     def ask(question, **fields):
         status, answer = asker(question, **fields)

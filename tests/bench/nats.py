@@ -7,7 +7,8 @@ import time
 from nodes import free_port
 
 RETRIES = 3
-SERVERS = ["/usr/sbin/nats-server", "/usr/bin/nats-server"]
+UNPACKED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "build", "tools", "bin", "nats-server")
+SERVERS = ["/usr/sbin/nats-server", "/usr/bin/nats-server", UNPACKED]
 CERTIFICATE = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2", "-subj",
                "/CN=127.0.0.1", "-addext", "subjectAltName=IP:127.0.0.1"]
 

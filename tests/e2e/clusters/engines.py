@@ -169,7 +169,7 @@ class JetStream:
 
 # --- OpenSearch ---
 
-JVM_OPTIONS = ["-Xms384m", "-Xmx384m", "-XX:+UseSerialGC", "-Djava.io.tmpdir=${OPENSEARCH_TMPDIR}",
+JVM_OPTIONS = ["-Xms1g", "-Xmx1g", "-XX:+UseSerialGC", "-Djava.io.tmpdir=${OPENSEARCH_TMPDIR}",
                "-javaagent:agent/opensearch-agent.jar"]
 # The conditions that Elastic's rules "Threat Intel ... Indicator Match" put on an indicator, and the fields that they compare.
 RULES = [{"range": {"@timestamp": {"gte": "now-30d/d"}}}, {"prefix": {"event.module": "ti_"}},
