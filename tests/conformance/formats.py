@@ -410,8 +410,15 @@ def slot_key(shared, author, reader, prekey, ephemeral, pair=ZEROS):
     return derived(shared, "comity-slot", b"\1" + author + reader + prekey + ephemeral + pair)
 
 
+def names_ciphertexts(body):
+    """5.15: is this the body of a BLOCK whose payload is ML-KEM ciphertexts? Such an entry names itself as its epoch."""
+    return len(body) == 102 and body[50:82] == bytes(32)
+
+
 def open_epoch(body, author, reader, prekey, secret, pair=ZEROS):
     """The epoch's secret, or None: not for this reader."""
+    if names_ciphertexts(body):
+        return None
     need(len(body) > 68 and body[:2] == b"\1\1" and 4 <= body[2] <= 10 and len(body) == 68 + (56 << body[2]), "5.1",
          "an EPOCH that has not its form")
     slots = {body[at:at + 8]: body[at + 8:at + 56] for at in range(68, len(body), 56)}

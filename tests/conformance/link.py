@@ -165,7 +165,8 @@ class Mesh:
     def epoch_of(self, entry, reader):
         """The secret of a block's epoch, if this node is among its readers."""
         epoch = self.logs[entry.node][entry.block()["epoch"] - 1]
-        need(epoch.kind == EPOCH, "4.1", "a BLOCK that names an entry which is no EPOCH")
+        need(epoch.kind == EPOCH or (epoch.number == entry.number and formats.names_ciphertexts(epoch.body)), "4.1",
+             "a BLOCK that names an entry which is no EPOCH")
         return formats.open_epoch(epoch.body, entry.agency + entry.node, reader.name, reader.prekey, reader.prekey_secret)
 
     def wanted(self, reader):
