@@ -12,7 +12,7 @@ from lib import PATIENCE, check_equal, must, skip
 
 try:
     from selenium import webdriver
-    from selenium.common.exceptions import StaleElementReferenceException
+    from selenium.common.exceptions import ElementClickInterceptedException, StaleElementReferenceException
     from selenium.webdriver.chrome.service import Service
     from selenium.webdriver.common.by import By
     from selenium.webdriver.common.keys import Keys  # for the stories, too
@@ -169,7 +169,7 @@ class Browser:
                 self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", found)
                 found.click()
                 return
-            except StaleElementReferenceException:  # the page was drawn anew before the click
+            except (StaleElementReferenceException, ElementClickInterceptedException):  # the page was drawn anew before the click
                 if last:
                     raise
 
