@@ -87,7 +87,7 @@ struct link {
     size_t peer_agency_count;
 
     bool heads_known;                  /* the peer said where it holds our own log to end, under the trust of now */
-    bool end_told;                     /* we said where we hold the peer's own log to end, under the trust of now */
+    bool end_told;                     /* we told the peer where our copy of its log ends, since trust last changed */
     bool offers_taken;                 /* payloads that nobody else had were looked at with what it told */
     uint64_t digest_ms;                /* when we last sent one, */
     uint8_t digest[WIRE_DIGEST_BYTES]; /* and which, */

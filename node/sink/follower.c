@@ -210,7 +210,7 @@ static bool cluster_read(struct follower *follower) {
 
 /* Checks that the cluster has taken this sink's writes and no others. A server may carry out a write of a killed sink, or one that
    timed out, after the cluster was read, and so bring back an object that is recalled by now. It may also lose writes in a crash.
-   Then the cluster is read again, after the present pass, and for at most half of the time. */
+   If the counts differ, the cluster is read again after the present pass and a pause as long as the last reading. */
 static bool cluster_watch(struct follower *follower) {
     struct cluster *cluster = &follower->cluster;
     const uint64_t now_ms = clock_monotonic_ms();

@@ -206,7 +206,7 @@ static const struct command_verb verbs[] = {{"export", "OBJECT-ID [FILE]", expor
 static const struct command_option options[] = {
     {"out", "FILE", "export: of a photograph or another file, write the content itself to FILE"},
     {"order", "TEXT", "hold: the court order, such as its file number"},
-    {"reason", "TEXT", "export, release: why it is exported, for the ledger, or why the hold ends"},
+    {"reason", "TEXT", "export, release: the reason for the export, or why the hold ends"},
     {"filter", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
     {0},
 };
