@@ -103,6 +103,7 @@ static struct world *world_without_payload(uint64_t seed, struct buf *payload) {
     assert_int_equal(store_payload(author(world)->store, author(world)->node_id, seq, payload), OK);
     store_batch_payload_delete(batch, author(world)->node_id, seq);
     store_commit(author(world)->store, batch, 0);
+    store_wait(author(world)->store);
     world_crash(world, A); /* it must not serve the payload from memory either */
     world_start(world, A);
     world_start(world, B);
