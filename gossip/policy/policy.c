@@ -118,16 +118,17 @@ static void allowed(struct verdict *out, const char *rule, enum carriage carriag
     memcpy(out->reason, reason, strlen(reason) + 1);
 }
 
+/* TLP:AMBER+STRICT is the label of a few. It is sent like RED, so that the way it travels says little. */
+enum carriage policy_carriage(enum tlp tlp) { return tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY; }
+
 static void to_agency(struct verdict *out, enum tlp tlp) {
+    const enum carriage carriage = policy_carriage(tlp);
     switch (tlp) {
-    case TLP_RED: allowed(out, "tlp.red", CARRIAGE_DIRECT, "TLP:RED to the named recipients, over their own links only"); break;
-    case TLP_AMBER_STRICT:
-        /* The label of a few: sent like RED, so that the way it travels says little. */
-        allowed(out, "tlp.amber-strict", CARRIAGE_DIRECT, "TLP:AMBER+STRICT to the recipients' organisations");
-        break;
-    case TLP_AMBER: allowed(out, "tlp.amber", CARRIAGE_RELAY, "TLP:AMBER to the recipients and their clients"); break;
-    case TLP_GREEN: allowed(out, "tlp.green", CARRIAGE_RELAY, "TLP:GREEN to the community of the recipients"); break;
-    case TLP_CLEAR: allowed(out, "tlp.clear", CARRIAGE_RELAY, "TLP:CLEAR has no limit on disclosure"); break;
+    case TLP_RED: allowed(out, "tlp.red", carriage, "TLP:RED to the named recipients, over their own links only"); break;
+    case TLP_AMBER_STRICT: allowed(out, "tlp.amber-strict", carriage, "TLP:AMBER+STRICT to the recipients' organisations"); break;
+    case TLP_AMBER: allowed(out, "tlp.amber", carriage, "TLP:AMBER to the recipients and their clients"); break;
+    case TLP_GREEN: allowed(out, "tlp.green", carriage, "TLP:GREEN to the community of the recipients"); break;
+    case TLP_CLEAR: allowed(out, "tlp.clear", carriage, "TLP:CLEAR has no limit on disclosure"); break;
     case TLP_NONE: break;
     }
 }

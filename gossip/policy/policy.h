@@ -58,6 +58,9 @@ struct verdict {
     unsigned clause;
 };
 
+/* How objects with this label travel between nodes. */
+enum carriage policy_carriage(enum tlp tlp);
+
 /* Decides. Nothing of `out` need be set before. */
 void policy_decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
                    const struct policy_context *context);

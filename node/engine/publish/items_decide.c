@@ -61,9 +61,11 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         asked++;
     }
     if (asked == 0) {
-        policy_context_fill(facts, engine, POLICY_PUBLISH, NULL);
+        /* A copy for this agency's own nodes discloses nothing. Any other publication needs a recipient. */
+        policy_context_fill(facts, engine, publication->copy ? POLICY_LOCAL : POLICY_PUBLISH, NULL);
         facts->reader.recipients = 0, facts->reader.named = publication->named;
         policy_decide(out, object, &facts->reader, &facts->context);
+        carriage = policy_carriage(object->tlp);
     }
     out->carriage = carriage;
 }

@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/successors.h"
 #include "node/engine/policy/sealing.h"
 
 #include <stdio.h>
@@ -223,14 +224,41 @@ static enum err readers_choose(struct engine *engine) {
 
 /* --- objects --- */
 
+static void refusal_count(struct owed_sending *sending, const char *reason) {
+    if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", reason);
+}
+
+static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor);
+
+/* Sends the version at `cursor` in place of an older one. */
+static enum err successor_send(struct engine *engine, uint64_t cursor) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct buf copy = {0};
+    enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
+    if (err == OK) buf_put(&copy, encoded);
+    if (err == OK) err = copy.failed ? ERR_MEMORY : item_send(engine, bytes_of_buf(&copy), cursor);
+    buf_free(&copy);
+    return err;
+}
+
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
+    struct successors later = {0};
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     publisher_same(engine, &item);
     enum err err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
+    if (err == OK && publisher_of(engine)->hit_count > 1)
+        later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
+    if (later.read != 0) return successor_send(engine, later.read);
+    if (later.stricter) {
+        refusal_count(sending, "a newer version has a stricter label");
+        return OK;
+    }
     if (err == OK) err = items_copy(engine, &sending->publication, encoded, &verdict);
     if (err != OK) return err;
     sending->taken += verdict.err == OK;
@@ -243,7 +271,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
         sending->held |= 1u << item.tlp;
         return buf_result(&sending->publication.owing);
     }
-    if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", verdict.reason);
+    refusal_count(sending, verdict.reason);
     return OK;
 }
 

@@ -2,7 +2,9 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
+#include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/groups.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -17,16 +19,19 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t bloc
 
 /* --- finding older versions that went to more agencies --- */
 
+static bool goes_to(const struct publication *publication, const uint8_t *agency_id) {
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
+        if (memcmp(publication->agencies.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
 /* Is the agency of the node `node_id` missing from the publication's recipients? False if that agency is no longer pinned, or the
    node is revoked. */
 static bool leaves_out(const struct engine *engine, const struct publication *publication, const uint8_t *node_id) {
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         const struct agency_node *node = agency_node_find(agency, node_id);
-        if (!node) continue;
-        for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
-            if (memcmp(publication->agencies.data + at, agency->id, AGENCY_ID_BYTES) == 0) return false;
-        return !node->revoked;
+        if (node) return !goes_to(publication, agency->id) && !node->revoked;
     }
     return false;
 }
@@ -62,6 +67,30 @@ static bool block_left_out(struct engine *engine, const struct publication *publ
     return narrowing->left_out;
 }
 
+/* Does the version at `cursor` wait for an agency that this publication leaves out, or for any that is pinned later? */
+static bool owed_left_out(const struct engine *engine, const struct publication *publication, uint64_t cursor) {
+    const struct owed *owed = owed_of(engine);
+    for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++)
+        if (!owed_is_set(list) && spans_has(&list->spans, cursor) && !goes_to(publication, list->agency_id)) return true;
+    return !publication->everybody && owed_has(engine, OWED_EVERYBODY, cursor);
+}
+
+/* Would a group's new members get the version `held` of the block as history, but not this publication? */
+static bool history_left_out(struct engine *engine, const struct publication *publication, const struct item *held,
+                             uint64_t block) {
+    struct marks marks;
+    struct buf withheld = {0};
+    if (held->marks.size == 0 || marks_decode(&marks, held->marks) != OK || marks.group.size == 0) return false;
+    const struct group_known *known = groups_find(engine, marks.group.data);
+    if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return false;
+    if (!publication->group_set || memcmp(publication->group_id, known->id, HASH_BYTES) != 0) return true;
+    if (publication->withheld.size == 0) return false;
+    exclusion_of(engine->store, block, &withheld);
+    const bool other = !bytes_equal(bytes_of_buf(&withheld), bytes_of_buf(&publication->withheld));
+    buf_free(&withheld);
+    return other;
+}
+
 void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                  struct buf *out) {
     struct item held;
@@ -76,7 +105,9 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || held.modified_ms >= item->modified_ms) continue;
         if ((flags & CONTROL_ITEM_CONVERTED) && restated_same(held.text, item->text, true)) continue;
         if (!sender_replaces(&publication->user, &held)) continue;
-        if (block_left_out(engine, publication, head.seq)) buf_put_u64(out, cursors[i]);
+        if (history_left_out(engine, publication, &held, head.seq) || owed_left_out(engine, publication, cursors[i]) ||
+            block_left_out(engine, publication, head.seq))
+            buf_put_u64(out, cursors[i]);
     }
     if (out->failed) engine_fail(engine, "out of memory for a publication");
 }

@@ -6,6 +6,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/group_errands.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/recall/successors.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -56,11 +57,12 @@ static bool audience_open(struct engine *engine, struct group_known *known, stru
     return publication->recipients > 0 && !publication->withheld.failed;
 }
 
-static bool belongs(const struct group_known *known, struct bytes encoded) {
+/* Is the item part of the group's history? Not if a newer version has a stricter label. */
+static bool belongs(struct engine *engine, const struct group_known *known, struct bytes encoded) {
     struct item item;
     struct marks marks;
     return encoded.size > 0 && item_decode(&item, encoded) == OK && item.marks.size > 0 && marks_decode(&marks, item.marks) == OK &&
-           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES));
+           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES)) && !successors_of(engine, &item, NULL).stricter;
 }
 
 /* May the current newcomers have this block's objects, given the exclusions that the author set when publishing them? */
@@ -98,7 +100,7 @@ static enum err page_serve(struct engine *engine, struct group_known *known, con
     struct cursor walk = cursor_of(bytes_of_buf(&copy));
     for (uint64_t cursor = page->head.cursor; err == OK && block_frame_next(&walk, &encoded); cursor++) {
         struct item_verdict verdict;
-        if (cursor < known->history_cursor || !belongs(known, encoded)) continue;
+        if (cursor < known->history_cursor || !belongs(engine, known, encoded)) continue;
         err = items_publish(engine, &group_errands_of(engine)->history, encoded, false, &verdict);
         if (err == OK && items_key_missing(&verdict)) key_missed(known, encoded);
         if (err == OK) known->history_cursor = cursor + 1;
