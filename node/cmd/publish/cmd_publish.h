@@ -22,9 +22,15 @@ struct publish_part {
     uint64_t lines, lines_before, bytes_before;
     const struct list_section *before; /* where the stream's headings stand before this part; null: headings do not count */
     struct list_section after;         /* and after it */
+    uint64_t resume_line;              /* the line from which to send the stream again, as long as this part is not durable */
     bool durable;                      /* each line is on disk or refused */
     bool cut_short;                    /* a fault in one line ended the reading, and other lines may follow it */
 };
+
+/* The line from which to send the stream again once the part is durable. It stays before a heading whose values are no indicators. */
+uint64_t publish_part_resume_line(const struct publish_part *part);
+/* Writes the end of a stream's report for people. */
+void publish_part_text(struct buf *out, uint64_t durable_line, uint64_t resume_line);
 
 struct publish_task {
     const struct audience_request *request;

@@ -25,6 +25,7 @@ struct follow {
     int fd;
     struct stream_lines lines;
     struct list_section section; /* as the published lines left it */
+    uint64_t resume_line;        /* from which the stream can be sent again without losing a line or a heading */
     uint64_t published_ms;
     bool refused;
 };
@@ -52,9 +53,11 @@ static void passed_over(struct follow *follow, const struct stream_part *part, c
     struct buf out = {0};
     struct json_out json = json_out_of(&out);
     follow->refused |= reason != NULL;
+    if (!list_section_aside(&follow->section)) follow->resume_line = last + 1;
     if (follow->invocation->json) {
         json_out_object(&json);
-        json_out_keys(&json, KEY("durable_line", last), KEY("accepted", 0u), KEY("known", 0u), KEY("refused", refused));
+        json_out_keys(&json, KEY("durable_line", last), KEY("resume_line", follow->resume_line), KEY("accepted", 0u),
+                      KEY("known", 0u), KEY("refused", refused));
         json_out_key(&json, "refusals");
         json_out_array(&json);
         if (reason)
@@ -65,7 +68,8 @@ static void passed_over(struct follow *follow, const struct stream_part *part, c
         json_out_line(&json);
     } else {
         if (reason) buf_put_format(&out, "refused: line %" PRIu64 " (byte %" PRIu64 "): %s\n", last, byte, reason);
-        buf_put_format(&out, "0 accepted, 0 known already, %u refused. On disk up to line %" PRIu64 ".\n", refused, last);
+        buf_put_format(&out, "0 accepted, 0 known already, %u refused.", refused);
+        publish_part_text(&out, last, follow->resume_line);
     }
     command_print_buf(&out);
     buf_free(&out);
@@ -78,6 +82,7 @@ static enum outcome part_publish(struct follow *follow, const struct stream_part
                                  .lines = part->lines,
                                  .lines_before = follow->lines.lines_before,
                                  .bytes_before = follow->lines.bytes_before,
+                                 .resume_line = follow->resume_line,
                                  .before = follow->lines.format == INTAKE_AUTO ? &follow->section : NULL};
     struct publish_task task = *follow->task;
     task.path = follow->path;
@@ -90,6 +95,7 @@ static enum outcome part_publish(struct follow *follow, const struct stream_part
         const enum outcome outcome = publish_run(follow->invocation, &task);
         follow->refused |= outcome == OUTCOME_REFUSED;
         *durable = place.durable;
+        if (place.durable) follow->resume_line = publish_part_resume_line(&place);
         if (place.durable && place.before) follow->section = place.after;
         if (place.durable || place.cut_short) return OUTCOME_SUCCESS;
         if (outcome != OUTCOME_NOT_RUNNING || stopped) return outcome;
@@ -110,11 +116,15 @@ static enum outcome waiting_publish(struct follow *follow) {
         case STREAM_BLANK: passed_over(follow, &part, NULL); break;
         case STREAM_TOO_LONG: passed_over(follow, &part, "the line is longer than 16 MiB: publish it as a file"); break;
         case STREAM_CUT: passed_over(follow, &part, "the last line has no line end, so its value may be cut short"); break;
-        case STREAM_HEADING:
+        case STREAM_WIDE:
             return command_fail(follow->invocation, OUTCOME_REFUSED,
-                                "line %" PRIu64 " gives a marking or a kind to the lines after it, but each line of a stream "
-                                "stands alone: use options such as --tlp, or a comment behind each value",
-                                lines->lines_before + 1);
+                                "%s is in UTF-16: send UTF-8, or pass it through `iconv -f UTF-16 -t UTF-8`", follow->path);
+        case STREAM_HEADING:
+            return command_fail(
+                follow->invocation, OUTCOME_REFUSED,
+                "line %" PRIu64 " gives a marking or a kind to the lines after it, but each line of a stream "
+                "stands alone. Take that line out; say what it says with options such as --tlp, or behind each value",
+                lines->lines_before + 1);
         default: outcome = part_publish(follow, &part, &done);
         }
         if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -176,7 +186,7 @@ static enum outcome recipients_check(const struct invocation *invocation, const 
 }
 
 enum outcome follow_run(const struct invocation *invocation, const struct publish_task *task) {
-    struct follow follow = {.invocation = invocation, .task = task, .fd = -1};
+    struct follow follow = {.invocation = invocation, .task = task, .fd = -1, .resume_line = 1};
     enum intake_format format = INTAKE_AUTO;
     follow.path = strcmp(task->path, "-") == 0 ? "standard input" : task->path;
     enum outcome outcome = options_check(invocation, &format);
@@ -184,7 +194,7 @@ enum outcome follow_run(const struct invocation *invocation, const struct publis
     if (outcome == OUTCOME_SUCCESS) outcome = setup_input(invocation, task->path, &follow.fd);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = marking_talk_open(task->talk, invocation);
-    if (stream_lines_init(&follow.lines, format) != OK)
+    if (stream_lines_init(&follow.lines, format, task->request->tlp) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     signals_take();
     for (bool last = false; outcome == OUTCOME_SUCCESS && !last;) {
@@ -194,6 +204,9 @@ enum outcome follow_run(const struct invocation *invocation, const struct publis
     }
     if (outcome != OUTCOME_SUCCESS)
         command_fail(invocation, outcome, "stopped: send the stream again from line %" PRIu64 "; that creates no duplicates",
+                     follow.resume_line);
+    if (outcome == OUTCOME_SUCCESS && stream_lines_unended(&follow.lines))
+        command_fail(invocation, outcome, "note: line %" PRIu64 " has not ended, and is not published",
                      follow.lines.lines_before + 1);
     marking_talk_close(task->talk);
     stream_lines_free(&follow.lines);

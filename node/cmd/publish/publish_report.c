@@ -3,15 +3,28 @@
 
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/links_known.h"
+#include "node/formats/table/list.h"
 
 #include <inttypes.h>
+
+uint64_t publish_part_resume_line(const struct publish_part *part) {
+    return part->before && list_section_aside(&part->after) ? part->resume_line : part->lines_before + part->lines + 1;
+}
+
+void publish_part_text(struct buf *out, uint64_t durable_line, uint64_t resume_line) {
+    buf_put_format(out, " On disk up to line %" PRIu64, durable_line);
+    if (resume_line <= durable_line) buf_put_format(out, "; a heading applies, so resume only from line %" PRIu64, resume_line);
+    buf_put_text(out, ".\n");
+}
 
 static void report_json(const struct work *work, struct bytes audience, bool committed) {
     const struct publish_part *part = work->task->part;
     struct buf out = {0};
     struct json_out json = json_out_of(&out);
     json_out_object(&json);
-    if (part) json_out_keys(&json, KEY("durable_line", part->lines_before + part->lines));
+    if (part)
+        json_out_keys(&json, KEY("durable_line", part->lines_before + part->lines),
+                      KEY("resume_line", publish_part_resume_line(part)));
     json_out_keys(&json, KEY(work->lint ? "allowed" : "accepted", work->counts.accepted));
     if (!work->lint) {
         json_out_keys(&json, KEY("known", work->counts.known - work->recalled.count));
@@ -114,7 +127,7 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     buf_put_format(&out, "%" PRIu64 " accepted, %" PRIu64 " known already, %" PRIu64 " refused (%s).", work->counts.accepted,
                    work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
                    intake_format_name(work->format));
-    if (part) buf_put_format(&out, " On disk up to line %" PRIu64 ".\n", part->lines_before + part->lines);
+    if (part) publish_part_text(&out, part->lines_before + part->lines, publish_part_resume_line(part));
     if (committed && !part) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
     if (committed && !part && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
     if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which creates no duplicates.\n");

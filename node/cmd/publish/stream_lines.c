@@ -8,8 +8,8 @@
 
 #define BOM "\xef\xbb\xbf"
 
-enum err stream_lines_init(struct stream_lines *lines, enum intake_format format) {
-    *lines = (struct stream_lines){.format = format};
+enum err stream_lines_init(struct stream_lines *lines, enum intake_format format, enum tlp tlp) {
+    *lines = (struct stream_lines){.format = format, .tlp = tlp};
     return jsontree_init(&lines->tree);
 }
 
@@ -42,6 +42,8 @@ enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk) {
 
 size_t stream_lines_waiting(const struct stream_lines *lines) { return lines->open - lines->taken; }
 
+bool stream_lines_unended(const struct stream_lines *lines) { return lines->text.size > lines->open; }
+
 static struct bytes trimmed(struct bytes text) {
     if (text.size >= strlen(BOM) && memcmp(text.data, BOM, strlen(BOM)) == 0)
         text = bytes_of(text.data + strlen(BOM), text.size - strlen(BOM));
@@ -56,6 +58,13 @@ static bool json_begins(struct bytes line) {
     return line.data[0] == '{' || (line.data[0] == '[' && rest.size > 0 && strchr("{]", rest.data[0]));
 }
 
+/* Does the text begin with a byte order mark of UTF-16, or with two of its Latin letters? */
+static bool wide(struct bytes text) {
+    const uint8_t *c = text.data;
+    if (text.size >= 2 && (get_be16(c) == 0xfffe || get_be16(c) == 0xfeff)) return true;
+    return text.size >= 4 && ((c[0] && !c[1] && c[2] && !c[3]) || (!c[0] && c[1] && !c[2] && c[3]));
+}
+
 /* Classifies one line of the stream, and sets its *format. `whole` includes the line end, if there is one. */
 static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, enum intake_format *format) {
     const struct bytes line = trimmed(whole);
@@ -65,9 +74,10 @@ static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, 
     *format = lines->format;
     if (whole.size > STREAM_LINE_BYTES_MAX) return STREAM_TOO_LONG;
     if (line.size == 0) return STREAM_BLANK;
+    if (lines->lines_before == 0 && whole.data == lines->text.data && wide(whole)) return STREAM_WIDE;
     if (*format == INTAKE_AUTO) *format = !json_begins(line) ? INTAKE_LIST : misp_likely(line, &more) ? INTAKE_MISP : INTAKE_STIX;
     if (*format == INTAKE_MISP) return STREAM_MISP;
-    if (*format == INTAKE_LIST && list_heads(line)) return STREAM_HEADING;
+    if (*format == INTAKE_LIST && list_heads(line, lines->tlp)) return STREAM_HEADING;
     if (*format == INTAKE_LIST) return whole.data[whole.size - 1] == '\n' ? STREAM_VALUES : STREAM_CUT;
     jsontree_clear(&lines->tree);
     return jsontree_add(&lines->tree, line, &root, &fault) == OK ? STREAM_STIX : STREAM_BROKEN;

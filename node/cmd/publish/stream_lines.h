@@ -15,6 +15,7 @@ enum stream_kind {
     STREAM_BROKEN,   /* one line of faulty JSON; it is a part of its own, so that the following lines do not fail with it */
     STREAM_TOO_LONG, /* one line; its text is not kept */
     STREAM_CUT,      /* a last line of values without a line end: its writer may have died inside a value */
+    STREAM_WIDE,     /* the first line of a stream in UTF-16 */
     STREAM_HEADING   /* a heading line, which in a file would set the marking or the kind of the lines after it */
 };
 
@@ -28,6 +29,7 @@ struct stream_part {
 
 struct stream_lines {
     enum intake_format format; /* of all lines; INTAKE_AUTO: each line shows its own */
+    enum tlp tlp;              /* the least label of all lines; a heading that says no more is a comment */
     struct buf text;
     size_t taken;                        /* the bytes at the start of `text` that were published */
     size_t open;                         /* where in `text` the line without an end begins */
@@ -37,13 +39,15 @@ struct stream_lines {
     struct jsontree tree;
 };
 
-enum err stream_lines_init(struct stream_lines *lines, enum intake_format format) MUST_USE;
+enum err stream_lines_init(struct stream_lines *lines, enum intake_format format, enum tlp tlp) MUST_USE;
 void stream_lines_free(struct stream_lines *lines);
 
 /* An empty chunk is the end of the stream. ERR_MEMORY. */
 enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk) MUST_USE;
 /* The size of the whole lines that wait. */
 size_t stream_lines_waiting(const struct stream_lines *lines);
+/* Has a line begun whose end has not come? */
+bool stream_lines_unended(const struct stream_lines *lines);
 
 /* Finds the next part, of at most `lines_max` lines. False: no whole line waits. The part waits until stream_lines_take. */
 bool stream_lines_next(struct stream_lines *lines, uint64_t lines_max, struct stream_part *out);

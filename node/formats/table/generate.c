@@ -349,7 +349,8 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     buf_put_text(text, "}");
     if (generate->scratch.failed) return ERR_MEMORY;
     if (buf_result(text) != OK) return buf_result(text);
-    if (generate->options->leave_out && repeats_add(&generate->repeats, random, bytes_of_buf(text)) == REPEATS_OTHER)
+    if (generate->options->leave_out &&
+        repeats_add(&generate->repeats, random, bytes_of_buf(text), source->person ? TLP_CLEAR : item->tlp) == REPEATS_OTHER)
         return repeat_take(generate, source, place);
     item->type = bytes_of_text(type);
     item->id = bytes_of(text->data + id_at, id_size);

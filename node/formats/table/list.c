@@ -487,15 +487,23 @@ enum err list_finish(struct list *list) {
     return list->error;
 }
 
-bool list_heads(struct bytes line) {
+bool list_section_aside(const struct list_section *section) {
+    return section->heading != PROSE_NO_HEADING && section->heading != PROSE_OTHER && !section->commented;
+}
+
+bool list_heads(struct bytes line, enum tlp tlp) {
     const struct bytes text = bared(line);
     const bool comment = text.size == 0;
     if (prose_fingerprint_title(comment ? line : text) != TLSPRINT_NONE && (comment || !prose_valued(text))) return true;
-    if (!comment) return markline_of(text).size > 0;
+    if (!comment && markline_of(text).size == 0) return false;
     const struct intake_options options = {0};
     struct list *list = list_new(&options, 0);
-    if (list) generate_comment(&list->generate, line);
-    const bool marks = !list || list->generate.heading.said || list->generate.heading.unknown[0];
+    if (!list) return true;
+    const struct generate_heading *said = &list->generate.heading;
+    const uint8_t *end = text.data + text.size;
+    generate_comment(&list->generate, comment ? line : text);
+    if (!comment) generate_comment(&list->generate, bytes_of(end, (size_t)(line.data + line.size - end)));
+    const bool marks = said->tlp > tlp || !marks_empty(&said->marks) || said->unknown[0] || (!comment && !said->said);
     list_free(list);
     return marks;
 }

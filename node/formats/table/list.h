@@ -31,7 +31,11 @@ void list_continue(struct list *list, struct list_section *section);
 enum err list_feed(struct list *list, struct bytes chunk) MUST_USE;
 enum err list_finish(struct list *list) MUST_USE;
 
-/* Would this line give the values after it a marking ("# TLP:RED", "TLP:RED") or a kind ("# JA3")? Without memory, it may. */
-bool list_heads(struct bytes line);
+/* Is the list below a heading whose values are no indicators, such as "Legitimate domains"? */
+bool list_section_aside(const struct list_section *section);
+
+/* Would this line give the values after it a kind ("# JA3"), or a marking ("# TLP:RED", "TLP:RED") beyond the label `tlp`? Without
+   memory, it may. */
+bool list_heads(struct bytes line, enum tlp tlp);
 
 #endif

@@ -6,8 +6,9 @@
 #define SLOTS_FIRST 1024
 
 struct repeats_slot {
-    uint64_t id; /* 8 bytes of the value's STIX id; 0: a free slot */
-    uint64_t text;
+    uint64_t id;        /* 8 bytes of the value's STIX id; 0: a free slot */
+    uint64_t text : 56; /* a hash of its details */
+    uint64_t tlp : 8;
 };
 
 void repeats_free(struct repeats *repeats) {
@@ -50,13 +51,13 @@ static bool grow(struct repeats *repeats) {
     return true;
 }
 
-enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text) {
+enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text, enum tlp tlp) {
     if (id == 0) id = 1;
     if (4 * repeats->count >= 3 * repeats->capacity && !grow(repeats)) return REPEATS_NEW;
     struct repeats_slot *slot = slot_of(repeats, id);
-    uint64_t hash = hash_of(text);
-    if (slot->id != 0) return slot->text == hash ? REPEATS_SAME : REPEATS_OTHER;
-    *slot = (struct repeats_slot){id, hash};
-    repeats->count++;
+    const struct repeats_slot now = {id, hash_of(text) & (UINT64_MAX >> 8), (uint8_t)tlp};
+    if (slot->id != 0 && now.tlp <= slot->tlp) return slot->text == now.text ? REPEATS_SAME : REPEATS_OTHER;
+    repeats->count += slot->id == 0;
+    *slot = now;
     return REPEATS_NEW;
 }

@@ -1,9 +1,10 @@
 /* repeats: detects whether a value has already appeared in the list or table being imported, and if so, whether with the same
-   details. A node keeps only the value's first occurrence. Pure. */
+   details. A node keeps the value's first occurrence, unless a later one has a stricter label. Pure. */
 #ifndef NODE_REPEATS_H
 #define NODE_REPEATS_H
 
 #include "crypto/bytes.h"
+#include "gossip/records/label.h"
 
 enum repeats_said { REPEATS_NEW, REPEATS_SAME, REPEATS_OTHER };
 
@@ -17,8 +18,8 @@ struct repeats {
 };
 
 void repeats_free(struct repeats *repeats);
-/* Records a value, and returns whether it appeared before. `id` is 8 random bytes of the value's id, and `text` all its details. If
-   memory runs out, every value counts as new. */
-enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text);
+/* Records a value, and returns whether it appeared before. `id` is 8 random bytes of the value's id, and `text` all its details. It
+   counts as new under a stricter label, and if memory runs out. */
+enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text, enum tlp tlp);
 
 #endif

@@ -74,6 +74,14 @@ def lines_stand_alone(place):
     result = a(*WORDS, input=b"tlp.red\n[tlp:red]\nsecret.example\n")
     check_equal((result.code, result.values[-1]["durable_line"]), (REFUSED, 1), "so does one without #, but no domain", result)
     check(not a.finds("secret.example"), "and they are not published under a weaker label")
+    result = a(*WORDS, input=b"# TLP:GREEN\nTLP:CLEAR\ntwo.example\n")
+    check(result.code == OK and a.finds("two.example"), "a label that the stream has anyway stops nothing", result)
+    check_equal(a(*WORDS, input=b"TLP:GREEN # PAP:RED\nsecret.example\n").values, [], "unless another marking stands beside it")
+    result = a(*WORDS, input=b"twice.example\ntwice.example # TLP:AMBER\n")
+    check_equal([each["tlp"] for each in a.feed() if "twice.example" in json.dumps(each)], ["TLP:AMBER"],
+                "a value that comes again with a stricter label is published under that", result)
+    result = a(*WORDS, input="wide.example\n".encode("utf-16"))
+    check(result.code == REFUSED and b"UTF-16" in result.err and not result.values, "UTF-16 is refused as a whole", result)
     result = a(*WORDS, input=b"# a remark\n" + b"x" * (17 << 20) + b"\nthree.example\n[2001:db8::7]\ncut.example.co")
     check_equal(refused_lines(result.values), [2, 5], "a line past the limit and a value without an end are refused", result)
     check(a.finds("three.example") and a.finds("2001:db8::7") and not a.finds("cut.example.co"), "those between them go")
@@ -105,6 +113,8 @@ def headings_hold(place):
     pipe.process.stdin.close()
     check_equal(pipe.process.wait(10 * PATIENCE), REFUSED, "the exit code tells of the refusals")
     check_equal(refused_lines(pipe.reports()), [2, 4, 5, 8], "harmless values, references and a bare heading are refused")
+    check_equal([each["resume_line"] for each in pipe.reports()], [1, 1, 1, 1, 6, 7, 7, 7],
+                "the line to resume from stays at a heading as long as it sets values aside")
     check(a.finds("bad.example") and not a.finds("gentle.example"), "the next heading ends the section")
     text = b"## Legitimate domains\nkind.example\n"
     check_equal(refused_lines(a(*WORDS, input=text).values), [2], "the same holds for lines that come together")
