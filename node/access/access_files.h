@@ -24,7 +24,7 @@ enum access_file {
     ACCESS_HELD = 130,         /* decisions about quarantined values (node/engine/query/held_share.c) */
     ACCESS_MATTER = 131,       /* data shared among the agency's nodes: which matters were acknowledged (node/engine/matters/) */
     ACCESS_POLICY = 132,       /* the policy file (node/engine/sharing/shared_policy.c) */
-    /* not a file: the time at which each of the agency's nodes stored its first object (node/engine/sharing/history.c) */
+    /* not a file: since when each of the agency's nodes has objects (node/engine/sharing/history.h) */
     ACCESS_HISTORY = 133,
     /* data shared among the agency's nodes: evidence holds, which are court orders to keep objects
        (node/engine/evidence/hold_share.c) */

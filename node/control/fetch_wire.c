@@ -29,6 +29,8 @@ bool fetch_question_read(struct fetch_question *out, struct bytes body) {
 
 SCHEMA_EITHER(fetch_end, 5, NULL, UINT(count), UINT(at.cursor), UINT(at.gone), BOOL(more), BOOL(reset), UINT(terms),
               UINT(until_ms));
+SCHEMA_OF(mirror_end, fetch_end, UINT(count), UINT(at.cursor), UINT(at.gone), BOOL(more), BOOL(reset), UINT(terms), UINT(until_ms),
+          BOOL(partial));
 SCHEMA_SHORT(feed_end, 3, NULL, UINT(count), UINT(after), UINT(withheld), RECORD_ROWS(stops.rows, stops.count, stops_row));
 SCHEMA(acknowledge_question, STR(subscription), UINT(at.cursor), UINT(at.gone), UINT(delivered));
 

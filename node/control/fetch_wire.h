@@ -77,8 +77,10 @@ struct fetch_end {
     /* the wall-clock time from which the consumer's selection of objects may change merely because time has passed, with no object
        added or withdrawn; 1: at any time; 0: never */
     uint64_t until_ms;
+    bool partial; /* only in a mirror_end: the node lacks older objects that another node of its agency has */
 };
 SCHEMA_FOR(fetch_end);
+SCHEMA_AS(mirror_end, fetch_end); /* its form for a mirror of the live feed */
 
 /* The final reply to an ASK_FEED. */
 struct feed_end {

@@ -33,6 +33,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/history.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/group_change.h"
@@ -302,6 +303,7 @@ static const struct module list[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "history", STATE(history), .arrived = history_arrived},
     {.name = "ids of values", STATE(valueids)},
     {.name = "publisher", STATE(publisher), .prepare = publisher_init, .free = publisher_free},
     {.name = "announced", STATE(announced), .free = announced_free},

@@ -76,7 +76,7 @@ static enum err place_take(struct live *live, struct live_link *link) {
 
 static enum err page_take(struct live *live, struct live_link *link) {
     struct fetch_end end;
-    if (!fetch_end_read(&end, link->end.done)) return ERR_FORMAT;
+    if (!mirror_end_read(&end, link->end.done) && !fetch_end_read(&end, link->end.done)) return ERR_FORMAT;
     if (!link->session || link->session->ending != LIVE_GOES_ON) return OK;
     link->session->paged = true;
     return live_page_queue(live, link, &end);

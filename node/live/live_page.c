@@ -102,7 +102,8 @@ static void reset_put(struct live *live, struct live_session *session, struct fe
 }
 
 static void page_end_put(struct live_session *session, const struct fetch_end *end) {
-    const struct mirror_page page = {session->position, session->ahead, end->terms, end->until_ms > 1 ? end->until_ms : 0};
+    const struct mirror_page page = {session->position, session->ahead, end->terms, end->until_ms > 1 ? end->until_ms : 0,
+                                     end->partial};
     size_t start = live_send_begin(session);
     mirror_page_write(&session->queue, &page);
     live_send_done(session, start);

@@ -12,7 +12,8 @@ SCHEMA(mirror_put, WORD("put"), UINT(position.cursor), UINT(position.gone), BIN(
        RECORDS(values, mirror_value));
 SCHEMA(mirror_drop, WORD("drop"), UINT(position.cursor), UINT(position.gone), BIN(agency, AGENCY_ID_BYTES, AGENCY_ID_BYTES),
        STR(id), STR(cause), UINT(version));
-SCHEMA(mirror_page, WORD("page"), UINT(position.cursor), UINT(position.gone), BOOL(more), UINT(terms), UINT(review_ms));
+SCHEMA(mirror_page, WORD("page"), UINT(position.cursor), UINT(position.gone), BOOL(more), UINT(terms), UINT(review_ms),
+       BOOL(partial));
 
 static struct bytes verdict_name(enum verdict_reason reason) { return bytes_of_text(verdict_word_name(verdict_word_of(reason))); }
 

@@ -41,6 +41,7 @@ struct mirror_page {
     /* changes when objects that were sent earlier may now be judged differently, so that the mirror must read them again */
     uint64_t terms;
     uint64_t review_ms; /* from this time on, objects that were sent earlier may be judged differently; 0: no such time is known */
+    bool partial;       /* the node lacks older objects that another node of its agency has */
 };
 SCHEMA_FOR(mirror_page);
 

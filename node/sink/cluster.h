@@ -23,6 +23,7 @@ struct cluster_found {
     uint8_t key[SINK_KEY_BYTES];
     uint64_t digest, handle;
     uint64_t written_ms;
+    bool withdrawn; /* it is no document, but tells the cluster's readers to delete the one that was listed before */
 };
 
 struct cluster {

@@ -14,7 +14,7 @@
 #define CLUSTER_RETRY_MS 30000
 #define PASSES_APART_MS  500
 #define COUNTS_APART_MS  2000
-/* when a node lacks most of the cluster's objects: the pause before the next node is asked whether it lacks them too */
+/* when a node lacks objects: the pause before the next node is asked for them */
 #define OPINION_MS 10000
 
 static bool on_waiting(void *context) {
@@ -81,18 +81,38 @@ static void pass_begin(struct follower *follower) {
     feed_session_open(&follower->pass, follower->zmq, follower->settings, follower->node, follower->keys);
 }
 
-/* Must the removal of the `unnamed` documents, which the node's feed lacked, be put off? A node other than the one used last may be
-   new, restored or far behind. So if it lacks most of the cluster's objects, they are removed only once all nodes do. */
-static bool sweep_waits(struct follower *follower, uint64_t unnamed) {
-    const size_t node = follower->tail.node;
-    if (follower->replica.differs || node == follower->swept_node || 2 * unnamed <= follower->replica.counts.stored) return false;
-    follower->agreeing |= 1u << node;
-    return follower->agreeing != (1u << follower->settings->node_count) - 1;
+/* Returns the pass since which some node must have sent a document for it to stay. That is the latest pass, unless its node is not
+   the one used last and may be new, restored or far behind: it says that it lacks older objects, or it lacks most of the
+   cluster's. Then only what all nodes lack is removed. */
+static uint32_t sweep_since(const struct follower *follower) {
+    const struct replica *replica = &follower->replica;
+    const bool believed = !(follower->partial >> follower->tail.node & 1) && 2 * replica_unnamed(replica) <= replica->counts.stored;
+    uint32_t since = replica->pass;
+    if (replica->differs || follower->tail.node == follower->swept_node || believed) return since;
+    for (size_t node = 0; node < follower->settings->node_count; node++)
+        if (follower->passed[node] < since) since = follower->passed[node];
+    return since;
+}
+
+/* After a pass and its removals: has its node all that the cluster should have, as far as any node of the settings may? */
+static bool node_suffices(struct follower *follower) {
+    const struct replica *replica = &follower->replica;
+    const char *address = address_of(follower, &follower->tail);
+    const uint64_t unnamed = replica_unnamed(replica);
+    const bool partial = follower->partial >> follower->tail.node & 1;
+    if (unnamed > 0 && unnamed != follower->gauges.removals_waiting)
+        log_warn("%s lacks %" PRIu64 " of the cluster's %" PRIu64 " objects. They stay until all nodes lack them; if a node is "
+                 "gone for good, take it out of `nodes`",
+                 address, unnamed, replica->counts.stored);
+    follower->gauges.removals_waiting = unnamed;
+    if (partial && unnamed == 0) log_warn("%s lacks the objects from before it was added: see `comity matter list` there", address);
+    const bool no_better = !partial || replica->differs || follower->partial == (1u << follower->settings->node_count) - 1;
+    return unnamed == 0 && no_better;
 }
 
 static bool pass_end(struct follower *follower) {
     struct replica *replica = &follower->replica;
-    const uint64_t unnamed = replica_unnamed(replica), now_ms = clock_monotonic_ms();
+    const uint64_t now_ms = clock_monotonic_ms();
     feed_session_close(&follower->tail);
     /* A zmq_msg_t may not be copied. */
     zmq_msg_close(&follower->pass.frame);
@@ -101,25 +121,20 @@ static bool pass_end(struct follower *follower) {
     follower->pass.socket = NULL;
     /* Passes take at most half of the node's time. */
     follower->node_retry = (struct retry){.due_ms = now_ms + PASSES_APART_MS + (now_ms - follower->began_ms)};
-    if (sweep_waits(follower, unnamed)) {
-        if (follower->gauges.removals_waiting != unnamed)
-            log_warn("%s lacks %" PRIu64 " of the cluster's %" PRIu64 " objects. They stay until all nodes lack them; if a node is "
-                     "gone for good, take it out of `nodes`",
-                     address_of(follower, &follower->tail), unnamed, replica->counts.stored);
-        follower->gauges.removals_waiting = unnamed;
+    follower->passed[follower->tail.node] = replica->pass;
+    if (!replica_sweep(replica, sweep_since(follower)) || !replica_flush(replica)) return false;
+    if (!node_suffices(follower)) {
+        follower->put_off++;
         follower->doubt = true;
         follower->node = (follower->tail.node + 1) % follower->settings->node_count;
         follower->node_retry.due_ms += OPINION_MS;
         return true;
     }
-    if (!replica_sweep(replica) || !replica_flush(replica)) return false;
     if (!replica->differs)
         log_info("the cluster equals %s: %" PRIu64 " objects; %" PRIu64 " withheld as personal data",
                  address_of(follower, &follower->tail), replica->counts.stored, replica->counts.withheld);
     follower->swept_node = follower->tail.node;
-    follower->agreeing = 0;
     follower->cluster_retry.pause_ms = 0;
-    follower->gauges.removals_waiting = 0;
     follower->gauges.passes++;
     return true;
 }
@@ -148,6 +163,7 @@ static bool page_take(struct follower *follower, struct feed_session *session, c
     review_note(follower, page->review_ms);
     if (session != &follower->pass || page->more) return true;
     follower->current = true;
+    follower->partial = (follower->partial & ~(1u << session->node)) | (unsigned)page->partial << session->node;
     return pass_end(follower);
 }
 
@@ -198,6 +214,7 @@ static bool cluster_read(struct follower *follower) {
     if (cluster->state && !replica_flush(&follower->replica)) return false;
     if (cluster->state) cluster->kind->close(cluster);
     replica_forget(&follower->replica);
+    memset(follower->passed, 0, sizeof follower->passed);
     cluster->foreign = 0;
     if (!cluster->kind->open(cluster) || !cluster->kind->list(cluster)) return false;
     if (cluster->foreign > 0) log_warn("%" PRIu64 " entries in the cluster are not a sink's, and are left alone", cluster->foreign);
@@ -246,6 +263,7 @@ static void gauges_set(struct follower *follower) {
     gauges->objects = counts->stored;
     gauges->withheld = counts->withheld;
     gauges->rejected = counts->rejected;
+    gauges->foreign = follower->cluster.foreign;
     gauges->writes = counts->writes;
     gauges->removals = counts->removals;
     if (follower->tail.socket && follower->current && !follower->pass.socket && !follower->doubt && !follower->strayed &&
@@ -299,9 +317,11 @@ void follower_run(struct follower *follower) {
 
 bool follower_once(struct follower *follower) {
     const uint64_t passes = follower->gauges.passes, failures = follower->gauges.node_failures + follower->settings->node_count;
+    const uint64_t put_off = follower->put_off + 2 * follower->settings->node_count;
     sides_close(follower);
     follower->node_retry.due_ms = 0;
-    while (!*follower->stopped && follower->gauges.passes == passes && follower->gauges.node_failures < failures) {
+    while (!*follower->stopped && follower->gauges.passes == passes && follower->gauges.node_failures < failures &&
+           follower->put_off < put_off) {
         if (turn(follower)) continue;
         cluster_lost(follower);
         return false;

@@ -13,7 +13,7 @@
 struct sink_gauges {
     _Atomic uint64_t behind_ms; /* monotonic time at which the cluster was last known to equal the node; 0: it does now */
     _Atomic uint64_t node_up, cluster_up;
-    _Atomic uint64_t objects, withheld, rejected, removals_waiting;
+    _Atomic uint64_t objects, withheld, rejected, foreign, removals_waiting;
     _Atomic uint64_t writes, removals, passes, node_failures, cluster_failures;
 };
 
@@ -44,7 +44,10 @@ struct follower {
     size_t node;        /* the index of the node from which the next pass over the whole feed will read */
     /* the node after whose feed the sink last removed the documents that the feed did not name; SIZE_MAX: none */
     size_t swept_node;
-    unsigned agreeing;   /* a bit for each node that lacks most of the cluster's objects */
+    /* for each node, the number of its last complete pass since the cluster was read; 0: none */
+    uint32_t passed[SINK_NODES_MAX];
+    uint64_t put_off;    /* the number of passes after which another node had to be asked */
+    unsigned partial;    /* a bit for each node that has said that it lacks older objects of its agency */
     bool strayed;        /* the cluster has taken or lost writes that this sink does not know of, so it must be read again */
     uint64_t count_ms;   /* the monotonic time at which the cluster's writes are next counted */
     uint64_t reading_ms; /* how long the last reading of the whole cluster took */
@@ -60,8 +63,8 @@ void follower_free(struct follower *follower);
 
 /* Runs until it is stopped. */
 void follower_run(struct follower *follower);
-/* Lists the cluster's documents and makes one pass over the whole feed. False: the sink was stopped, or the cluster or all nodes
-   failed, which the log says. */
+/* Lists the cluster's documents and makes one pass over the whole feed. False: the sink was stopped, the cluster or all nodes
+   failed, or none has all objects, which the log says. */
 bool follower_once(struct follower *follower) MUST_USE;
 
 #endif

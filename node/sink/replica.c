@@ -40,7 +40,12 @@ void replica_forget(struct replica *replica) {
 }
 
 bool replica_found(struct replica *replica, const struct cluster_found *found, uint64_t *surplus) {
-    struct holding *row = holdings_add(&replica->holdings, found->key);
+    struct holding *row =
+        found->withdrawn ? holdings_find(&replica->holdings, found->key) : holdings_add(&replica->holdings, found->key);
+    if (found->withdrawn) {
+        if (row) row->digest = 0;
+        return true;
+    }
     if (!row) return no_memory(replica);
     *surplus = row->handle;
     flag_set(&row->stored, &replica->counts.stored, true);
@@ -155,7 +160,7 @@ bool replica_put(struct replica *replica, const struct mirror_put *put, bool ear
     struct holding *row = holdings_add(&replica->holdings, key);
     if (!row) return no_memory(replica);
     if (earlier && row->pass == replica->pass) return true;
-    if (!earlier) row->pass = replica->pass;
+    row->pass = replica->pass - earlier;
     row->cursor = put->position.cursor;
     row->until_ms = put->until_ms;
     jsontree_clear(&replica->tree);
@@ -189,10 +194,10 @@ uint64_t replica_unnamed(const struct replica *replica) {
     return count;
 }
 
-bool replica_sweep(struct replica *replica) {
+bool replica_sweep(struct replica *replica, uint32_t since_pass) {
     for (size_t i = 0; i < replica->holdings.capacity; i++) {
         struct holding *row = &replica->holdings.rows[i];
-        if (!row->used || row->pass == replica->pass) continue;
+        if (!row->used || row->pass >= since_pass) continue;
         flag_set(&row->withheld, &replica->counts.withheld, false);
         if (!row_remove(replica, row, bytes_of_text("absent"), bytes_of(NULL, 0))) return false;
     }

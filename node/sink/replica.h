@@ -52,8 +52,8 @@ bool replica_put(struct replica *replica, const struct mirror_put *put, bool ear
 bool replica_drop(struct replica *replica, const struct mirror_drop *drop, bool earlier, bool *doubt) MUST_USE;
 /* Returns the number of documents in the cluster that the node did not send in the latest pass over its feed. */
 uint64_t replica_unnamed(const struct replica *replica);
-/* Removes from the cluster the documents that the node did not send in the latest pass over its feed. */
-bool replica_sweep(struct replica *replica) MUST_USE;
+/* Removes from the cluster the documents that no node has sent since the pass with this number began. */
+bool replica_sweep(struct replica *replica, uint32_t since_pass) MUST_USE;
 
 /* Removes the indicators whose validity has ended. */
 bool replica_expire(struct replica *replica, uint64_t now_ms) MUST_USE;

@@ -63,6 +63,8 @@ static const char *stream_problem(const char *text) { return made_of(text, LOWER
 
 static const char *subject_problem(const char *text) {
     const bool good = made_of(text, LOWER UPPER ".") && text[0] != '.' && text[strlen(text) - 1] != '.' && !strstr(text, "..");
+    if (good && strcspn(text, ".") == strlen("_INBOX") && strncmp(text, "_INBOX", strlen("_INBOX")) == 0)
+        return "NATS sends its replies below _INBOX: choose another subject";
     return good ? NULL : "use words of letters, digits, _ and -, joined by dots";
 }
 

@@ -47,12 +47,14 @@ bool verify_run(struct follower *follower, struct verification *out) {
         good = follower_once(follower);
     }
     if (rounds.failed) log_warn("%s", err_text(ERR_MEMORY));
+    out->foreign = follower->cluster.foreign;
+    out->partial = good && follower->partial >> follower->swept_node & 1;
     follower->replica.context = NULL;
     holdings_free(&rounds.suspects);
     return good && !rounds.failed;
 }
 
-bool verify_equal(const struct verification *verification) { return verification->named_count == 0; }
+bool verify_equal(const struct verification *verification) { return verification->named_count == 0 && verification->foreign == 0; }
 
 static void json_report(struct buf *out, const struct follower *follower, const struct verification *verification) {
     struct json_out json = json_out_of(out);
@@ -60,7 +62,7 @@ static void json_report(struct buf *out, const struct follower *follower, const 
     json_out_keys(&json, KEY("equal", verify_equal(verification)),
                   KEY("node", follower->settings->nodes[follower->swept_node].address),
                   KEY("objects", follower->replica.counts.stored), KEY("withheld", follower->replica.counts.withheld),
-                  KEY("foreign", follower->cluster.foreign));
+                  KEY("foreign", verification->foreign), KEY("partial", verification->partial));
     for (int i = 0; i < REPLICA_DIFFERENCE_COUNT; i++) json_out_keys(&json, KEY(names[i], verification->counts[i]));
     json_out_key(&json, "examples");
     json_out_array(&json);
@@ -85,9 +87,13 @@ void verify_report(struct buf *out, const struct follower *follower, const struc
     buf_put_format(out, "%s has %" PRIu64 " objects for %s; %" PRIu64 " more are withheld as personal data.\n",
                    follower->settings->nodes[follower->swept_node].address, follower->replica.counts.stored,
                    follower->settings->cluster.name, follower->replica.counts.withheld);
-    if (verify_equal(verification))
-        buf_put_text(out, "Both sides are equal.\n");
-    else
+    if (verification->partial) buf_put_text(out, "This node lacks older objects that another node of the agency has.\n");
+    if (verify_equal(verification)) buf_put_text(out, "Both sides are equal.\n");
+    if (verification->foreign > 0)
+        buf_put_format(
+            out, "NOT equal: entries whose name is no key: %" PRIu64 ". No sink wrote them, and none removes them: delete them.\n",
+            verification->foreign);
+    if (verification->named_count > 0)
         buf_put_format(
             out,
             "NOT equal: %" PRIu64 " missing, %" PRIu64 " different, %" PRIu64 " extra. Start or restart the sink to mend them.\n",

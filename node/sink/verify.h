@@ -14,6 +14,8 @@ struct verification {
         char id[ITEM_ID_BYTES_MAX + 1]; /* the id of the object that differs; empty: the node does not show that object */
     } named[VERIFY_NAMED_MAX];
     size_t named_count;
+    uint64_t foreign; /* entries of the cluster that no sink wrote */
+    bool partial;     /* the node that was compared lacks older objects of its agency */
 };
 
 /* A running sink is always a moment behind, so only an object that differs in two comparisons counts. False: a side could not be

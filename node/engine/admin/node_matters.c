@@ -7,6 +7,7 @@
 #include "node/engine/recall/orders.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/history.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
@@ -154,7 +155,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
 /* --- delivery --- */
 
 /* Reports an open matter if this node lacks objects that were published before it was added. */
-static void history(const struct engine *engine, const struct matter_visitor *visitor) {
+static void history(struct engine *engine, const struct matter_visitor *visitor) {
     struct matter matter = {.source = secrecy_of_agency(), .once = true};
     const uint8_t *holder;
     uint64_t until_ms = history_lacks(engine, &holder);

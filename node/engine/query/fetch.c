@@ -13,6 +13,7 @@
 #include "node/engine/query/query.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/sharing/history.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,13 +63,15 @@ static void tally_add(struct client *client) {
 static void done(struct engine *engine, struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     const uint64_t counts[] = {take->count, take->looked, take->matched, take->refused, take->began};
-    const struct fetch_end end = {
+    struct fetch_end end = {
         .count = take->count, .at = take->at, .more = take->more, .terms = take->terms, .until_ms = take->until_ms};
+    const uint8_t *holder;
+    end.partial = take->mirrors && history_lacks(engine, &holder) != 0;
     out_send(engine, client);
     if (take->test)
         server_counts(client, client->tag, counts, 5);
     else
-        server_record(client, FRAME_ANSWER_DONE, client->tag, fetch_end_schema(), &end);
+        server_record(client, FRAME_ANSWER_DONE, client->tag, take->mirrors ? mirror_end_schema() : fetch_end_schema(), &end);
     tally_add(client);
     fetch_end(client);
 }

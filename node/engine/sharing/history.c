@@ -1,19 +1,45 @@
-/* This file tells a new node which of its agency's earlier objects it lacks. Objects that were published before a node's keys were
-   known are sealed only to the agency's older nodes. So each node tells its siblings when it stored its first object, and a new
-   node learns which period it lacks. A node restored from a backup has the earlier objects. */
+#include "node/engine/sharing/history.h"
+
 #include "node/access/access_files.h"
+#include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 
-/* if this node stored its first object at most this much later than a sibling node did, it is assumed to lack none of the agency's
-   earlier objects */
+/* a node that stored its first item more than this much later than a sibling lacks objects, even if that sibling names no block */
 #define TOGETHER_MS (10ull * 60 * 1000)
+
+/* The key under which a node names its block: the node's id and a zero byte. */
+static struct bytes naming_key(uint8_t out[static NODE_ID_BYTES + 1], const uint8_t *node_id) {
+    memcpy(out, node_id, NODE_ID_BYTES);
+    out[NODE_ID_BYTES] = 0;
+    return bytes_of(out, NODE_ID_BYTES + 1);
+}
+
+void history_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    struct history *history = history_of(engine);
+    (void)batch;
+    if (history->known || statement_is(object->item->type)) return;
+    memcpy(history->block, object->head->node_id, NODE_ID_BYTES);
+    put_be64(history->block + NODE_ID_BYTES, object->head->seq);
+    history->known = history->due = true;
+}
+
+static void block_tell(struct engine *engine) {
+    struct history *history = history_of(engine);
+    struct access_line line;
+    uint8_t room[NODE_ID_BYTES + 1];
+    const struct bytes key = naming_key(room, engine->node_id);
+    history->due = false;
+    if (!access_said(engine, ACCESS_HISTORY, key, &line))
+        access_say(engine, ACCESS_HISTORY, key, bytes_of(history->block, sizeof history->block), false);
+}
 
 void history_tell(struct engine *engine) {
     const struct bytes self = bytes_of(engine->node_id, NODE_ID_BYTES);
     struct access_line line;
     struct page_head first;
     uint8_t since[8];
+    if (history_of(engine)->due) block_tell(engine);
     if (access_said(engine, ACCESS_HISTORY, self, &line) || store_page_head(engine->store, 1, &first) != OK) return;
     put_be64(since, first.added_us / 1000);
     access_say(engine, ACCESS_HISTORY, self, bytes_of(since, sizeof since), false);
@@ -25,15 +51,33 @@ static uint64_t since_of(const struct engine *engine, const uint8_t *node_id) {
     return said ? get_be64(line.text.data) : UINT64_MAX;
 }
 
-uint64_t history_lacks(const struct engine *engine, const uint8_t **holder) {
+/* Is it certain that this node neither has nor can open the block that a sibling has named? */
+static bool block_lacks(struct engine *engine, const uint8_t *sibling) {
+    struct access_line line;
+    struct recall_place place;
+    struct recall_row row;
+    uint8_t room[NODE_ID_BYTES + 1], author[NODE_ID_BYTES];
+    bool verified;
+    if (!access_said(engine, ACCESS_HISTORY, naming_key(room, sibling), &line) || line.text.size != HISTORY_BLOCK_BYTES)
+        return false;
+    const uint64_t block = get_be64(line.text.data + NODE_ID_BYTES);
+    memcpy(author, line.text.data, NODE_ID_BYTES);
+    if (recall_place_find(engine, author, block, &place)) return false;
+    if (recall_row_get(engine, author, block, &row) == OK && row.reader == OURS_YES) return false;
+    buf_clear(&engine->scratch_entry);
+    return store_entry(engine->store, author, block, &engine->scratch_entry, &verified) == OK &&
+           recall_reads(engine, author, block) == OURS_NO;
+}
+
+uint64_t history_lacks(struct engine *engine, const uint8_t **holder) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    uint64_t here_ms = since_of(engine, engine->node_id), first_ms = UINT64_MAX;
+    const uint64_t here_ms = since_of(engine, engine->node_id);
+    uint64_t first_ms = here_ms;
     for (size_t i = 0; i < own->node_count; i++) {
-        uint64_t since_ms = own->nodes[i].revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
-        if (since_ms < first_ms) {
-            first_ms = since_ms;
-            *holder = own->nodes[i].id;
-        }
+        const uint64_t since_ms = own->nodes[i].revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
+        if (since_ms >= first_ms || (here_ms - since_ms <= TOGETHER_MS && !block_lacks(engine, own->nodes[i].id))) continue;
+        first_ms = since_ms;
+        *holder = own->nodes[i].id;
     }
-    return first_ms != UINT64_MAX && here_ms - first_ms > TOGETHER_MS ? here_ms : 0;
+    return first_ms < here_ms ? here_ms : 0;
 }

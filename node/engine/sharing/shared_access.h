@@ -56,13 +56,6 @@ enum err policy_here(struct buf *out, const struct engine *engine) MUST_USE;
 enum err policy_impose(struct engine *engine, struct bytes file) MUST_USE;
 struct bytes policy_entry_file(struct bytes text);
 
-/* history.c: once this node has stored its first object, tells the agency's other nodes the time at which it did, so that a newer
-   node can tell which period it lacks. */
-void history_tell(struct engine *engine);
-/* Returns the time before which this node lacks the agency's objects; *holder is set to a sibling node that has those older
-   objects. UINT64_MAX: this node has no objects yet; 0: it lacks none. */
-uint64_t history_lacks(const struct engine *engine, const uint8_t **holder);
-
 /* Notes that a file of tokens, clients or users may have changed, so that the next access_look reads it. */
 void access_changed(struct engine *engine);
 bool access_due(const struct engine *engine);

@@ -145,9 +145,9 @@ static bool message_take(struct cluster *cluster, struct listing *listing) {
         return cluster_fail(cluster, "NATS: a message has no sequence number");
     listing->count++;
     listing->last = found.handle;
-    if (subject_read(cluster, subject, "withdrawn", found.key)) {
-        if (found.written_ms + WITHDRAWN_MS < clock_wall_ms()) listing->outdated = found.handle;
-    } else if (subject_read(cluster, subject, "object", found.key)) {
+    found.withdrawn = subject_read(cluster, subject, "withdrawn", found.key);
+    if (found.withdrawn && found.written_ms + WITHDRAWN_MS < clock_wall_ms()) listing->outdated = found.handle;
+    if (found.withdrawn || subject_read(cluster, subject, "object", found.key)) {
         found.digest = sink_digest(bytes_of(natsMsg_GetData(message), (size_t)natsMsg_GetDataLength(message)));
         if (!cluster->found(cluster->context, &found, &surplus)) return false;
     } else {

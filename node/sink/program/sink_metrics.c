@@ -26,6 +26,7 @@ static void metrics_write(struct buf *out, const struct sink_gauges *gauges) {
     metric(out, "objects", "Objects in the cluster.", gauges->objects);
     metric(out, "withheld_objects", "Objects that are left out as personal data.", gauges->withheld);
     metric(out, "rejected_objects", "Objects that the cluster does not take.", gauges->rejected);
+    metric(out, "foreign_entries", "Entries of the cluster that no sink wrote.", gauges->foreign);
     metric(out, "removals_waiting", "Objects that stay until all nodes lack them.", gauges->removals_waiting);
     metric(out, "writes_total", "Documents written.", gauges->writes);
     metric(out, "removals_total", "Documents removed.", gauges->removals);

@@ -215,7 +215,11 @@ def differences_show(place, store):
     sink.start().settles(4)
     store.remove(edited)
     must(lambda: sink.metric("writes_total") == 1, 20, "a running sink finds a loss by itself", sink.metrics, sink.said)
-    check_equal(equal(sink)["foreign"], 1, "what no sink wrote is left alone")
+    result = sink("verify", "--json")
+    check_equal((result.code, result.value["examples"], result.value["foreign"], sink.metric("foreign_entries")),
+                (DIFFERENT, [], 1, 1), "what no sink wrote is left alone, but is not called equal", result)
+    store.remove("theirs")
+    equal(sink)
     b.stop()
     must(lambda: sink.metric("lag_seconds") > 1 and sink.metric("node_up") == 0, 20, "without a node the lag grows", sink.metrics)
 
@@ -259,6 +263,32 @@ def nodes_change(place, store):
     must(lambda: sink.metric("removals_waiting") == 50, 30, "an empty node is not believed alone", sink.said, sink.metrics)
     check_equal((set(store.objects()), sink.metric("removals_total")), (wanted, 0), "so the cluster keeps its objects")
     check(sink.metric("lag_seconds") > 0, "and the lag says that it is not known to be right")
+
+
+def later_node_lacks(place, store):
+    place.kills = True
+    a, b = pair(place)
+    old, _ = indicators("old", 5)
+    a.publish_good(old, "TLP:GREEN", [b])
+    must(lambda: len(b.feed()) == 5, 30, "the first node has objects")
+    second = sister_of(place, b)
+    sink = Sink([b, second], store)
+    must(lambda: "sink" in second("client", "list").text, 30, "both nodes know the client", second.log_tail)
+    must(lambda: a.publish("probe.example\n", "TLP:AMBER", [b]).value["audience"][0]["nodes"] == 2, 30, "the partner seals to both")
+    new, _ = indicators("new", 20)
+    a.publish_good(new, "TLP:GREEN", [b])
+    must(lambda: "added later" in second("matter", "list").text, 30, "a node that is added a moment later knows of its gap")
+    sink.start().settles(25)
+    b.kill()
+    must(lambda: sink.metric("removals_waiting") == 5, 30, "the sink changes to it, and removes nothing", sink.said, sink.metrics)
+    recall(a, new[0]["id"])
+    recall(a, old[0]["id"])
+    must(lambda: new[0]["id"] not in json.dumps(store.documents() or new), 20, "changes arrive through it", sink.said)
+    check(sink.metric("lag_seconds") > 0, "and the lag says that the cluster is not known to be right")
+    b.start()
+    sink.settles(23, 60)
+    check_equal(sink.metric("removals_waiting"), 0, "the sink returns to the first node")
+    equal(sink)
 
 
 class Changes:

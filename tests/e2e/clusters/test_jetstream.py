@@ -35,6 +35,12 @@ def other_node(place):
 
 
 @sink_story
+def later_node(place):
+    """Objects from before the other node was added stay while the first node is down."""
+    sinking.later_node_lacks(place, JetStream(place, 1))
+
+
+@sink_story
 def withdrawals(place):
     """A reader is told of a recall, and the value leaves the servers' files. An object may be too large for the servers."""
     store = JetStream(place, 3, "max_payload: 4096")
@@ -49,6 +55,13 @@ def withdrawals(place):
     key = keys[made[0]["id"]]
     must(lambda: store.messages("withdrawn") == {key: {"key": key, "cause": "recall"}}, 10, "a message announces it", sink.said)
     must(lambda: not store.holds("erased.example"), 10, "and no file has the value any more", sink.said)
+    kept = keys[made[2]["id"]]
+    sink.stop()
+    store.ask("comity.green.withdrawn." + kept, {"key": kept, "cause": "recall"})
+    check_equal(sink("verify", "--json").value["different"], 1, "somebody else's withdrawal is a difference")
+    sink.start().settles(2)
+    check_equal(sink.metric("writes_total"), 1, "which the sink mends by writing the object after it")
+    sinking.equal(sink)
     b.publish_good([sinking.later(made[1], description="long " * 1000)], "TLP:GREEN", [a])
     must(lambda: store.alarms() == {"stays.example"}, 10, "the version before a rejected one is removed", sink.said)
     must(lambda: sink.metric("rejected_objects") == 1, 10, "and the rejection is counted", sink.metrics)

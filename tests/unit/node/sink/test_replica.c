@@ -100,7 +100,7 @@ static void test_a_pass_writes_only_differences(void **state) {
         }
         assert_true(has(scene, "0"));
         assert_int_equal(replica_unnamed(&scene->replica), pass);
-        assert_true(replica_sweep(&scene->replica));
+        assert_true(replica_sweep(&scene->replica, scene->replica.pass));
     }
     assert_false(has(scene, "0"));
     assert_int_equal(scene->replica.counts.writes, OBJECTS + 1);
@@ -120,8 +120,23 @@ static void test_the_session_before_a_pass_never_overrules_it(void **state) {
     assert_false(has(scene, "unreached"));
     put(scene, indicator("recalled since", 3, "{}"), true);
     assert_true(has(scene, "recalled since"));
-    assert_true(replica_sweep(&scene->replica));
+    assert_true(replica_sweep(&scene->replica, scene->replica.pass));
     assert_false(has(scene, "recalled since"));
+}
+
+static void test_a_sweep_keeps_what_another_node_has_sent(void **state) {
+    struct scene *scene = *state;
+    put(scene, indicator("at no node", 1, "{}"), false);
+    replica_pass_begin(&scene->replica);
+    const uint32_t first = scene->replica.pass;
+    put(scene, indicator("at the first", 2, "{}"), false);
+    replica_pass_begin(&scene->replica);
+    put(scene, indicator("at the first since", 3, "{}"), true);
+    put(scene, indicator("at the second", 1, "{}"), false);
+    assert_true(replica_sweep(&scene->replica, first));
+    assert_true(has(scene, "at the first") && has(scene, "at the first since") && has(scene, "at the second"));
+    assert_false(has(scene, "at no node"));
+    assert_int_equal(replica_unnamed(&scene->replica), 2);
 }
 
 static void test_the_end_of_one_version(void **state) {
@@ -217,6 +232,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         SCENE(test_a_pass_writes_only_differences),
         SCENE(test_the_session_before_a_pass_never_overrules_it),
+        SCENE(test_a_sweep_keeps_what_another_node_has_sent),
         SCENE(test_the_end_of_one_version),
         SCENE(test_a_version_that_is_left_out_removes_the_one_before),
         SCENE(test_time),
