@@ -1,5 +1,7 @@
 /* ledger: access records. One row covers a client's queries of one turn, or those made while its previous row was being written. So
    a bulk search costs one hash a query and one sync a row. */
+#include "node/engine/ledger/ledger_values.h"
+#include "node/formats/values/search_key.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
@@ -17,11 +19,30 @@ void ledger_access(struct engine *engine, struct client *client, const char *com
     random_bytes(&engine->random, look->salt, sizeof look->salt);
 }
 
-void ledger_access_asked(struct engine *engine, struct client *client, uint8_t kind, struct bytes value) {
+static void asked_put(struct ledger_access *look, uint8_t kind, struct bytes value) {
     uint8_t asked[DISCLOSURE_ASKED_BYTES];
-    disclosure_asked(asked, ledger_client_of(client)->look.salt, kind, value);
-    buf_put_raw(&ledger_client_of(client)->look.asked, asked, sizeof asked);
-    if (ledger_client_of(client)->look.asked.failed) engine_fail(engine, "out of memory for a row of the ledger");
+    disclosure_asked(asked, look->salt, kind, value);
+    buf_put_raw(&look->asked, asked, sizeof asked);
+}
+
+static void name_text_put(void *context, enum ledger_name kind, struct bytes text) {
+    (void)kind;
+    asked_put(context, OBSERVABLE_TEXT, text);
+}
+
+/* The row must be found under other spellings too, so it also gets the value's search key, and the keys of a name. */
+void ledger_access_asked(struct engine *engine, struct client *client, uint8_t kind, struct bytes value) {
+    struct ledger_access *look = &ledger_client_of(client)->look;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes key = search_key_for_identity((struct observable){(enum observable_kind)kind, value}, room).value;
+    struct name name;
+    struct bytes words;
+    uint32_t born;
+    asked_put(look, kind, value);
+    if (!bytes_equal(key, value)) asked_put(look, kind, key);
+    if (kind == OBSERVABLE_TEXT && name_split_birth(value, &words, &born) && name_read(&name, words))
+        ledger_name_texts(&name, born, name_text_put, look);
+    if (look->asked.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
 
 static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker) {

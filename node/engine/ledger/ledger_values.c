@@ -6,6 +6,7 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/identifier_scan.h"
+#include "node/formats/values/search_key.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -56,6 +57,13 @@ static void mark_put(struct marking *marking, uint8_t kind, struct bytes value) 
     pack_write_bin(marking->out, bytes_of(asked, sizeof asked));
 }
 
+static void value_mark(struct marking *marking, struct observable value) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes key = search_key_for_identity(value, room).value;
+    mark_put(marking, (uint8_t)value.kind, value.value);
+    if (!bytes_equal(key, value.value)) mark_put(marking, (uint8_t)value.kind, key);
+}
+
 static void name_mark(void *context, enum ledger_name kind, struct bytes text) {
     (void)kind;
     mark_put(context, OBSERVABLE_TEXT, text);
@@ -86,8 +94,7 @@ static void item_mark(struct marking *marking, const struct item *item) {
     if (item->marks.size == 0 || marks_decode(&marks, item->marks) != OK || (!marks.personal && !marks.police)) return;
     mark_put(marking, 0, item->id);
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
-    for (size_t i = 0; i < item->observable_count; i++)
-        mark_put(marking, (uint8_t)item->observables[i].kind, item->observables[i].value);
+    for (size_t i = 0; i < item->observable_count; i++) value_mark(marking, item->observables[i]);
     marking->failed |= !particulars_of_item(item, particular_mark, marking);
     identifier_scan(ledger_words(item, &scratch), IDENTIFIERS_EVIDENT, written_mark, marking);
     buf_free(&scratch);

@@ -3,6 +3,7 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/text/person.h"
+#include "node/formats/values/search_key.h"
 #include "node/engine/ledger/ledger_values.h"
 
 #include <string.h>
@@ -21,6 +22,11 @@ bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
     uint32_t born;
     if (name_split_birth(value, &words, &born) && name_read(&name, words)) ledger_name_texts(&name, born, name_text_take, out);
     out->count = observable_guess(out->list, value, &out->arena);
+    for (size_t i = 0; i < out->count; i++) {
+        uint8_t room[ITEM_VALUE_BYTES_MAX];
+        const struct bytes key = search_key_for_identity(out->list[i], room).value;
+        if (!bytes_equal(key, out->list[i].value)) out->keys[i] = arena_copy(&out->arena, key);
+    }
     if (out->count > 0 && value.size <= ITEM_ID_BYTES_MAX)
         out->list[out->count++] = (struct observable){.kind = (enum observable_kind)0, .value = value};
     return out->count > 0;
@@ -38,8 +44,11 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value) 
 
 enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,
                                   const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
-    for (size_t i = 0; i < meanings->count; i++)
-        if (ledger_details_asked(details, salt, (uint8_t)meanings->list[i].kind, meanings->list[i].value)) return SUBJECT_EXACT;
+    for (size_t i = 0; i < meanings->count; i++) {
+        const uint8_t kind = (uint8_t)meanings->list[i].kind;
+        if (ledger_details_asked(details, salt, kind, meanings->list[i].value)) return SUBJECT_EXACT;
+        if (meanings->keys[i].size > 0 && ledger_details_asked(details, salt, kind, meanings->keys[i])) return SUBJECT_EXACT;
+    }
     if (meanings->name.size > 0 && ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->name)) return SUBJECT_EXACT;
     for (size_t i = 0; i < meanings->sound_count; i++)
         if (ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->sounds[i])) return SUBJECT_SIMILAR_NAME;

@@ -12,6 +12,7 @@
 /* The possible interpretations of a search term: an observable of some kind, plain text, or an object's id (kind 0). */
 struct subject_meanings {
     struct observable list[OBSERVABLE_CANDIDATES_MAX + 1];
+    struct bytes keys[OBSERVABLE_CANDIDATES_MAX + 1]; /* the search key of each, if that differs from it */
     size_t count;
     /* if the term is a name: the texts that ledger rows have hashes of, for that name and for those that sound like it */
     struct bytes name, sounds[NAME_KEYS_MAX];
