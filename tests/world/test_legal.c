@@ -297,6 +297,25 @@ static void test_erasure_everywhere(void **unused) {
     world_close(world);
 }
 
+/* A person who asks who has searched for them need not guess how the searcher spelt it. */
+static void test_searches_under_other_spellings(void **unused) {
+    (void)unused;
+    static const char *const spellings[][2] = {{"'Sergej Iwanow'", "'Sergei Ivanov'"},
+                                               {"'EXAMPLE, Anna'", "'Anna Example'"},
+                                               {"Jane.Doe@mail.example", "JANE.doe@mail.example"},
+                                               {"'+43 660 555 01 23'", "+436605550123"}};
+    struct world *world = world_open(2, 32);
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
+        world_ask(world, A, "search %s", spellings[i][0]);
+        world_run(world, 2 * SECOND);
+        world_ask(world, A, "ledger subject %s --json", spellings[i][1]);
+        if (!strstr(world_said(world), "\"command\":\"search\"")) fail_msg("%s: %s", spellings[i][1], world_said(world));
+    }
+    world_ask(world, A, "ledger subject 'Carl Sample' --json");
+    assert_null(strstr(world_said(world), "\"command\":\"search\""));
+    world_close(world);
+}
+
 /* If the policy requires a reason, nobody can search without one. */
 static void test_reason_for_looking(void **unused) {
     (void)unused;
@@ -312,6 +331,11 @@ static void test_reason_for_looking(void **unused) {
     world_must(world, A, "request list --reason 'case K-7'");
     world_must(world, A, "ledger subject evil.example --reason 'her letter of 3 May'");
     world_must(world, A, "feed --reason 'case K-8'");
+    static const char *const others[] = {"today", "alert list", "subscription test --filter 'kind = domain'"};
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
+        world_refused(world, A, "reason_for_looking", "%s", others[i]);
+        world_must(world, A, "%s --reason 'case K-9'", others[i]);
+    }
     assert_non_null(strstr(world_must(world, A, "ledger show --kind act"), "case K-7"));
     assert_non_null(strstr(world_said(world), "her letter of 3 May"));
     world_must(world, A, "ledger erase evil.example --reason 'her second letter'");
@@ -320,10 +344,17 @@ static void test_reason_for_looking(void **unused) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_request_is_decided), world_test(test_answer_inherits), world_test(test_request_goes),
-        world_test(test_agreement_is_over),  world_test(test_policy_follows),  world_test(test_citizen),
-        world_test(test_search_names),       world_test(test_two_persons),     world_test(test_erasure_everywhere),
+        world_test(test_request_is_decided),
+        world_test(test_answer_inherits),
+        world_test(test_request_goes),
+        world_test(test_agreement_is_over),
+        world_test(test_policy_follows),
+        world_test(test_citizen),
+        world_test(test_search_names),
+        world_test(test_two_persons),
+        world_test(test_erasure_everywhere),
         world_test(test_reason_for_looking),
+        world_test(test_searches_under_other_spellings),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -152,6 +152,8 @@ static void test_reasons_are_decided(void **unused) {
 static void test_copy(void **unused) {
     (void)unused;
     struct world *world = world_open(3, 44);
+    world_refused(world, A, "nobody", ASK "--copy nobody");
+    assert_null(strstr(world_must(world, A, "request list --json"), "\"id\""));
     world_must(world, A, ASK "--copy c --json");
     world_run(world, 2 * SECOND);
     assert_true(says(world_must(world, C, "feed --type x-comity-request"), "Whose is it?"));

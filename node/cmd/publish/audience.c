@@ -82,6 +82,16 @@ enum outcome audience_open(struct client *client, const struct audience_request 
     return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;
 }
 
+enum outcome audience_check(const struct invocation *invocation, const struct audience_request *request, struct buf *audience) {
+    struct client client;
+    struct audience_request rehearsal = *request;
+    rehearsal.lint = true;
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = audience_open(&client, &rehearsal, audience);
+    client_close(&client);
+    return outcome;
+}
+
 void audience_json(struct json_out *json, struct bytes audience) {
     struct audience_rows rows = audience_rows_of(audience);
     struct audience_row row;

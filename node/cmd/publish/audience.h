@@ -22,6 +22,9 @@ enum outcome audience_options(const struct invocation *invocation, struct audien
 
 /* Asks the engine to open the publication. `audience` (owned) receives what it answers: ANSWER_AUDIENCE. */
 enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) MUST_USE;
+/* The same on a connection of its own, which publishes nothing. */
+enum outcome audience_check(const struct invocation *invocation, const struct audience_request *request,
+                            struct buf *audience) MUST_USE;
 
 void audience_json(struct json_out *json, struct bytes audience);
 void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request);

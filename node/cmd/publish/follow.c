@@ -170,16 +170,11 @@ static enum outcome options_check(const struct invocation *invocation, enum inta
 
 /* A missing node or a wrong recipient shows before a line is taken from the stream. */
 static enum outcome recipients_check(const struct invocation *invocation, const struct audience_request *request) {
-    struct client client;
     struct buf audience = {0}, out = {0};
-    struct audience_request rehearsal = *request;
-    rehearsal.lint = true;
-    enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = audience_open(&client, &rehearsal, &audience);
+    const enum outcome outcome = audience_check(invocation, request, &audience);
     if (outcome == OUTCOME_SUCCESS && !invocation->json) audience_text(&out, bytes_of_buf(&audience), request);
     command_print_buf(&out);
     command_flush();
-    client_close(&client);
     buf_free(&audience);
     buf_free(&out);
     return outcome;

@@ -194,6 +194,7 @@ static const struct command_option options[] = {
     {"from", "start|now", "add: start with the stored objects, or only with new ones; now by default"},
     {"limit", "N", "test: print at most N objects"},
     {"to", "start|CURSOR", "rewind: resume after this cursor"},
+    {"reason", "TEXT", "test: the reason, which the ledger records"},
     {0},
 };
 
@@ -220,6 +221,7 @@ const struct command cmd_subscription = {
         "  modified > 2026-05-12T08:17:27Z     also arrived; after= and before= for modified\n"
         "  revoked = no",
     .prints_json = true,
+    .looks = "test",
     .options = options,
     .verbs = verbs,
     .options_of_verbs = true,

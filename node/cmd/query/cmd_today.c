@@ -64,6 +64,7 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"hours", "HOURS", "the length of a period, 24 to 168; 24 by default"},
+    REASON_OPTION,
     {0},
 };
 
@@ -77,6 +78,7 @@ const struct command cmd_today = {
         "The node updates these figures as objects arrive and are withdrawn, so the answer is immediate. Counting starts with\n"
         "the first query, from this command or from the console. `comity matter` lists the open matters.",
     .prints_json = true,
+    .looks = "*",
     .options = options,
     .run = run,
 };

@@ -90,6 +90,7 @@ static const struct command_option options[] = {
     MARKING_OPTIONS,
     {"verbose", NULL, "list all refusals, not just 20"},
     {"quiet", NULL, "print no notes"},
+    {"reason", "TEXT", "list, show, status: the reason, which the ledger records"},
     {0},
 };
 
@@ -104,6 +105,7 @@ const struct command cmd_alert = {
         "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
         "received an alert and which have seen it.",
     .prints_json = true,
+    .looks = "list show status",
     .options = options,
     .verbs = verbs,
 };

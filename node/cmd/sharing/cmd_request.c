@@ -82,6 +82,7 @@ static enum outcome send_run(const struct invocation *invocation) {
     struct ask_request_send ask = {0};
     struct buf marks = {0}, document = {0};
     enum outcome outcome = send_read(invocation, &ask, &marks);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy")) outcome = request_copy_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))

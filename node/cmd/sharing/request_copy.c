@@ -22,6 +22,15 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
     json_out_object_end(&json);
 }
 
+enum outcome request_copy_check(const struct invocation *invocation) {
+    struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
+    struct buf audience = {0};
+    enum outcome outcome = dealing_label(invocation, "tlp", &request.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = audience_check(invocation, &request, &audience);
+    buf_free(&audience);
+    return outcome;
+}
+
 enum outcome request_copy(const struct invocation *invocation, struct bytes id, const struct inquiry *inquiry) {
     struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
     struct marks marks;
