@@ -408,11 +408,16 @@ static bool ruler(struct bytes text) {
     return true;
 }
 
+static struct bytes unhashed(struct bytes line) {
+    while (starts(line, "#")) line = bytes_of(line.data + 1, line.size - 1);
+    return line;
+}
+
 static enum err line_read(struct list *list, struct bytes line) {
     struct bytes text = bared(line);
     if (text.size == 0 || ruler(text)) {
         if (line.size > 0) generate_comment(&list->generate, line);
-        if (starts(line, "#")) section_note(list, line, true);
+        if (starts(line, "#") && markline_of(unhashed(line)).size == 0) section_note(list, line, true);
         return OK;
     }
     list->place.index++;
@@ -488,7 +493,7 @@ enum err list_finish(struct list *list) {
 }
 
 bool list_section_aside(const struct list_section *section) {
-    return section->heading != PROSE_NO_HEADING && section->heading != PROSE_OTHER && !section->commented;
+    return section->heading != PROSE_NO_HEADING && section->heading != PROSE_OTHER;
 }
 
 bool list_heads(struct bytes line, enum tlp tlp) {

@@ -9,7 +9,7 @@
 
 #define LINE_BYTES_MAX 160
 
-static bool around(uint8_t c) { return c != 0 && strchr(" \t\r[]()<>*=-_", c) != NULL; }
+static bool around(uint8_t c) { return c != 0 && strchr(" \t\r[]()<>*=-_\"'`", c) != NULL; }
 
 /* Does the text begin with "TLP:" or "PAP:"? */
 static bool scheme_named(struct bytes text) {

@@ -73,6 +73,7 @@ def lines_stand_alone(place):
     check_equal((result.code, result.values[-1]["durable_line"]), (REFUSED, 1), "a marking for later lines stops it", result)
     result = a(*WORDS, input=b"tlp.red\n[tlp:red]\nsecret.example\n")
     check_equal((result.code, result.values[-1]["durable_line"]), (REFUSED, 1), "so does one without #, but no domain", result)
+    check_equal(a(*WORDS, input=b'"TLP:RED"\nsecret.example\n').values, [], "so does one in quotes")
     check(not a.finds("secret.example"), "and they are not published under a weaker label")
     result = a(*WORDS, input=b"# TLP:GREEN\nTLP:CLEAR\ntwo.example\n")
     check(result.code == OK and a.finds("two.example"), "a label that the stream has anyway stops nothing", result)
@@ -116,6 +117,10 @@ def headings_hold(place):
     check_equal([each["resume_line"] for each in pipe.reports()], [1, 1, 1, 1, 6, 7, 7, 7],
                 "the line to resume from stays at a heading as long as it sets values aside")
     check(a.finds("bad.example") and not a.finds("gentle.example"), "the next heading ends the section")
+    result = a(*WORDS, input=b"# Legitimate domains that the malware contacts\n- listed.example\n")
+    check_equal((refused_lines(result.values), result.values[-1]["resume_line"]), ([2], 1), "also one for listed points", result)
+    check_equal(refused_lines(a(*WORDS, input=b"# Legitimate domains\n# TLP:GREEN\nkind.example\n").values), [3],
+                "a marking is no heading")
     text = b"## Legitimate domains\nkind.example\n"
     check_equal(refused_lines(a(*WORDS, input=text).values), [2], "the same holds for lines that come together")
     check_equal(a(*WORDS, "--format", "list", input=text).code, OK, "--format list switches headings off")
