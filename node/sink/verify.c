@@ -34,13 +34,26 @@ static void on_differs(void *context, enum replica_difference difference, const 
     log_escape(named->id, sizeof named->id, id);
 }
 
+/* Makes the first comparison. A node that lacks older objects counts only if all nodes do. */
+static bool first_round(struct follower *follower, struct rounds *rounds) {
+    const size_t count = follower->settings->node_count;
+    for (size_t tried = 0; tried < count; tried++) {
+        holdings_free(&rounds->suspects);
+        if (!follower_once(follower)) return false;
+        if (!(follower->partial >> follower->swept_node & 1) || follower->partial == (1u << count) - 1) return true;
+        follower->node = (follower->swept_node + 1) % count;
+    }
+    log_warn("no node that answers has all objects, so the cluster cannot be compared");
+    return false;
+}
+
 bool verify_run(struct follower *follower, struct verification *out) {
     struct rounds rounds = {.out = out};
     *out = (struct verification){0};
     follower->cluster.read_only = true;
     follower->replica.differs = on_differs;
     follower->replica.context = &rounds;
-    bool good = follower_once(follower);
+    bool good = first_round(follower, &rounds);
     if (good && rounds.suspects.count > 0) {
         rounds.second = true;
         poll(NULL, 0, APART_MS);

@@ -15,7 +15,7 @@ struct verification {
     } named[VERIFY_NAMED_MAX];
     size_t named_count;
     uint64_t foreign; /* entries of the cluster that no sink wrote */
-    bool partial;     /* the node that was compared lacks older objects of its agency */
+    bool partial;     /* all nodes of the settings lack older objects of its agency */
 };
 
 /* A running sink is always a moment behind, so only an object that differs in two comparisons counts. False: a side could not be

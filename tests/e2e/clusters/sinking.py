@@ -285,9 +285,11 @@ def later_node_lacks(place, store):
     recall(a, old[0]["id"])
     must(lambda: new[0]["id"] not in json.dumps(store.documents() or new), 20, "changes arrive through it", sink.said)
     check(sink.metric("lag_seconds") > 0, "and the lag says that the cluster is not known to be right")
+    check_equal(sink("verify").code, UNREACHED, "nor does verify judge by that node")
     b.start()
     sink.settles(23, 60)
     check_equal(sink.metric("removals_waiting"), 0, "the sink returns to the first node")
+    sink.settings["nodes"].reverse()
     equal(sink)
 
 
