@@ -17,6 +17,7 @@
                "\"pattern\":\"[domain-name:value = '" value "']\"}\n"
 #define FIRST          VERSION("0", "1", "old.example") VERSION("1", "1", "other.example") VERSION("2", "1", "kept.example")
 #define SECOND_VERSION VERSION("0", "2", "new.example")
+#define SAME_VALUE     VERSION("0", "2", "old.example")
 
 static void publish(struct world *world, size_t node, const char *objects, const char *options) {
     world_must(world, node, "publish %s %s", world_file(world, "objects.json", objects), options);
@@ -91,12 +92,12 @@ static void test_a_new_partner_gets_no_version_that_was_narrowed(void **state) {
     (void)state;
     struct world *world = world_open_where(3, 4, all_but_c_by_a);
     publish(world, A, FIRST, "--tlp green --to all");
-    publish(world, A, SECOND_VERSION, "--tlp green --to b");
+    publish(world, A, SAME_VALUE, "--tlp green --to b");
     c_pin(world);
     world_must(world, A, "publish --again-to c");
     world_run(world, MINUTE);
-    assert_true(world_finds(world, C, "kept.example") && world_finds(world, B, "new.example"));
-    assert_false(world_holds(world, C, "old.example") || world_holds(world, C, "new.example"));
+    assert_true(world_finds(world, C, "kept.example") && world_finds(world, B, "old.example"));
+    assert_false(world_holds(world, C, "old.example"));
     world_close(world);
 }
 
@@ -114,6 +115,69 @@ static void test_a_new_partner_gets_no_value_whose_label_was_raised(void **state
     world_close(world);
 }
 
+static void test_a_label_raised_without_a_new_date(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 8, all_but_c_by_a);
+    publish(world, A, FIRST, "--tlp green --to all");
+    publish(world, A, VERSION("0", "1", "old.example"), "--tlp amber --to b");
+    c_pin(world);
+    world_must(world, A, "publish --again-to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "kept.example"));
+    assert_false(world_holds(world, C, "old.example"));
+    assert_non_null(strstr(world_must(world, A, "status"), "1 object queued for c may not go"));
+    const size_t added = sister(world, B);
+    world_must(world, A, "recall " ID("1") " --reason mistake");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, added, "kept.example"));
+    assert_false(world_finds(world, added, "old.example"));
+    assert_non_null(strstr(world_must(world, B, "search old.example"), "TLP:AMBER"));
+    world_close(world);
+}
+
+static void test_a_new_partner_gets_an_ordinary_update_without_alarm(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 9, all_but_c_by_a);
+    publish(world, A, FIRST, "--tlp green --to all");
+    publish(world, A, SECOND_VERSION, "--tlp amber --to all");
+    c_pin(world);
+    world_must(world, A, "publish --again-to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "new.example"));
+    assert_null(strstr(world_must(world, A, "status"), "may not go"));
+    world_close(world);
+}
+
+static void test_a_version_of_another_own_node_counts(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 10, all_but_c_by_a);
+    const size_t second = sister(world, A);
+    publish(world, A, FIRST, "--tlp green --to all");
+    publish(world, second, SECOND_VERSION, "--tlp green --to all");
+    c_pin(world);
+    world_must(world, A, "publish --again-to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "kept.example"));
+    assert_false(world_holds(world, C, "old.example"));
+    world_close(world);
+}
+
+static void test_an_old_file_goes_to_no_further_agency(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 11);
+    publish(world, A, FIRST, "--tlp green --to b");
+    publish(world, A, SAME_VALUE, "--tlp green --to b");
+    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b,c", world_file(world, "old.json", FIRST)), 3);
+    assert_non_null(strstr(world_said(world), "version.replaced"));
+    publish(world, A, "listed.example\n", "--format list --tlp green --to b");
+    publish(world, A, "listed.example\n", "--format list --tlp green --pap red --to b");
+    world_ask(world, A, "publish %s --tlp green --to b,c", world_file(world, "old.txt", "listed.example\n"));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "kept.example"));
+    assert_false(world_holds(world, C, "old.example") || world_holds(world, C, "listed.example"));
+    world_close(world);
+}
+
 static void test_an_agency_that_is_away_loses_a_narrowed_version_too(void **state) {
     (void)state;
     struct world *world = world_open(3, 6);
@@ -122,11 +186,11 @@ static void test_an_agency_that_is_away_loses_a_narrowed_version_too(void **stat
     world_run(world, MINUTE);
     publish(world, A, FIRST, "--tlp green --to b,c");
     assert_non_null(strstr(world_must(world, A, "matter list"), "3 objects"));
-    publish(world, A, SECOND_VERSION, "--tlp green --to b");
+    publish(world, A, SAME_VALUE, "--tlp green --to b");
     world_start(world, C);
     world_run(world, 5 * MINUTE);
     assert_true(world_finds(world, C, "kept.example"));
-    assert_false(world_holds(world, C, "old.example") || world_holds(world, C, "new.example"));
+    assert_false(world_holds(world, C, "old.example"));
     world_close(world);
 }
 
@@ -137,7 +201,7 @@ static void test_a_new_member_gets_no_version_that_has_left_the_group(void **sta
     world_must(world, A, "group add nightfall b");
     world_run(world, 5 * SECOND);
     publish(world, A, FIRST, "--tlp green --to group:nightfall");
-    publish(world, A, SECOND_VERSION, "--tlp green --to b");
+    publish(world, A, SAME_VALUE, "--tlp green --to b");
     publish(world, A, "raised.example\n", "--format list --tlp green --to group:nightfall");
     publish(world, A, "raised.example\n", "--format list --tlp amber+strict --to b");
     world_must(world, A, "group add nightfall c");
@@ -155,6 +219,10 @@ int main(void) {
         world_test(test_an_old_file_gives_an_added_node_the_newest_version),
         world_test(test_a_new_partner_gets_no_version_that_was_narrowed),
         world_test(test_a_new_partner_gets_no_value_whose_label_was_raised),
+        world_test(test_a_label_raised_without_a_new_date),
+        world_test(test_a_new_partner_gets_an_ordinary_update_without_alarm),
+        world_test(test_a_version_of_another_own_node_counts),
+        world_test(test_an_old_file_goes_to_no_further_agency),
         world_test(test_an_agency_that_is_away_loses_a_narrowed_version_too),
         world_test(test_a_new_member_gets_no_version_that_has_left_the_group),
     };

@@ -285,6 +285,8 @@ void publisher_known_free(struct engine *engine);
    object. */
 void publisher_same(struct engine *engine, const struct item *item);
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies);
+/* The same for any node of the agency. */
+bool publisher_agency_reads(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* --- own_row.c: ledger rows for this node's blocks --- */
 /* Adds the ledger row for a block of this node, before its batch is committed. The row's `to` lists the other agencies that can

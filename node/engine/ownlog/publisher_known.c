@@ -150,9 +150,7 @@ static void lacks_add(const struct engine *engine, struct publication *publicati
     if (!is_owed(engine, agency_id)) buf_put_raw(lacks, agency_id, AGENCY_ID_BYTES);
 }
 
-/* For a recipient agency that this node cannot encrypt for at present: was the item being published already sealed to one of that
-   agency's nodes earlier? */
-static bool away_has(struct engine *engine, const uint8_t *agency_id) {
+bool publisher_agency_reads(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)
         if (publisher_reads(engine, agency->nodes[i].id, false)) return true;
@@ -172,7 +170,7 @@ static bool all_have(struct engine *engine, struct publication *publication) {
             lacks_add(engine, publication, audience->readers[i].agency_id);
     }
     for (size_t at = 0; at < away->size; at += AGENCY_ID_BYTES)
-        if (!away_has(engine, away->data + at)) lacks_add(engine, publication, away->data + at);
+        if (!publisher_agency_reads(engine, away->data + at)) lacks_add(engine, publication, away->data + at);
     if (publication->lacks.failed) engine_fail(engine, "out of memory for a publication");
     return publication->lacks.size == 0 && !publication->unmarked;
 }

@@ -7,6 +7,7 @@
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
+#include "node/engine/recall/successors.h"
 #include "node/engine/publish/sender.h"
 
 #include <stdio.h>
@@ -38,6 +39,23 @@ static void size_judge(struct engine *engine, const struct item *item, struct by
                                                         : "split it, or publish its content with `comity publish --file`");
     buf_free(&packed);
     refuse(verdict, ERR_TOO_BIG, "size", reason);
+}
+
+/* Refuses an item that was published before, if a further agency would get it without the version that has replaced it. A value
+   from a list has a version for each list, so only one that takes something back counts. */
+static void successor_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
+                            struct item_verdict *verdict) {
+    const struct buf *lacks = &publication->lacks;
+    for (size_t at = 0; at < lacks->size && verdict->err == OK && publisher_of(engine)->hit_count > 1; at += AGENCY_ID_BYTES) {
+        const uint8_t *agency_id = lacks->data + at;
+        if (publisher_agency_reads(engine, agency_id)) continue;
+        const struct successors later = successors_of(engine, item, engine_agency(engine, agency_id));
+        if (later.newest == 0 || later.read != 0 || owed_has(engine, agency_id, later.newest)) continue;
+        if (later.restricts || !(flags & CONTROL_ITEM_GENERATED))
+            refuse(
+                verdict, ERR_DENIED, "version.replaced",
+                "a later version has replaced it, and a further recipient would take this one for current: publish the later one");
+    }
 }
 
 /* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
@@ -83,6 +101,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     else
         items_look(engine, publication, item, flags, verdict);
     if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
+    successor_judge(engine, publication, item, flags, verdict);
     /* Items converted from MISP are not renewed: a MISP event describes its own day, so fetching it again does not say that its
        values are still in use. */
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);

@@ -228,37 +228,12 @@ static void refusal_count(struct owed_sending *sending, const char *reason) {
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", reason);
 }
 
-static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor);
-
-/* Sends the version at `cursor` in place of an older one. */
-static enum err successor_send(struct engine *engine, uint64_t cursor) {
-    struct page_head head;
-    struct item item;
-    struct bytes encoded;
-    struct buf copy = {0};
-    enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
-    if (err == OK) buf_put(&copy, encoded);
-    if (err == OK) err = copy.failed ? ERR_MEMORY : item_send(engine, bytes_of_buf(&copy), cursor);
-    buf_free(&copy);
-    return err;
-}
-
-static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
-    struct item item;
+/* Sends the item that was last passed to publisher_same to the nodes that lack it. */
+static enum err copy_send(struct engine *engine, const struct item *item, struct bytes encoded, uint64_t cursor) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
-    struct successors later = {0};
-    if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
-    publisher_same(engine, &item);
     enum err err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
-    if (err == OK && publisher_of(engine)->hit_count > 1)
-        later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
-    if (later.read != 0) return successor_send(engine, later.read);
-    if (later.stricter) {
-        refusal_count(sending, "a newer version has a stricter label");
-        return OK;
-    }
     if (err == OK) err = items_copy(engine, &sending->publication, encoded, &verdict);
     if (err != OK) return err;
     sending->taken += verdict.err == OK;
@@ -268,11 +243,42 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
         /* The object stays queued until the recipient has an ML-KEM key. Later objects in the queue may have a label that needs no
            ML-KEM, so sending continues. */
         owed_note(&sending->publication, sending->agency_id, cursor);
-        sending->held |= 1u << item.tlp;
+        sending->held |= 1u << item->tlp;
         return buf_result(&sending->publication.owing);
     }
     refusal_count(sending, verdict.reason);
     return OK;
+}
+
+/* Sends the stored version at `cursor` to the nodes that lack it. */
+static enum err successor_send(struct engine *engine, uint64_t cursor) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct buf copy = {0};
+    enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
+    if (err == OK) buf_put(&copy, encoded); /* its page may leave the cache */
+    if (err == OK) err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
+    if (err == OK) publisher_same(engine, &item);
+    if (err == OK) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
+    buf_free(&copy);
+    return err;
+}
+
+/* A version that a later one restricts goes to no further agency. If the agency has a later version, all its nodes get that. */
+static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
+    struct item item;
+    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct successors later = {0};
+    enum err err = OK;
+    if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
+    publisher_same(engine, &item);
+    if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
+    if (!later.restricts || (later.read == 0 && publisher_agency_reads(engine, sending->agency_id)))
+        err = copy_send(engine, &item, encoded, cursor);
+    else if (later.read == 0 && !owed_has(engine, sending->agency_id, later.newest))
+        refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
+    return err == OK && later.read != 0 ? successor_send(engine, later.read) : err;
 }
 
 /* Sends the owed objects in one store page to the current recipient agency, from the current position on. */
@@ -435,7 +441,10 @@ static bool any_waits(const struct owed *owed) {
 void owed_pump(struct engine *engine) {
     struct owed *owed = owed_of(engine);
     const char *why;
-    if (!any_waits(owed)) return;
+    if (!any_waits(owed)) {
+        if (owed->sending.active) session_end(engine);
+        return;
+    }
     uint64_t due_ms = engine_monotonic_ms(engine) + LOOK_MS;
     bool ready = publisher_open(engine, &why) && !recalls_of(engine)->writing;
     if (ready && (owed->sending.active || session_begin(engine)) && outbox_durable(engine, &owed->sending.publication) &&

@@ -198,7 +198,7 @@ static void audience_again(struct making *making, struct audience *audience) {
     author_epoch_close(publisher_of(engine)->author, making->body.epoch_seq);
 }
 
-/* Decides whether one item of a page remains. Items that are already removed, an earlier notice and expired items do not remain. */
+/* Decides whether one item of a page remains. Items that are already removed, an earlier notice, and expired or overruled items do not remain. */
 static void item_sort(struct making *making, uint32_t index, struct bytes encoded, uint64_t now_ms) {
     struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
@@ -209,6 +209,7 @@ static void item_sort(struct making *making, uint32_t index, struct bytes encode
         secrecy_join(&making->source, secrecy_of_item(making->engine, &item, making->engine->agency_id, NULL));
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
+    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->block)) return;
     making->stay[index] = true;
     ledger_basis_add(&making->cause, &item, NULL);
     asked_note(making, &item);
@@ -230,16 +231,22 @@ static enum err items_sort(struct making *making) {
     const struct recall_place *place = &making->place;
     uint64_t now_ms = engine_wall_ms(engine);
     struct page page;
+    struct buf copy = {0}; /* of the page, because other pages are read meanwhile */
     uint32_t walk = 0, index, count = place->own ? place->items : place->map_count + 1;
     for (uint64_t cursor = place->cursor; recall_page_next(engine, place, &cursor, &page);) {
-        struct cursor items = cursor_of(page.plain);
+        buf_clear(&copy);
+        buf_put(&copy, page.plain);
+        if (copy.failed) break;
+        struct cursor items = cursor_of(bytes_of_buf(&copy));
         struct bytes encoded;
         for (uint32_t held = page.head.item_first; block_frame_next(&items, &encoded); held++)
             if (encoded.size > 0 && index_of(place, held, &walk, &index)) item_sort(making, index, encoded, now_ms);
     }
     for (uint32_t i = 0; i < count && i < BLOCK_ITEMS_MAX; i++)
         if (!making->stay[i]) recall_mark(&making->recall, i);
-    return making->ids.failed || making->stays.failed || making->asked.failed ? ERR_MEMORY : OK;
+    const bool failed = copy.failed || making->ids.failed || making->stays.failed || making->asked.failed;
+    buf_free(&copy);
+    return failed ? ERR_MEMORY : OK;
 }
 
 static enum err notice_encode(struct making *making, struct buf *out) {

@@ -1,5 +1,6 @@
 #include "node/engine/recall/successors.h"
 
+#include "gossip/records/marks.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
@@ -18,31 +19,69 @@ static bool sealed_to(struct engine *engine, uint64_t block, const struct agency
     return sealed;
 }
 
+static bool marks_stricter(struct bytes earlier, struct bytes later) {
+    struct marks old, new;
+    if (bytes_equal(earlier, later)) return false;
+    if (marks_decode(&old, earlier) != OK || marks_decode(&new, later) != OK) return true;
+    if (new.pap > old.pap || new.personal > old.personal || new.police > old.police || (new.handling & ~old.handling)) return true;
+    if (new.iep.id.size > 0 && !bytes_equal(new.iep.id, old.iep.id)) return true;
+    for (size_t i = 0; i < new.level_count; i++) {
+        const struct marks_level *a = &old.levels[i], *b = &new.levels[i];
+        if (i >= old.level_count || !bytes_equal(a->authority, b->authority) || !bytes_equal(a->level, b->level)) return true;
+        if (a->caveats.count != b->caveats.count || a->releasable_to.count != b->releasable_to.count) return true;
+    }
+    return false;
+}
+
+static bool restricts(const struct item *earlier, const struct item *later) {
+    if (later->tlp > earlier->tlp || later->revoked > earlier->revoked || marks_stricter(earlier->marks, later->marks)) return true;
+    for (const struct observable *value = earlier->observables; value < earlier->observables + earlier->observable_count; value++) {
+        const struct observable *other = later->observables, *end = other + later->observable_count;
+        while (other < end && (other->kind != value->kind || !bytes_equal(other->value, value->value))) other++;
+        if (other == end) return true;
+    }
+    return false;
+}
+
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
     struct item other;
     struct successors found = {0};
-    uint64_t *cursors = NULL, newest_ms = 0, read_ms = 0;
+    uint64_t *cursors = NULL, newest_ms = item->modified_ms, read_ms = item->modified_ms;
     size_t count = 0;
     if (versions_single(engine, item)) return found;
     if (store_find_id_all(engine->store, item->id, &cursors, &count) == ERR_MEMORY)
         engine_fail(engine, "out of memory for the versions of an object");
-    for (size_t i = count; count > 1 && i-- > 0;) {
+    for (size_t i = 0; count > 1 && i < count; i++) {
         struct page_head head;
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &other, &encoded) != OK || !bytes_equal(other.id, item->id)) continue;
-        if (other.modified_ms <= item->modified_ms || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (other.modified_ms < item->modified_ms || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        const bool less = restricts(item, &other), later = less || other.modified_ms > item->modified_ms;
         if (revocation_hides(engine, head.node_id, head.seq)) continue;
-        if (other.modified_ms > newest_ms) {
+        /* Among versions with one date the last counts, and a copy keeps the place of its original. */
+        if (other.modified_ms >= newest_ms && !owed_is_copy(engine, cursors[i])) {
             newest_ms = other.modified_ms;
-            found.stricter = other.tlp > item->tlp;
+            found =
+                (struct successors){later ? cursors[i] : 0, less, other.modified_ms == item->modified_ms, later ? found.read : 0};
         }
         const bool own = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
-        if (!agency || !own || other.modified_ms <= read_ms || !sealed_to(engine, head.seq, agency)) continue;
+        if (!later || found.newest == 0 || !agency || !own || other.modified_ms < read_ms) continue;
+        if (!sealed_to(engine, head.seq, agency)) continue;
         read_ms = other.modified_ms;
         found.read = cursors[i];
     }
     free(cursors);
     return found;
+}
+
+bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
+    const struct successors later = successors_of(engine, item, NULL);
+    if (!later.restricts || !later.same_date) return false;
+    for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
+        const struct agency *agency = gossip_agency(engine->gossip, index);
+        if (sealed_to(engine, block, agency) && successors_of(engine, item, agency).read == 0) return false;
+    }
+    return true;
 }
 
 void successors_owe(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],

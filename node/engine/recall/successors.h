@@ -6,13 +6,20 @@
 #include "node/engine/ownlog/publisher.h"
 
 struct successors {
-    bool stricter; /* the agency's newest version has a stricter label */
-    uint64_t read; /* the cursor of the newest later version that this node has sealed to the asked agency; 0: there is none */
+    uint64_t newest; /* the cursor of the agency's newest version; 0: that is the item itself */
+    /* The newest version takes something back: it is revoked, has other values, or has a stricter label or marks. */
+    bool restricts;
+    bool same_date; /* it has the item's `modified`, so readers take whichever of the two arrives last */
+    uint64_t read;  /* the cursor of the newest later version that this node has sealed to the asked agency; 0: there is none */
 };
 
-/* Looks for later versions of the item. `agency` may be null. `item` must point into the caller's memory, because other pages are
-   read. */
+/* Looks for later versions of a stored item. The same version counts as later if it was published again under stricter terms.
+   `agency` may be null. `item` must point into the caller's memory, because other pages are read. */
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
+
+/* Have all agencies that read the item in `block` been sent the same version under stricter terms? Sealing the item again could then
+   only undo those terms. */
+bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
 
 /* Queues the version at `cursor` for those nodes of the agency that lack it. */
 void successors_owe(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],

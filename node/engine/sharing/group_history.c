@@ -57,12 +57,12 @@ static bool audience_open(struct engine *engine, struct group_known *known, stru
     return publication->recipients > 0 && !publication->withheld.failed;
 }
 
-/* Is the item part of the group's history? Not if a newer version has a stricter label. */
+/* Is the item part of the group's history? Not if a newer version takes something back. */
 static bool belongs(struct engine *engine, const struct group_known *known, struct bytes encoded) {
     struct item item;
     struct marks marks;
     return encoded.size > 0 && item_decode(&item, encoded) == OK && item.marks.size > 0 && marks_decode(&marks, item.marks) == OK &&
-           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES)) && !successors_of(engine, &item, NULL).stricter;
+           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES)) && !successors_of(engine, &item, NULL).restricts;
 }
 
 /* May the current newcomers have this block's objects, given the exclusions that the author set when publishing them? */
