@@ -1,7 +1,7 @@
 /* narrow: a newer version of one of this node's objects goes to fewer agencies than an older version did. The agencies that are
    left out would show the older version for ever, so it is recalled once the newer version is on disk. The other readers keep the
-   object in its newer version. The same holds for agencies that would get the older version later: those that are away, new partners
-   and a group's new members.
+   object in its newer version. The same holds for agencies that would get the older version later: those that are away, new
+   partners and a group's new members.
 
    Meta key "secret/narrowed/BLOCK": the cursors (8 bytes each) of the older versions that this node's block BLOCK narrows. The key
    is written with that block and deleted when the recalls are on disk, so a crash in between loses no recall. */

@@ -17,8 +17,8 @@ struct successors {
    `agency` may be null. `item` must point into the caller's memory, because other pages are read. */
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
 
-/* Have all agencies that read the item in `block` been sent the same version under stricter terms? Sealing the item again could then
-   only undo those terms. */
+/* Have all agencies that read the item in `block` been sent the same version under stricter terms? Sealing the item again could
+   then only undo those terms. */
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
 
 /* Queues the version at `cursor` for those nodes of the agency that lack it. */

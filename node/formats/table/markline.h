@@ -5,8 +5,8 @@
 
 #include "crypto/bytes.h"
 
-/* Returns the marking, without blanks, quotes and brackets, if the first line of `text` is one; otherwise an empty text. "TLP:PURPLE" is a
-   marking, although an unknown one. The domain "tlp.red" and the column name "TLP" are none. */
+/* Returns the marking, without blanks, quotes and brackets, if the first line of `text` is one; otherwise an empty text.
+   "TLP:PURPLE" is a marking, although an unknown one. The domain "tlp.red" and the column name "TLP" are none. */
 struct bytes markline_of(struct bytes text);
 
 #endif
