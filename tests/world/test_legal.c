@@ -311,6 +311,11 @@ static void test_searches_under_other_spellings(void **unused) {
         world_ask(world, A, "ledger subject %s --json", spellings[i][1]);
         if (!strstr(world_said(world), "\"command\":\"search\"")) fail_msg("%s: %s", spellings[i][1], world_said(world));
     }
+    world_ask(world, A, "search 'Mario Mayr'");
+    world_run(world, 2 * SECOND);
+    world_must(world, A, "ledger erase 'Maria Meier' --reason order");
+    world_ask(world, A, "ledger subject 'Mario Mayr' --json");
+    assert_non_null(strstr(world_said(world), "\"command\":\"search\""));
     world_ask(world, A, "ledger subject 'Carl Sample' --json");
     assert_null(strstr(world_said(world), "\"command\":\"search\""));
     world_close(world);

@@ -186,6 +186,10 @@ static enum err erased_take(void *context, const struct frame *frame) {
 }
 
 /* Of the rows that have to do with the value only questions hold anything of it. */
+static bool row_erased(const struct found *found, bool similar) {
+    return found->kind == DISCLOSURE_LOOK && (similar || !found->similar);
+}
+
 static enum outcome erase_ask(struct subject *subject, const char *reason, bool similar, struct erased *erased) {
     struct buf values = {0}, rows = {0}, cursors = {0};
     uint32_t count = 0, held = 0;
@@ -193,7 +197,7 @@ static enum outcome erase_ask(struct subject *subject, const char *reason, bool 
         if (subject->held[i].by_text && (similar || subject->held[i].named))
             pack_write_uint(&cursors, subject->held[i].cursor), held++;
     for (size_t i = 0; i < subject->found_count; i++)
-        if (subject->found[i].kind == DISCLOSURE_LOOK) pack_write_uint(&rows, subject->found[i].number), count++;
+        if (row_erased(&subject->found[i], similar)) pack_write_uint(&rows, subject->found[i].number), count++;
     const struct ask_erase ask = {.values = observables_list(&values, subject->meanings.list, subject->meanings.count),
                                   .rows = {count, bytes_of_buf(&rows)},
                                   .reason = bytes_of_text(reason),
@@ -229,7 +233,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
         return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
     enum outcome outcome = subject_open(&subject, invocation, value, false);
-    for (size_t i = 0; i < subject.found_count; i++) rows += subject.found[i].kind == DISCLOSURE_LOOK;
+    for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.held_count; i++) kept += subject.held[i].on_hold && subject.held[i].named;
     for (size_t i = 0; i < subject.held_count; i++) similar += !subject.held[i].named && !subject.held[i].kept;
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);

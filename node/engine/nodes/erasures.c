@@ -122,7 +122,8 @@ static void found(void *context, const struct subject_look *look, const struct f
     struct told_held held;
     struct disclosure_row row;
     if (frame->type == FRAME_ANSWER_LEDGER && told_ledger_row_read(&told, frame->body) &&
-        disclosure_row_read(&row, told.row) == OK && row.kind == DISCLOSURE_LOOK) {
+        disclosure_row_read(&row, told.row) == OK && row.kind == DISCLOSURE_LOOK &&
+        subject_in_row(&look->meanings, told.details, told.salt.data) == SUBJECT_EXACT) {
         pack_write_uint(&erasures->rows, told.number);
         erasures->row_count++;
     }
