@@ -1,6 +1,7 @@
 #include "node/engine/sharing/history.h"
 
 #include "node/access/access_files.h"
+#include "node/engine/ownlog/owed.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
@@ -21,6 +22,7 @@ void history_arrived(struct engine *engine, struct store_batch *batch, const str
     if (history->known || statement_is(object->item->type)) return;
     memcpy(history->block, object->head->node_id, NODE_ID_BYTES);
     put_be64(history->block + NODE_ID_BYTES, object->head->seq);
+    history->cursor = object->cursor;
     history->known = history->due = true;
 }
 
@@ -30,7 +32,9 @@ static void block_tell(struct engine *engine) {
     uint8_t room[NODE_ID_BYTES + 1];
     const struct bytes key = naming_key(room, engine->node_id);
     history->due = false;
-    if (!access_said(engine, ACCESS_HISTORY, key, &line))
+    /* A copy for a partner is sealed to none of the siblings. */
+    history->known = !owed_is_copy(engine, history->cursor);
+    if (history->known && !access_said(engine, ACCESS_HISTORY, key, &line))
         access_say(engine, ACCESS_HISTORY, key, bytes_of(history->block, sizeof history->block), false);
 }
 

@@ -12,6 +12,7 @@
 
 struct history {
     uint8_t block[HISTORY_BLOCK_BYTES]; /* the author node and number of the first block with objects since the start */
+    uint64_t cursor;                    /* of an object in it */
     bool known;
     bool due; /* the siblings are still to be told of `block` */
 };
