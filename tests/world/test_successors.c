@@ -167,14 +167,36 @@ static void test_an_old_file_goes_to_no_further_agency(void **state) {
     struct world *world = world_open(3, 11);
     publish(world, A, FIRST, "--tlp green --to b");
     publish(world, A, SAME_VALUE, "--tlp green --to b");
-    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b,c", world_file(world, "old.json", FIRST)), 3);
-    assert_non_null(strstr(world_said(world), "version.replaced"));
-    publish(world, A, "listed.example\n", "--format list --tlp green --to b");
-    publish(world, A, "listed.example\n", "--format list --tlp green --pap red --to b");
-    world_ask(world, A, "publish %s --tlp green --to b,c", world_file(world, "old.txt", "listed.example\n"));
+    publish(world, A, FIRST, "--tlp green --to b,c --json");
+    assert_non_null(strstr(world_said(world), "\"replaced\":1"));
+    assert_true(world_finds(world, C, "kept.example"));
+    assert_false(world_holds(world, C, "old.example"));
+    publish(world, A, FIRST SAME_VALUE, "--tlp green --to b,c");
+    assert_true(world_finds(world, C, "old.example"));
+    world_close(world);
+}
+
+static void test_an_old_file_does_not_become_history(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 12, all_but_c_by_a);
+    publish(world, A, FIRST, "--tlp green --to b");
+    publish(world, A, SAME_VALUE, "--tlp green --to b");
+    publish(world, A, FIRST, "--tlp green --to all");
+    c_pin(world);
+    world_must(world, A, "publish --again-to c");
     world_run(world, MINUTE);
     assert_true(world_finds(world, C, "kept.example"));
-    assert_false(world_holds(world, C, "old.example") || world_holds(world, C, "listed.example"));
+    assert_false(world_holds(world, C, "old.example"));
+    world_close(world);
+}
+
+static void test_a_list_goes_to_whom_it_is_published(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 13);
+    publish(world, A, "listed.example\n", "--format list --tlp green --to b");
+    publish(world, A, "listed.example\n", "--format list --tlp green --pap amber --to b");
+    publish(world, A, "listed.example\n", "--format list --tlp green --to c");
+    assert_true(world_finds(world, C, "listed.example"));
     world_close(world);
 }
 
@@ -209,6 +231,7 @@ static void test_a_new_member_gets_no_version_that_has_left_the_group(void **sta
     assert_true(world_finds(world, C, "kept.example"));
     assert_false(world_holds(world, C, "old.example"));
     assert_false(world_holds(world, C, "raised.example"));
+    assert_non_null(strstr(world_must(world, A, "status"), "new members do not get"));
     world_close(world);
 }
 
@@ -223,6 +246,8 @@ int main(void) {
         world_test(test_a_new_partner_gets_an_ordinary_update_without_alarm),
         world_test(test_a_version_of_another_own_node_counts),
         world_test(test_an_old_file_goes_to_no_further_agency),
+        world_test(test_an_old_file_does_not_become_history),
+        world_test(test_a_list_goes_to_whom_it_is_published),
         world_test(test_an_agency_that_is_away_loses_a_narrowed_version_too),
         world_test(test_a_new_member_gets_no_version_that_has_left_the_group),
     };

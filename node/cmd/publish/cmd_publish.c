@@ -141,9 +141,12 @@ static void on_engine_refused(void *context, const struct intake_place *place, s
 static void on_engine_recalled(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                                struct bytes reason) {
     struct work *work = context;
-    (void)place, (void)rule, (void)reason;
+    (void)place, (void)reason;
     if (work->ids) id_remove(work->ids, id);
-    still_recalled_add(&work->recalled, id);
+    if (bytes_equal_text(rule, CONTROL_RULE_REPLACED))
+        work->replaced++;
+    else
+        still_recalled_add(&work->recalled, id);
 }
 
 static bool on_again(void *context, struct bytes id) {

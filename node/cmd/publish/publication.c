@@ -110,7 +110,9 @@ static enum err verdicts_take(void *context, const struct frame *frame) {
             continue;
         }
         publication_refused *tell = told.err == OK ? publication->allowed : publication->refused;
-        if (told.err == ERR_EXISTS) tell = bytes_equal_text(told.rule, CONTROL_RULE_RECALLED) ? publication->recalled : NULL;
+        const bool skipped =
+            bytes_equal_text(told.rule, CONTROL_RULE_RECALLED) || bytes_equal_text(told.rule, CONTROL_RULE_REPLACED);
+        if (told.err == ERR_EXISTS) tell = skipped ? publication->recalled : NULL;
         if (!tell) continue;
         enum err err = item_decode(publication->item, batch_item(batch, told.index));
         tell(publication->context, &batch->places[told.index], err == OK ? publication->item->id : bytes_of(NULL, 0), told.rule,

@@ -20,7 +20,7 @@ typedef void publication_refused(void *context, const struct intake_place *place
 /* Borrows the client. Null without memory. */
 struct publication *publication_new(struct client *client, publication_refused *refused, void *context);
 void publication_free(struct publication *publication);
-/* Tells of each object that was recalled and is passed over for that; they count as known. */
+/* Tells of each object that is passed over because it was recalled or replaced; they count as known. */
 void publication_tell_recalled(struct publication *publication, publication_refused *recalled);
 /* Is this object to be published although it was recalled? */
 typedef bool publication_again(void *context, struct bytes id);

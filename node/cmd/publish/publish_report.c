@@ -29,6 +29,7 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     if (!work->lint) {
         json_out_keys(&json, KEY("known", work->counts.known - work->recalled.count));
         still_recalled_json(&work->recalled, &json);
+        if (work->replaced > 0) json_out_keys(&json, KEY("replaced", work->replaced));
     }
     json_out_keys(&json, KEY("refused", work->counts.refused + work->refused_here));
     if (!work->lint) {
@@ -121,6 +122,12 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         return;
     }
     still_recalled_text(&work->recalled, &out);
+    if (work->replaced > 0)
+        buf_put_format(
+            &out,
+            "note: a later version has replaced %" PRIu64
+            " of the known objects, so no further recipient gets %s. Publish the later version, unless this input has it too.\n",
+            work->replaced, work->replaced == 1 ? "it" : "them");
     if (work->complete && !work->folder && !part &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);

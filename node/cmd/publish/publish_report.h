@@ -46,6 +46,7 @@ struct work {
     struct buf layout;             /* the report, for `comity lint`, on how each column of a table is read */
     enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
+    uint64_t replaced; /* known objects that go to no further recipient, because they have a later version */
     const struct publish_task *task;
     struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */
 };

@@ -41,20 +41,19 @@ static void size_judge(struct engine *engine, const struct item *item, struct by
     refuse(verdict, ERR_TOO_BIG, "size", reason);
 }
 
-/* Refuses an item that was published before, if a further agency would get it without the version that has replaced it. A value
-   from a list has a version for each list, so only one that takes something back counts. */
-static void successor_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
+/* Passes over an item that was published before, if a further agency would get it without the version that has replaced it. A value
+   from a list is exempt: it has a version for each list, and each is meant for its own recipients. */
+static void successor_judge(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                             struct item_verdict *verdict) {
     const struct buf *lacks = &publication->lacks;
-    for (size_t at = 0; at < lacks->size && verdict->err == OK && publisher_of(engine)->hit_count > 1; at += AGENCY_ID_BYTES) {
+    if (publisher_of(engine)->hit_count < 2 || (flags & CONTROL_ITEM_GENERATED)) return;
+    if (publication->unmarked && successors_of(engine, item, NULL).newest != 0) publication->unmarked = false;
+    for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;
         if (publisher_agency_reads(engine, agency_id)) continue;
         const struct successors later = successors_of(engine, item, engine_agency(engine, agency_id));
-        if (later.newest == 0 || later.read != 0 || owed_has(engine, agency_id, later.newest)) continue;
-        if (later.restricts || !(flags & CONTROL_ITEM_GENERATED))
-            refuse(
-                verdict, ERR_DENIED, "version.replaced",
-                "a later version has replaced it, and a further recipient would take this one for current: publish the later one");
+        if (later.newest != 0 && later.read == 0)
+            refuse(verdict, ERR_EXISTS, CONTROL_RULE_REPLACED, "it has a later version, and so goes to no further recipient");
     }
 }
 

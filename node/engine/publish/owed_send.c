@@ -265,7 +265,7 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     return err;
 }
 
-/* A version that a later one restricts goes to no further agency. If the agency has a later version, all its nodes get that. */
+/* A version that a later one restricts goes to no further agency unasked. If the agency has a later version, all its nodes get that. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
@@ -274,7 +274,9 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     publisher_same(engine, &item);
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
-    if (!later.restricts || (later.read == 0 && publisher_agency_reads(engine, sending->agency_id)))
+    const bool due =
+        later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
+    if (!later.restricts || due)
         err = copy_send(engine, &item, encoded, cursor);
     else if (later.read == 0 && !owed_has(engine, sending->agency_id, later.newest))
         refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");

@@ -19,6 +19,12 @@ static bool sealed_to(struct engine *engine, uint64_t block, const struct agency
     return sealed;
 }
 
+static bool names_within(const struct marks_names *part, const struct marks_names *whole) {
+    for (size_t i = 0; i < part->count; i++)
+        if (!marks_names_has(whole, part->names[i])) return false;
+    return true;
+}
+
 static bool marks_stricter(struct bytes earlier, struct bytes later) {
     struct marks old, new;
     if (bytes_equal(earlier, later)) return false;
@@ -28,7 +34,9 @@ static bool marks_stricter(struct bytes earlier, struct bytes later) {
     for (size_t i = 0; i < new.level_count; i++) {
         const struct marks_level *a = &old.levels[i], *b = &new.levels[i];
         if (i >= old.level_count || !bytes_equal(a->authority, b->authority) || !bytes_equal(a->level, b->level)) return true;
-        if (a->caveats.count != b->caveats.count || a->releasable_to.count != b->releasable_to.count) return true;
+        if (!names_within(&b->caveats, &a->caveats)) return true;
+        if (b->releasable_to.count > 0 && (a->releasable_to.count == 0 || !names_within(&a->releasable_to, &b->releasable_to)))
+            return true;
     }
     return false;
 }
@@ -46,7 +54,8 @@ static bool restricts(const struct item *earlier, const struct item *later) {
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
     struct item other;
     struct successors found = {0};
-    uint64_t *cursors = NULL, newest_ms = item->modified_ms, read_ms = item->modified_ms;
+    uint64_t *cursors = NULL, newest_ms = item->modified_ms, read_ms = item->modified_ms, asked_block = 0;
+    bool sealed = false;
     size_t count = 0;
     if (versions_single(engine, item)) return found;
     if (store_find_id_all(engine->store, item->id, &cursors, &count) == ERR_MEMORY)
@@ -66,7 +75,9 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         }
         const bool own = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         if (!later || found.newest == 0 || !agency || !own || other.modified_ms < read_ms) continue;
-        if (!sealed_to(engine, head.seq, agency)) continue;
+        if (head.seq != asked_block) sealed = sealed_to(engine, head.seq, agency);
+        asked_block = head.seq;
+        if (!sealed) continue;
         read_ms = other.modified_ms;
         found.read = cursors[i];
     }
@@ -74,7 +85,27 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
     return found;
 }
 
+/* Has the version that this agency stored last the item's date, and stricter terms? Usually this reads one item, however many
+   versions there are. */
+static bool last_restricts(struct engine *engine, const struct item *item) {
+    struct item last;
+    uint64_t *cursors = NULL;
+    size_t count = 0;
+    bool found = false;
+    if (versions_single(engine, item)) return false;
+    if (store_find_id_all(engine->store, item->id, &cursors, &count) != OK) count = 0;
+    for (size_t i = count; count > 1 && !found && i-- > 0;) {
+        struct page_head head;
+        struct bytes encoded;
+        found = !owed_is_copy(engine, cursors[i]) && store_item(engine->store, cursors[i], &head, &last, &encoded) == OK &&
+                bytes_equal(last.id, item->id) && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    }
+    free(cursors);
+    return found && last.modified_ms == item->modified_ms && restricts(item, &last);
+}
+
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
+    if (!last_restricts(engine, item)) return false;
     const struct successors later = successors_of(engine, item, NULL);
     if (!later.restricts || !later.same_date) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {

@@ -13,6 +13,7 @@ struct group_errands {
     struct recall_task purge;    /* the running task that recalls the objects that this node published in the group `purging` */
     struct group_known *serving; /* the group whose newcomers are receiving its history; null: none */
     struct publication history;  /* sends the earlier objects of the group `serving` to its new members */
+    bool held_back;              /* later versions have kept objects out of that history */
 };
 MODULE_STATE(group_errands);
 

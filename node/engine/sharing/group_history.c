@@ -57,12 +57,23 @@ static bool audience_open(struct engine *engine, struct group_known *known, stru
     return publication->recipients > 0 && !publication->withheld.failed;
 }
 
-/* Is the item part of the group's history? Not if a newer version takes something back. */
+static bool of_group(const struct group_known *known, const struct item *item) {
+    struct marks marks;
+    return item->marks.size > 0 && marks_decode(&marks, item->marks) == OK &&
+           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES));
+}
+
+/* Is the item part of the group's history? Not if a later version takes something back; that is reported unless that version is the
+   group's too. */
 static bool belongs(struct engine *engine, const struct group_known *known, struct bytes encoded) {
     struct item item;
-    struct marks marks;
-    return encoded.size > 0 && item_decode(&item, encoded) == OK && item.marks.size > 0 && marks_decode(&marks, item.marks) == OK &&
-           bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES)) && !successors_of(engine, &item, NULL).restricts;
+    struct page_head head;
+    if (encoded.size == 0 || item_decode(&item, encoded) != OK || !of_group(known, &item)) return false;
+    const struct successors later = successors_of(engine, &item, NULL);
+    if (!later.restricts) return true;
+    const bool follows = store_item(engine->store, later.newest, &head, &item, &encoded) == OK && of_group(known, &item);
+    group_errands_of(engine)->held_back |= !follows;
+    return false;
 }
 
 /* May the current newcomers have this block's objects, given the exclusions that the author set when publishing them? */
@@ -130,6 +141,12 @@ static enum err walk(struct engine *engine, struct group_known *known) {
 static void done(struct engine *engine, struct group_known *known) {
     const bool running = group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
     size_t kept = 0;
+    if (group_errands_of(engine)->held_back)
+        engine_event(engine, LOG_OUTBOX_DROPPED, NULL,
+                     "group %s: new members do not get objects whose later versions, outside the group, are revoked, have other "
+                     "values, or have stricter markings",
+                     group_name(known));
+    group_errands_of(engine)->held_back = false;
     publisher_drop(engine, &group_errands_of(engine)->history);
     group_errands_of(engine)->serving = NULL;
     for (size_t k = 0; running && k < known->newcomer_count; k++)
