@@ -28,7 +28,8 @@
 /* flag on objects that an agency must still get: their block was encrypted for the agency before, but the agency may never have
    fetched it */
 #define OWED_ANEW 2
-/* flag on objects that an agency must still get: a user has published them again for it, and their later versions were considered then */
+/* flag on objects that an agency must still get: a user has published them again for it, and their later versions were
+   considered then */
 #define OWED_ASKED 4
 /* a stored row of objects to send is extended with further ranges of store positions only until it has this many */
 #define OWED_RUNS_MAX    32

@@ -265,7 +265,8 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     return err;
 }
 
-/* A version that a later one restricts goes to no further agency unasked. If the agency has a later version, all its nodes get that. */
+/* A version that a later one restricts goes to no further agency unasked. If the agency has a later version, all its nodes
+   get that. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
