@@ -210,6 +210,10 @@ class Browser:
     def all(self, selector):
         return self.driver.find_elements(By.CSS_SELECTOR, selector)
 
+    def texts(self, selector):
+        """In one step, so that the page cannot be drawn anew in between."""
+        return self.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(e => e.innerText)", selector)
+
     def type(self, *keys):
         """To whatever has the focus, as a keyboard does."""
         webdriver.ActionChains(self.driver).send_keys(*keys).perform()

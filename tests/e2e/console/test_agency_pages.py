@@ -157,7 +157,8 @@ def ledger(page, place, node):
     page.fill("Kind", "sent")
     page.click("Filter")
     page.sees("sent one object to agency.c")
-    check(all("agency.c" in each.text for each in page.all("main summary")), "only rows about this partner are left", page.text)
+    must(lambda: {"agency.c" in each for each in page.texts("main summary")} == {True}, 20, "only rows about this partner are left",
+         page.text)
     page.fill("Person", HOSTILE)
     page.click("Filter")
     page.sees("No row matches")
