@@ -81,9 +81,9 @@ static void pass_begin(struct follower *follower) {
     feed_session_open(&follower->pass, follower->zmq, follower->settings, follower->node, follower->keys);
 }
 
-/* Returns the pass since which some node must have sent a document for it to stay. That is the latest pass, unless its node is not
-   the one used last and may be new, restored or far behind: it says that it lacks older objects, or it lacks most of the
-   cluster's. Then only what all nodes lack is removed. */
+/* Returns a pass number: documents that no node has sent since that pass are removed. Usually it is the latest pass. After a change
+   to a node that says it lacks older objects, or that lacks most of the cluster's, it is the oldest of all nodes' last passes. Then
+   only what all nodes lack is removed. */
 static uint32_t sweep_since(const struct follower *follower) {
     const struct replica *replica = &follower->replica;
     const bool believed = !(follower->partial >> follower->tail.node & 1) && 2 * replica_unnamed(replica) <= replica->counts.stored;
@@ -94,7 +94,7 @@ static uint32_t sweep_since(const struct follower *follower) {
     return since;
 }
 
-/* After a pass and its removals: has its node all that the cluster should have, as far as any node of the settings may? */
+/* Called after a pass and its removals. False if another node of the settings may have more objects, and must be asked. */
 static bool node_suffices(struct follower *follower) {
     const struct replica *replica = &follower->replica;
     const char *address = address_of(follower, &follower->tail);

@@ -27,7 +27,8 @@ struct publish_part {
     bool cut_short;                    /* a fault in one line ended the reading, and other lines may follow it */
 };
 
-/* The line from which to send the stream again once the part is durable. It stays before a heading whose values are no indicators. */
+/* The line from which to send the stream again once the part is durable. It stays before a heading whose values are not
+   indicators. */
 uint64_t publish_part_resume_line(const struct publish_part *part);
 /* Writes the end of a stream's report for people. */
 void publish_part_text(struct buf *out, uint64_t durable_line, uint64_t resume_line);

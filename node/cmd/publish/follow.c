@@ -120,11 +120,10 @@ static enum outcome waiting_publish(struct follow *follow) {
             return command_fail(follow->invocation, OUTCOME_REFUSED,
                                 "%s is in UTF-16: send UTF-8, or pass it through `iconv -f UTF-16 -t UTF-8`", follow->path);
         case STREAM_HEADING:
-            return command_fail(
-                follow->invocation, OUTCOME_REFUSED,
-                "line %" PRIu64 " gives a marking or a kind to the lines after it, but each line of a stream "
-                "stands alone. Take that line out; say what it says with options such as --tlp, or behind each value",
-                lines->lines_before + 1);
+            return command_fail(follow->invocation, OUTCOME_REFUSED,
+                                "line %" PRIu64 " gives a marking or a kind to the lines after it, but each line of a stream "
+                                "stands alone. Remove that line, and use options such as --tlp, or a comment behind each value",
+                                lines->lines_before + 1);
         default: outcome = part_publish(follow, &part, &done);
         }
         if (outcome != OUTCOME_SUCCESS) return outcome;

@@ -265,8 +265,8 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     return err;
 }
 
-/* A version that a later one restricts goes to no further agency unasked. If the agency has a later version, all its nodes
-   get that. */
+/* Sends one owed item. If a later version restricts it, it goes to no new agency, unless a user has just published it for that
+   agency. If the agency already has a later version, all its nodes get that version too. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;

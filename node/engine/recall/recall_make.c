@@ -198,7 +198,8 @@ static void audience_again(struct making *making, struct audience *audience) {
     author_epoch_close(publisher_of(engine)->author, making->body.epoch_seq);
 }
 
-/* Decides whether one item of a page remains. Items that are already removed, an earlier notice, and expired or overruled items do not remain. */
+/* Decides whether one item of a page remains. Items that are already removed, an earlier notice, expired items and those
+   that a stricter copy has replaced (successors_overrule) do not remain. */
 static void item_sort(struct making *making, uint32_t index, struct bytes encoded, uint64_t now_ms) {
     struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;

@@ -85,8 +85,8 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
     return found;
 }
 
-/* Has the version that this agency stored last the item's date, and stricter terms? Usually this reads one item, however many
-   versions there are. */
+/* Looks at the version that this agency stored last. True if it has the same date as the item, and stricter terms. Usually this
+   reads one item, however many versions there are. */
 static bool last_restricts(struct engine *engine, const struct item *item) {
     struct item last;
     uint64_t *cursors = NULL;
