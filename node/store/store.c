@@ -26,7 +26,7 @@
 #define LOCK_NAME       "store.lock"
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
-#define FORMAT         3
+#define FORMAT         4
 #define FORMAT_OLDEST  2
 #define IDENTITY_BYTES (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
 #define COUNTS_BYTES   48

@@ -278,7 +278,7 @@ def all_releases(place):
         check_equal(sorted(node.feed_ids()), held, "upgraded, it has all its objects")
         node.stop()
         refused = comity("rebuild", "--dir", node.dir, program=former)
-        check(refused.code != OK and b"format 3" in refused.err, "now its former program refuses the store", refused)
+        check(refused.code != OK and b"format 4" in refused.err, "now its former program refuses the store", refused)
         node.start()
         place.link(*nodes)
         recall(nodes, share(nodes, "after-" + node.name))
