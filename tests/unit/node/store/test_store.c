@@ -418,9 +418,9 @@ static void test_format_with_another_family(void **state) {
         rocksdb_create_column_family(f->store->rocks.db, f->store->rocks.options, "later", &error);
     assert_null(error);
     rocksdb_column_family_handle_destroy(later);
-    format_set(f, 4);
+    format_set(f, 5);
     assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
-    assert_non_null(strstr(why, "format 4"));
+    assert_non_null(strstr(why, "format 5"));
 }
 
 /* Dropping the index and making it again finds the same. */
