@@ -82,6 +82,9 @@ static enum export_reason domain_judge(struct bytes name) {
         if (!name_character(name.data[i]) || ++label > LABEL_BYTES_MAX) return EXPORT_NAME;
     }
     if (label == 0) return EXPORT_NAME;
+    /* No top-level domain begins so. In a response policy zone, ours or one made from a list, such a name is a trigger:
+       1.0.0.0.0.rpz-client-ip means half of all clients. */
+    if (label >= 4 && memcmp(name.data + name.size - label, "rpz-", 4) == 0) return EXPORT_NAME;
     memcpy(text, name.data, name.size);
     text[name.size] = 0;
     const psl_ctx_t *known = suffixes();

@@ -42,6 +42,11 @@ static void test_values(void **state) {
         {OBSERVABLE_DOMAIN, "co.uk", EXPORT_SUFFIX},
         {OBSERVABLE_DOMAIN, "github.io", EXPORT_SUFFIX}, /* of the list's private part */
         {OBSERVABLE_DOMAIN, "localhost", EXPORT_SUFFIX},
+        {OBSERVABLE_DOMAIN, "8.0.0.0.10.rpz-client-ip", EXPORT_NAME},
+        {OBSERVABLE_DOMAIN, "8.0.0.0.10.rpz-ip", EXPORT_NAME},
+        {OBSERVABLE_DOMAIN, "8.0.0.0.10.rpz-nsip", EXPORT_NAME},
+        {OBSERVABLE_DOMAIN, "org.rpz-nsdname", EXPORT_NAME},
+        {OBSERVABLE_DOMAIN, "rpz-ip.shop.example", EXPORT_FITS},
         {OBSERVABLE_URL, "http://evil.example.org/a b", EXPORT_CHARACTERS},
         {OBSERVABLE_URL, "http://evil.example.org/a%20b", EXPORT_FITS},
         {OBSERVABLE_URL, "http://10.1.2.3:81/x", EXPORT_LOCAL},
