@@ -8,6 +8,7 @@ import sys
 import uuid
 
 NAMESPACE = uuid.uuid5(uuid.NAMESPACE_URL, "comity:demo:sample")
+OBSERVABLES = uuid.UUID("00abedb4-aa42-466c-9c01-fed23315a9b7")  # STIX 2.1, section 2.9
 NOW = "2026-11-24T00:00:00.000Z"
 CLEAR = "marking-definition--94868c89-83c2-464b-929b-a1a8aa3c8487"
 GREEN = "marking-definition--bab4a63c-aed9-4cf5-a766-dfca5abac2bb"
@@ -35,10 +36,11 @@ MALWARE = {
 }
 
 # Malware, kind, value, sentence. Kinds are those of the product's value lists.
+# Readers may block what they get, so no kill switch is here: the malware runs exactly when it cannot reach that name.
 INDICATORS = [
-    ("wannacry", "domain", "iuqerfsodp9ifjaposdfjhgosurijfaewrwergwea.com", "First kill-switch domain, a sinkhole since 12 May 2017; a look-up means an infected host."),
-    ("wannacry", "domain", "ifferfsodp9ifjaposdfjhgosurijfaewrwergwea.com", "Kill-switch domain of the second variant, a sinkhole since 14 May 2017."),
-    ("wannacry", "url", "http://www.iuqerfsodp9ifjaposdfjhgosurijfaewrwergwea.com/", "The request made before the worm decides whether to go on."),
+    ("wannacry", "domain", "xxlvbrloxvriy2c5.onion", "Hidden service named in the program as a control server."),
+    ("wannacry", "domain", "76jdd2ir2embyv47.onion", "Hidden service named in the program as a control server."),
+    ("wannacry", "domain", "cwwnhwhlz52maqm7.onion", "Hidden service named in the program as a control server."),
     ("wannacry", "domain", "gx7ekbenv2riucmf.onion", "Hidden service named in the program as a control server."),
     ("wannacry", "domain", "57g7spgrzlojinas.onion", "Hidden service named in the program as a control server."),
     ("wannacry", "sha256", "ed01ebfbc9eb5bbea545af4d01bf5f1071661840480439c6e5babe8e080e41aa", "The part that encrypts files."),
@@ -53,7 +55,7 @@ INDICATORS = [
     ("badrabbit", "domain", "1dnscontrol.com", "Host of the false Flash Player update."),
     ("badrabbit", "domain", "caforssztxqzf2nm.onion", "Payment site."),
     ("badrabbit", "sha256", "630325cac09ac3fab908f903e3b00d0dadd5fdaa0875ed8496fcbb97a558d0da", "The dropper, install_flash_player.exe."),
-    ("sunburst", "domain", "avsvmcloud.com", "First-stage control domain, turned into a kill switch in December 2020."),
+    ("sunburst", "domain", "databasegalore.com", "Second-stage control domain."),
     ("sunburst", "domain", "freescanonline.com", "Second-stage control domain."),
     ("sunburst", "domain", "deftsecurity.com", "Second-stage control domain."),
     ("sunburst", "domain", "thedoccloud.com", "Second-stage control domain."),
@@ -124,6 +126,14 @@ def stix(kind, key, **fields):
     return head
 
 
+def former_address(value, text, malware):
+    """An address that has long changed hands is an observable, which can be found and blocks nothing; and its relationship."""
+    address = {"type": "ipv4-addr", "spec_version": "2.1", "value": value,
+               "id": "ipv4-addr--%s" % uuid.uuid5(OBSERVABLES, json.dumps({"value": value}, separators=(",", ":")))}
+    return [address, stix("relationship", address["id"], relationship_type="communicates-with", description=text,
+                          source_ref=malware["id"], target_ref=address["id"])]
+
+
 def build():
     objects = [
         stix("identity", "cert.north", name="cert.north", identity_class="organization", sectors=["government"],
@@ -136,6 +146,9 @@ def build():
                             first_seen=first_seen + "T00:00:00.000Z", object_marking_refs=[CLEAR])
     objects += malware.values()
     for number, (family, kind, value, text) in enumerate(INDICATORS):
+        if family and kind in ("ipv4", "cidr4"):
+            objects += former_address(value, text, malware[family])[:2 - number % 2]
+            continue
         valid_from = malware[family]["first_seen"] if family else "2010-01-01T00:00:00.000Z"
         fields = {"name": value, "description": text, "pattern": PATTERNS[kind] % value, "pattern_type": "stix", "valid_from": valid_from,
                   "indicator_types": ["malicious-activity" if family else "anomalous-activity"]}

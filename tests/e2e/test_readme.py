@@ -134,6 +134,9 @@ def sample(place):
     result = a("publish", SAMPLE, "--tlp", "green", "--to", "agency.b")
     check_equal((result.code, b" 0 refused" in result.out), (OK, True), "nor under another label", result)
     must(lambda: len(b.feed_ids()) == 110, 20, "the partner has all of it", lambda: len(b.feed_ids()))
+    zone = b("export", "rpz").out.decode()
+    check("1dnscontrol.com CNAME" in zone, "a resolver can be fed from it", zone)
+    check_equal(re.findall(r"erfsodp9|avsvmcloud|\.59\.13\.rpz-ip", zone), [], "it blocks no kill switch, and no address that changed hands")
 
 
 def demo_environment(place):
