@@ -2,11 +2,43 @@
    answers, get NXDOMAIN. */
 #include "node/export/export.h"
 
+#include "node/base/fields.h"
+
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define NAME_BYTES_MAX 253
+
+struct names {
+    struct bytes *list; /* views of the rows */
+    size_t count, room;
+};
+
+struct zone {
+    struct names written; /* in the order of bytes_compare, as rows come */
+    struct names between;
+};
+
+static void name_keep(struct export *work, struct names *names, struct bytes name) {
+    struct bytes *list = array_room(names->list, names->count, &names->room, sizeof *list);
+    export_out(work)->failed |= !list;
+    if (!list) return;
+    names->list = list;
+    list[names->count++] = name;
+}
+
+static int name_order(const void *one, const void *other) {
+    return bytes_compare(*(const struct bytes *)one, *(const struct bytes *)other);
+}
+
+static void name_put(struct buf *out, struct bytes name) {
+    buf_put(out, name);
+    buf_put_text(out, " CNAME .\n*.");
+    buf_put(out, name);
+    buf_put_text(out, " CNAME .\n");
+}
 
 static void rpz_head(struct export *work) {
     /* Seconds since 1970 as the serial number: it grows from export to export. */
@@ -52,11 +84,38 @@ static void rpz_row(struct export *work, const struct export_row *row) {
     } else if (2 + name.size + 1 + strlen(export_options_of(work)->zone) > NAME_BYTES_MAX) {
         export_leave_out(work, EXPORT_NAME, row->id); /* no room for the zone's own name behind it */
     } else {
-        buf_put(out, name);
-        buf_put_text(out, " CNAME .\n*.");
-        buf_put(out, name);
-        buf_put_text(out, " CNAME .\n");
+        struct zone *zone = export_state(work, sizeof *zone);
+        if (zone) name_keep(work, &zone->written, name);
+        name_put(out, name);
     }
+}
+
+/* Keeps the names between this one and the nearest written name above it, if there is such a one. */
+static void between_keep(struct export *work, struct zone *zone, struct bytes name) {
+    const size_t before = zone->between.count;
+    for (fields_split(&name, '.'); name.size > 0 && memchr(name.data, '.', name.size); fields_split(&name, '.')) {
+        if (bsearch(&name, zone->written.list, zone->written.count, sizeof name, name_order)) return;
+        name_keep(work, &zone->between, name);
+    }
+    zone->between.count = before;
+}
+
+/* With a.b.evil.example in the zone, b.evil.example exists without records, and *.evil.example covers neither it nor what is below
+   it (RFC 4592, 2.2). So such names get records of their own. */
+static void rpz_tail(struct export *work) {
+    struct zone *zone = export_state(work, sizeof *zone);
+    if (!zone) return;
+    const struct names *between = &zone->between;
+    for (size_t i = 0; i < zone->written.count; i++) between_keep(work, zone, zone->written.list[i]);
+    if (between->count > 1) qsort(between->list, between->count, sizeof *between->list, name_order);
+    for (size_t i = 0; i < between->count; i++)
+        if (i == 0 || !bytes_equal(between->list[i], between->list[i - 1])) name_put(export_out(work), between->list[i]);
+}
+
+static void rpz_release(void *state) {
+    struct zone *zone = state;
+    free(zone->written.list);
+    free(zone->between.list);
 }
 
 const struct export_format export_rpz = {
@@ -69,4 +128,6 @@ const struct export_format export_rpz = {
     .remark = "; ",
     .head = rpz_head,
     .row = rpz_row,
+    .tail = rpz_tail,
+    .release = rpz_release,
 };

@@ -155,6 +155,28 @@ static void test_files(void **state) {
     free(text);
 }
 
+/* A wildcard does not reach past a name that exists, so the names between two reported ones are written too, each once. */
+static void test_zone_has_no_gaps(void **state) {
+    (void)state;
+    static const char *const names[] = {"x.cdn.eu.bad.example", "bad.example", "y.cdn.eu.bad.example", "shop.host.good.example"};
+    struct answer *answer = malloc(sizeof *answer);
+    struct sink sink = {0};
+    struct export *work = export_new(&(struct export_options){.format = &export_rpz, .sink = {&sink, sink_open, sink_write}});
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        answer_of(answer, OBSERVABLE_DOMAIN, (const uint8_t *)names[i], strlen(names[i]), "indicator--1");
+        assert_int_equal(export_add(work, answer), OK);
+    }
+    assert_int_equal(export_finish(work), OK);
+    assert_int_equal(export_counted(work)->values, 4);
+    buf_put_u8(&sink.text, 0);
+    assert_string_equal(strstr((char *)sink.text.data, "*.y.cdn"),
+                        "*.y.cdn.eu.bad.example CNAME .\ncdn.eu.bad.example CNAME .\n*.cdn.eu.bad.example CNAME .\n"
+                        "eu.bad.example CNAME .\n*.eu.bad.example CNAME .\n");
+    export_free(work);
+    free(answer);
+    buf_free(&sink.text);
+}
+
 /* Values that an author may have indexed: none of them spoils a file. Where a format cannot carry one, the count says so. */
 static const struct {
     enum observable_kind kind;
@@ -362,7 +384,7 @@ static void test_sink_error(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_values),      cmocka_unit_test(test_name_lengths), cmocka_unit_test(test_files),
+        cmocka_unit_test(test_values),      cmocka_unit_test(test_name_lengths), cmocka_unit_test(test_files), cmocka_unit_test(test_zone_has_no_gaps),
         cmocka_unit_test(test_plain_files), cmocka_unit_test(test_observed),     cmocka_unit_test(test_warninglists),
         cmocka_unit_test(test_sink_error),
     };
