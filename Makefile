@@ -403,7 +403,7 @@ install: all
 	install -D -m 0644 deploy/package/completion/comity.zsh $(DESTDIR)$(ZSHDIR)/_comity
 	install -D -m 0644 deploy/package/completion/comity.fish $(SHARE)/fish/vendor_completions.d/comity.fish
 	install -d $(LIB)/systemd/system
-	for unit in $(wildcard deploy/package/systemd/*.service deploy/package/systemd/*.timer deploy/package/systemd/*.socket); do \
+	for unit in $(wildcard deploy/package/systemd/*.service deploy/package/systemd/*.path); do \
 	    sed 's,/usr/bin/comity,$(PREFIX)/bin/comity,' $$unit >$(LIB)/systemd/system/$${unit##*/} && \
 	    chmod 0644 $(LIB)/systemd/system/$${unit##*/} || exit 1; done
 	install -D -m 0644 deploy/package/systemd/comity.sysusers $(LIB)/sysusers.d/comity.conf

@@ -91,7 +91,8 @@ static const struct {
     [EXPORT_LOCAL] = {"local-address", "an address that is not in public use"},
     [EXPORT_SUFFIX] = {"public-suffix", "a public suffix: it would block every domain below it"},
     [EXPORT_NOTHING] = {"empty-file", "the hash of an empty file: it would match every empty file"},
-    [EXPORT_NAME] = {"bad-name", "invalid host name: a label over 63 octets, over 253 in all, other characters, or the ending .rpz-*"},
+    [EXPORT_NAME] = {"bad-name",
+                     "invalid host name: a label over 63 octets, over 253 in all, other characters, or the ending .rpz-*"},
     [EXPORT_CHARACTERS] = {"bad-characters", "characters that the format cannot carry"},
     [EXPORT_SCHEME] = {"other-scheme", "a URL that does not use HTTP"},
 };

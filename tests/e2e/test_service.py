@@ -6,6 +6,7 @@ import json
 import os
 import re
 import shlex
+import shlex
 import shutil
 import signal
 import socket
@@ -307,6 +308,23 @@ def init_killed(place):
     check_equal(node(*words, "--no-passphrase", "--json").value["fingerprint"], made["fingerprint"], "a mark that stayed costs no key")
     check_equal(node("init", "--agency", "agency.b", "--if-missing", "--no-passphrase").code, REFUSED, "another name is refused")
     node.start()
+
+
+@story
+def firewall_units(place):
+    """The units that load nftables have no limit of starts, and a file that changes during its load is loaded again."""
+    units = {}
+    for kind in ("path", "service"):
+        with open(os.path.join(DEPLOY, "comity-firewall." + kind), encoding="utf-8") as file:
+            units[kind] = dict(line.rstrip("\n").split("=", 1) for line in file if line[0].isalpha())
+    check_equal([units["service"]["StartLimitIntervalSec"], units["path"]["TriggerLimitIntervalSec"]], ["0", "0"], "no limits")
+    *words, watched = shlex.split(units["service"]["ExecStart"].replace("$$", "$").replace("%%", "%"))
+    check_equal(watched, units["path"]["PathChanged"], "both name one file")
+    sets, loads = place.path("sets", "first\n"), place.path("loads")
+    os.chmod(place.path("nft", '#!/bin/sh\ncat "$2" >>%s\ngrep -q second "$2" || { echo second >"$2.new"; mv "$2.new" "$2"; }\n' % loads), 0o755)
+    subprocess.run(words + [sets], env={"PATH": place.dir + ":/usr/bin:/bin"}, check=True, timeout=60)
+    with open(loads, encoding="utf-8") as file:
+        check_equal(file.read().split(), ["first", "second"], "each state is loaded once")
 
 
 main()

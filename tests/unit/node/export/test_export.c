@@ -384,9 +384,9 @@ static void test_sink_error(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_values),      cmocka_unit_test(test_name_lengths), cmocka_unit_test(test_files), cmocka_unit_test(test_zone_has_no_gaps),
-        cmocka_unit_test(test_plain_files), cmocka_unit_test(test_observed),     cmocka_unit_test(test_warninglists),
-        cmocka_unit_test(test_sink_error),
+        cmocka_unit_test(test_values),           cmocka_unit_test(test_name_lengths), cmocka_unit_test(test_files),
+        cmocka_unit_test(test_zone_has_no_gaps), cmocka_unit_test(test_plain_files),  cmocka_unit_test(test_observed),
+        cmocka_unit_test(test_warninglists),     cmocka_unit_test(test_sink_error),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
