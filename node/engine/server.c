@@ -166,7 +166,11 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
         request_about(about, request, frame->body);
         ledger_act(engine, NULL, client, request->name, about);
     }
-    return request->answer(engine, client, frame);
+    client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS};
+    server_turn_begin(client, engine->store);
+    const enum err err = request->answer(engine, client, frame);
+    server_turn_end(client);
+    return err;
 }
 
 enum err second_person_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -249,7 +253,11 @@ void server_progress(struct engine *engine) {
         struct client *client = &engine->clients[i];
         if (!client->used) continue;
         publish_look(engine, client);
-        if (client->go_on) server_end(client, client->tag, client->go_on(engine, client));
+        if (client->go_on) {
+            server_turn_begin(client, engine->store);
+            server_end(client, client->tag, client->go_on(engine, client));
+            server_turn_end(client);
+        }
         if (!waiting(client)) frames_go_on(engine, client);
         if (client->closing || client->channel.fd < 0) last_words(engine, client);
     }

@@ -2,7 +2,7 @@
 #include "node/store/store_private.h"
 
 enum err store_page_head(struct store *store, uint64_t cursor, struct page_head *out) {
-    enum err error = pages_head_from(store->pages, cursor, out);
+    enum err error = store_read_note(store, pages_head_from(store->pages, cursor, out));
     return error == OK && out->cursor >= store_cursor_uncompleted(store) ? ERR_NOT_FOUND : error;
 }
 
@@ -27,7 +27,7 @@ enum err store_cursor_at(struct store *store, uint64_t added_us, uint64_t *curso
     while (low < high) {
         struct page_head head;
         uint64_t middle = low + (high - low) / 2 + 1;
-        enum err error = pages_head_from(store->pages, middle, &head);
+        enum err error = store_read_note(store, pages_head_from(store->pages, middle, &head));
         if (error != OK && error != ERR_NOT_FOUND) return error;
         uint64_t last = error == OK ? head.cursor + head.item_count - 1 : UINT64_MAX;
         if (error != OK || head.cursor > high || head.added_us > added_us) {

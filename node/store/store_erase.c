@@ -43,7 +43,8 @@ bool store_block(struct store *store, const uint8_t node_id[static NODE_ID_BYTES
     uint8_t raw[STORE_RECORD_KEY_BYTES];
     rocksdb_pinnableslice_t *slice;
     struct bytes value;
-    if (rocks_get(&store->rocks, ROCKS_BLOCKS, store_record_key(raw, node_id, seq), &slice, &value) != OK) return false;
+    const enum err error = rocks_get(&store->rocks, ROCKS_BLOCKS, store_record_key(raw, node_id, seq), &slice, &value);
+    if (store_read_note(store, error) != OK) return false;
     bool whole = value.size == BLOCK_ROW_BYTES;
     if (whole) *cursor = get_be64(value.data), *items = get_be32(value.data + 8);
     rocksdb_pinnableslice_destroy(slice);

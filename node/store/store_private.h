@@ -7,6 +7,7 @@
 #include "node/store/eraser.h"
 #include "node/store/index.h"
 #include "node/store/pages.h"
+#include "node/store/read_failures.h"
 #include "node/store/store.h"
 
 #define STORE_RECORD_KEY_BYTES 24 /* node id, seq: of entries, payloads and places */
@@ -74,6 +75,8 @@ struct store {
     uint64_t log_bytes_cut;
     enum err error; /* the first that a completed commit brought */
     enum err find_result;
+    uint64_t read_failures; /* read_failures.h */
+    enum err read_failure;  /* the last of them */
     char why[ROCKS_WHY_BYTES];
 };
 

@@ -45,7 +45,7 @@ enum err store_entry(struct store *store, const uint8_t node_id[static NODE_ID_B
     rocksdb_pinnableslice_t *slice;
     struct bytes value, entry;
     enum err error = record_get(store, ROCKS_ENTRIES, store_record_key(raw, node_id, seq), &slice, &value);
-    if (error != OK) return error;
+    if (error != OK) return store_read_note(store, error);
     if (entry_split(value, verified, &entry)) {
         buf_put(out, entry);
         error = buf_result(out);
@@ -201,10 +201,10 @@ enum err store_meta(struct store *store, const char *key, struct buf *out) {
     struct bytes name = bytes_of_text(key), value;
     rocksdb_pinnableslice_t *slice;
     enum err error = rocks_get(&store->rocks, ROCKS_META, name, &slice, &value);
-    if (error != OK) return error;
+    if (error != OK) return store_read_note(store, error);
     error = meta_open(store, name, value, out);
     rocksdb_pinnableslice_destroy(slice);
-    return error;
+    return store_read_note(store, error);
 }
 
 enum err store_meta_settled(struct store *store, const char *key, struct buf *out) {
@@ -241,10 +241,12 @@ enum err store_meta_from(struct store *store, const char *prefix, const char *fr
     if (plain.data != NULL) secret_wipe(plain.data, plain.capacity);
     buf_free(&plain);
     enum err read = rocks_range_end(&range);
-    return error != OK ? error : read;
+    return store_read_note(store, error != OK ? error : read);
 }
 
-enum err store_page_at(struct store *store, uint64_t cursor, struct page *out) { return pages_at(store->pages, cursor, out); }
+enum err store_page_at(struct store *store, uint64_t cursor, struct page *out) {
+    return store_read_note(store, pages_at(store->pages, cursor, out));
+}
 
 enum err store_page_from(struct store *store, uint64_t cursor, struct page *out) {
     enum err error = pages_from(store->pages, cursor, out);
@@ -253,12 +255,12 @@ enum err store_page_from(struct store *store, uint64_t cursor, struct page *out)
         out->head.item_count = 0;
         return ERR_NOT_FOUND;
     }
-    return error;
+    return store_read_note(store, error);
 }
 
 enum err store_item(struct store *store, uint64_t cursor, struct page_head *head, struct item *out, struct bytes *encoded) {
     struct page page;
-    enum err error = pages_at(store->pages, cursor, &page);
+    enum err error = store_page_at(store, cursor, &page);
     if (error != OK) return error;
     struct cursor items = cursor_of(page.plain);
     for (uint64_t i = page.head.cursor; i <= cursor; i++)
@@ -268,7 +270,7 @@ enum err store_item(struct store *store, uint64_t cursor, struct page_head *head
 }
 
 static size_t find_end(struct store *store, enum err result, size_t count) {
-    store->find_result = result;
+    store->find_result = store_read_note(store, result);
     return count;
 }
 

@@ -86,6 +86,17 @@ enum outcome client_ended(const struct client *client, enum err err, const struc
     return command_fail(client->invocation, outcome, "%s", end->why);
 }
 
+enum outcome client_ended_partly(struct client *client, enum err err, const struct link_end *end) {
+    if (err != OK || (end->err != ERR_CORRUPT && end->err != ERR_IO)) return client_ended(client, err, end);
+    if (!client->incomplete) (void)client_ended(client, err, end);
+    client->incomplete = true;
+    return OUTCOME_SUCCESS;
+}
+
+enum outcome client_outcome(const struct client *client, enum outcome outcome) {
+    return client->incomplete && outcome <= OUTCOME_NOT_FOUND ? OUTCOME_INTERNAL : outcome;
+}
+
 /* --- asking --- */
 
 enum outcome client_exchange(struct client *client, const struct link_question *question, link_part *part, void *context,

@@ -13,6 +13,7 @@ struct client {
     const struct invocation *invocation;
     struct link link;
     struct answer_reader *reader; /* of objects; null before the first */
+    bool incomplete;              /* an answer lacked what the node could not read (client_ended_partly) */
 };
 
 /* Connects to the node of invocation->dir; says what to do when it cannot, and returns the exit code. */
@@ -53,6 +54,10 @@ enum outcome client_print(const struct invocation *invocation, const struct link
 /* Says what went wrong and returns the exit code: the connection failed; or else what the node refused, if anything. */
 enum outcome client_lost(const struct client *client, enum err error);
 enum outcome client_ended(const struct client *client, enum err err, const struct link_end *end);
+/* Like client_ended, for a command that asks many questions and goes on when the node could not read all that one of them needs.
+   That is said once, and client_outcome makes it the command's exit code, whatever else was found. */
+enum outcome client_ended_partly(struct client *client, enum err err, const struct link_end *end);
+enum outcome client_outcome(const struct client *client, enum outcome outcome);
 
 /* Behind what the node's policy decided: notes on standard error that policy.yaml says something else by now, if it does. */
 void client_policy_note(const struct invocation *invocation);

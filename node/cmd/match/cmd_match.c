@@ -69,7 +69,10 @@ static void hit_json(struct matching *matching, const struct match_log *log, con
                   KEY("value", bytes_of_buf(&matching->value)), KEY("kind", kind_name(hit->value)));
     json_out_keys(&json, KEY("possible", (bool)(hit->doubt != LOGSCAN_SURE)));
     if (hit->doubt != LOGSCAN_SURE) json_out_keys(&json, KEY("doubt", logscan_doubt_name(hit->doubt)));
-    value_verdict_json(&json, &answer->verdict);
+    if (answer->incomplete)
+        json_out_keys(&json, KEY("incomplete", (bool)true));
+    else
+        value_verdict_json(&json, &answer->verdict);
     json_out_key(&json, "objects");
     json_out_raw(&json, bytes_of_buf(&answer->text));
     json_out_keys(&json, KEY("text", hit->text));
@@ -128,7 +131,8 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         if (passed_over(matching, &hit)) continue;
         enum outcome outcome = match_held_answer(&matching->held, hit.value, &answer);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        const bool quiet = !matching->held.all && !answer->recorded && !verdict_alarms(answer->verdict.reason);
+        const bool quiet =
+            !matching->held.all && !answer->recorded && !answer->incomplete && !verdict_alarms(answer->verdict.reason);
         matching->quiet += quiet && answer->verdict.reason > VERDICT_MENTIONED;
         /* skip the match if its verdict raises no alarm, or if there is no text to print because the value's objects were recalled
            or may not be shown */
@@ -138,7 +142,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         command_print_buf(&matching->out);
         matching->found++;
         /* A sighting of a person or an account is for an officer to pass on. */
-        const bool tells = matching->tells && term_of(hit.value) == TERM_NONE;
+        const bool tells = matching->tells && !answer->incomplete && term_of(hit.value) == TERM_NONE;
         if (tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
             return command_fail(matching->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     }
@@ -297,7 +301,7 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS && !matching->scan)
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
         if (outcome == OUTCOME_SUCCESS) {
-            outcome = match(matching);
+            outcome = client_outcome(&matching->held.client, match(matching));
         }
         match_scan_free(matching->scan);
         match_held_free(&matching->held);
@@ -336,6 +340,7 @@ const struct command cmd_match = {
     .details =
         "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), in UTF-8 or UTF-16, also packed by\n"
         "gzip, zstd, xz, bzip2 or zip. Without FILE, or with -, standard input is read. Input that cannot be read is an error.\n"
+        "If part of the store cannot be read, the other matches are printed and the exit code is 5.\n"
         "The command finds listed names and their subdomains, listed addresses and\n"
         "addresses in a listed network, URLs, e-mail addresses and hashes.\n"
         "It also finds the telephone numbers, IBANs, wallets, plates, VINs and document numbers of indicators and persons, and a\n"

@@ -5,6 +5,7 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/human.h"
 #include "node/control/requests_objects.h"
+#include "node/engine/query/values.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/control/verdict_told.h"
@@ -40,24 +41,31 @@ static enum err values_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_VALUES ? buf_result(context) : ERR_FORMAT;
 }
 
-/* Fetches the stored values in batches. Requests are pipelined, so that the node reads the next batch while we add the last one. */
+/* Fetches the stored values in batches. Requests are pipelined, so that the node reads the next batch while we add the last one.
+   After a batch that the node could not read whole it goes on, and the next call begins at that batch. */
 static enum outcome values_read(struct match_held *held) {
     uint64_t told[2] = {held->after, 1};
     struct buf values = {0};
-    struct link_end end = {0};
     const struct link_question heard = {.part = values_take, .context = &values};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    bool whole = true;
     enum err err = values_ask(held, held->after);
     while (err == OK && told[1]) {
-        err = link_answer(&held->client.link, &heard, &end, -1);
-        if (err != OK || end.err != OK) break;
-        if (!told_counts_read(told, 2, end.done)) err = ERR_FORMAT;
+        struct link_end end = {0};
+        outcome = client_ended_partly(&held->client, link_answer(&held->client.link, &heard, &end, -1), &end);
+        if (outcome != OUTCOME_SUCCESS) break;
+        whole = whole && end.err == OK;
+        if (end.err != OK)
+            told[0] += VALUES_CURSORS_MIN;
+        else if (!told_counts_read(told, 2, end.done))
+            err = ERR_FORMAT;
         if (err == OK && told[1]) err = values_ask(held, told[0]);
         if (err == OK && !values_add(&held->set, bytes_of_buf(&values))) err = ERR_MEMORY;
-        if (err == OK) held->after = told[0];
+        if (err == OK && whole) held->after = told[0];
         buf_clear(&values);
     }
     buf_free(&values);
-    return client_ended(&held->client, err, &end);
+    return err == OK ? outcome : client_lost(&held->client, err);
 }
 
 enum outcome match_held_open(struct match_held *held, const struct invocation *invocation) {
@@ -197,7 +205,8 @@ static enum outcome answer_read_next(struct match_held *held, struct match_answe
     const struct link_question heard = {.part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
     summary.out = json_out_of(&summary.json);
     json_out_array(&summary.out);
-    enum outcome outcome = client_ended(&held->client, link_answer(&held->client.link, &heard, &end, -1), &end);
+    enum outcome outcome = client_ended_partly(&held->client, link_answer(&held->client.link, &heard, &end, -1), &end);
+    answer->incomplete = end.err != OK;
     json_out_array_end(&summary.out);
     answer->verdict = told.verdict;
     if (outcome == OUTCOME_SUCCESS) summary_put(&summary, told.verdict.reason, held->client.invocation->json, out);

@@ -24,6 +24,7 @@ struct match_held {
         /* for an identifier or a person (term.h): it occurs in a person's record, or in a MISP attribute without to_ids; that
            counts as a hit too */
         bool recorded;
+        bool incomplete; /* the node could not read all objects of the value, so the verdict is unknown */
     } * answers;
     size_t answer_count;
     struct match_answer *asked[MATCH_ASKED_MAX];

@@ -79,10 +79,18 @@ static enum err inner_show(void *context, const struct answer *answer) {
     return buf_result(&search->texts.shown);
 }
 
-/* Only their number is wanted. */
-static enum err object_pass(void *context, const struct frame *frame) {
-    (void)context;
+static enum err object_count(void *count, const struct frame *frame) {
+    ++*(uint64_t *)count;
     return frame->type == FRAME_ANSWER_OBJECT ? OK : ERR_FORMAT;
+}
+
+/* How many objects have the packed values? */
+static enum outcome count_ask(struct search *search, uint64_t *count) {
+    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body, .part = object_count, .context = count};
+    struct link_end end;
+    *count = 0;
+    const enum err err = link_ask(&search->client.link, &question, &end);
+    return client_ended_partly(&search->client, err, &end);
 }
 
 /* Objects that the index does not know by this value, and requests. */
@@ -97,7 +105,11 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     const bool mentioned = texts->found + texts->requests > 0;
     const bool found = count > 0 || texts->persons > 0 || (mentioned && command_has(invocation, "texts"));
     count += texts->found;
-    if (!invocation->json) {
+    if (!invocation->json && search->client.incomplete) {
+        if (count > 0) buf_put_format(&search->out, "%" PRIu64 " found, but ", count);
+        buf_put_text(&search->out, "not everything could be read\n");
+        command_print_buf(&search->out);
+    } else if (!invocation->json) {
         if (!search->more) buf_put(&search->out, bytes_of_buf(&texts->words));
         if (count > 0 || texts->requests == 0) buf_put_format(&search->out, "%" PRIu64 " object%s", count, count == 1 ? "" : "s");
         if (texts->requests > 0)
@@ -114,7 +126,6 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
 /* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of
    it. */
 static enum outcome above_tell(struct search *search, struct observable name) {
-    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
     enum outcome outcome = OUTCOME_SUCCESS;
     uint64_t count = 0;
     while (outcome == OUTCOME_SUCCESS && count == 0) {
@@ -123,7 +134,7 @@ static enum outcome above_tell(struct search *search, struct observable name) {
         name.value = bytes_of(name.value.data + front, name.value.size - front);
         if (!dot || !memchr(name.value.data, '.', name.value.size)) return outcome;
         values_pack(search, &name, 1);
-        outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
+        outcome = count_ask(search, &count);
     }
     if (outcome == OUTCOME_SUCCESS)
         buf_put_format(&search->out, "a parent domain is stored: comity search %.*s\n", (int)name.value.size,
@@ -144,11 +155,18 @@ static enum outcome search_one(struct search *search, const char *value) {
     if (policy_file_read_dir(&search->policy, invocation->dir, &given, message) == OK) policy_file_free(&search->policy);
     size_t guessed = observable_guess(candidates, bytes_of_text(value), &search->arena);
     if (guessed > 0 && (explain || !invocation->json)) search->sum = search_sum_new(candidates[0], &search->policy.score);
-    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body, TOLD(told_verdict, &told)};
     struct client_answers answers = {&search->client, object_show, search};
-    enum outcome outcome = client_exchange(&search->client, &question, client_answer, &answers, NULL);
+    const struct link_question question = {
+        .type = FRAME_ASK_SEARCH, .body = &search->body, .part = client_answer, .context = &answers, TOLD(told_verdict, &told)};
+    struct link_end end;
+    const enum err err = link_ask(&search->client.link, &question, &end);
+    enum outcome outcome = client_ended_partly(&search->client, err, &end);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    uint64_t count = told.count;
+    uint64_t count = search->texts.shown.size / 8;
+    if (end.err != OK) { /* some of the objects justify neither a verdict nor a score */
+        search_sum_free(search->sum);
+        search->sum = NULL;
+    }
     if (search->sum) search->sum->verdict = told.verdict;
     if (search->sum && invocation->json)
         search_sum_json(search->sum, &search->out);
@@ -160,11 +178,12 @@ static enum outcome search_one(struct search *search, const char *value) {
     const bool below = guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && command_has(invocation, "below");
     if (below || (guessed > 0 && within_network(candidates[0]))) {
         struct buf filter = {0};
+        bool whole;
         search->outer = candidates[0];
         within_filter(&filter, search->outer);
         if (!below && command_has(invocation, "texts")) buf_put_text(&filter, " or kind = url");
         search->texts.indexed = search->texts.shown.size / 8;
-        outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, &filter);
+        outcome = search_within(&(struct client_answers){&search->client, inner_show, search}, &filter, &whole);
         buf_free(&filter);
         if (outcome != OUTCOME_SUCCESS) return outcome;
         count += search->inside;
@@ -187,10 +206,7 @@ static enum outcome pasted_split(struct search *search, const char *argument, st
     uint64_t count = 0;
     values->failed |= pasted_read(&pasted, bytes_of_text(argument)) != OK;
     const bool line = !strchr(argument, '\n') && search_pack(search, bytes_of_text(argument));
-    if (pasted.count > 0 && line) {
-        const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
-        outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
-    }
+    if (pasted.count > 0 && line) outcome = count_ask(search, &count);
     const bool split = pasted.count > 0 && count == 0;
     if (split) buf_put(values, bytes_of_buf(&pasted.values));
     const bool whole = !split || (line && pasted.count == 1 && pasted.words);
@@ -230,14 +246,13 @@ static enum outcome search_each(struct search *search, const char *argument) {
 
 /* Returns once an object has the value, or the time is over. The pauses grow, because the ledger records each look. */
 static enum outcome value_await(struct search *search, const char *value, uint64_t seconds) {
-    const struct link_question question = {.type = FRAME_ASK_SEARCH, .body = &search->body};
     const uint64_t end_ms = clock_monotonic_ms() + 1000 * seconds;
     if (!search_pack(search, bytes_of_text(value))) return OUTCOME_SUCCESS; /* the search itself says what is wrong with it */
     for (uint64_t pause_ms = 100;; pause_ms = MIN(2 * pause_ms, PAUSE_MS_MAX)) {
-        uint64_t count = 0;
-        enum outcome outcome = client_counts(&search->client, &question, object_pass, NULL, &count, 1);
+        uint64_t count;
+        const enum outcome outcome = count_ask(search, &count);
         const uint64_t now_ms = clock_monotonic_ms();
-        if (outcome != OUTCOME_SUCCESS || count > 0 || now_ms >= end_ms) return outcome;
+        if (outcome != OUTCOME_SUCCESS || count > 0 || now_ms >= end_ms || search->client.incomplete) return outcome;
         poll(NULL, 0, (int)MIN(pause_ms, end_ms - now_ms));
     }
 }
@@ -258,6 +273,7 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = client_open(&search->client, invocation);
     if (outcome == OUTCOME_SUCCESS && wait) outcome = value_await(search, invocation->arguments[0], seconds);
     if (outcome == OUTCOME_SUCCESS) outcome = many ? search_many(&search->client) : search_each(search, invocation->arguments[0]);
+    outcome = client_outcome(&search->client, outcome);
     client_close(&search->client);
     arena_free(&search->arena);
     buf_free(&search->body), buf_free(&search->values);
@@ -295,7 +311,8 @@ const struct command cmd_search = {
         "follow the name. Telephone numbers, IBANs, wallets, plates, VINs and document numbers are found however they are spaced.\n"
         "Exit 0 means that an object has the value, or that a person was found: a full name in any text, or one word in the name\n"
         "of an identity, threat actor or account. Other matches in texts are shown, and give exit 0 only with --texts.\n"
-        "One line says which data was not searched. --json prints one object per line.",
+        "One line says which data was not searched. --json prints one object per line.\n"
+        "If part of the store cannot be read, what was found is printed and the exit code is 5; --stdin prints ? in place of 0.",
     .arguments_max = 1,
     .prints_json = true,
     .looks = "*",

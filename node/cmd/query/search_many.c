@@ -29,6 +29,7 @@ struct lookup {
     uint64_t count;
     enum verdict_reason verdict;
     bool asked;
+    bool incomplete; /* the node could not read everything: `count` may be too low, and the verdict is unknown */
 };
 
 struct network {
@@ -63,26 +64,25 @@ static enum outcome no_memory(const struct many *many) {
 
 /* --- answers --- */
 
-/* Ignores the objects in the reply to a search: only their number, which comes at the end, is needed. */
-static enum err object_pass(void *context, const struct frame *frame) {
-    (void)context;
+/* Of the objects in the reply to a search, only their number is needed. */
+static enum err object_count(void *lookup, const struct frame *frame) {
+    ((struct lookup *)lookup)->count++;
     return frame->type == FRAME_ANSWER_OBJECT ? OK : ERR_FORMAT;
 }
 
 /* Reads the node's answers until at most `left` search requests are still unanswered. */
 static enum outcome answers_take(struct many *many, size_t left) {
-    const struct link_question heard = {.part = object_pass};
     enum outcome outcome = OUTCOME_SUCCESS;
     while (outcome == OUTCOME_SUCCESS && many->waiting > left) {
         struct lookup *lookup = lookup_at(many, many->answered++);
         struct link_end end = {0};
         struct told_verdict told = {0};
         if (!lookup->asked) continue;
-        enum err err = link_answer(&many->client->link, &heard, &end, -1);
-        if (err == OK && end.err == OK && !told_verdict_read(&told, end.done)) err = ERR_FORMAT;
-        lookup->count = told.count;
+        const struct link_question heard = {.part = object_count, .context = lookup, TOLD(told_verdict, &told)};
+        const enum err err = link_answer(&many->client->link, &heard, &end, -1);
+        lookup->incomplete |= end.err != OK;
         lookup->verdict = told.verdict.reason;
-        outcome = client_ended(many->client, err, &end);
+        outcome = client_ended_partly(many->client, err, &end);
         many->waiting--;
     }
     return outcome;
@@ -102,6 +102,18 @@ static enum err inner_count(void *context, const struct answer *answer) {
     return OK;
 }
 
+/* Counts the objects inside the networks that were collected. */
+static enum outcome networks_count(struct many *many) {
+    bool whole = true;
+    enum outcome outcome = answers_take(many, 0);
+    if (outcome == OUTCOME_SUCCESS && many->network_count > 0)
+        outcome = search_within(&(struct client_answers){many->client, inner_count, many}, &many->filter, &whole);
+    for (size_t i = 0; i < many->network_count; i++) lookup_at(many, many->networks[i].lookup)->incomplete |= !whole;
+    many->network_count = 0;
+    buf_clear(&many->filter);
+    return outcome;
+}
+
 static void count_print(struct many *many, const struct lookup *lookup, const struct lookup *answered) {
     const uint64_t count = answered->count;
     const struct bytes value = bytes_of(many->texts.data + lookup->text_at, lookup->text_size);
@@ -109,13 +121,20 @@ static void count_print(struct many *many, const struct lookup *lookup, const st
     many->found += count > 0;
     if (many->client->invocation->json) {
         json_out_object(&json);
-        json_out_keys(&json, KEY("value", value), KEY("count", count));
-        verdict_json(&json, answered->verdict);
+        json_out_keys(&json, KEY("value", value));
+        if (count > 0 || !answered->incomplete) json_out_keys(&json, KEY("count", count));
+        if (answered->incomplete)
+            json_out_keys(&json, KEY("incomplete", (bool)true));
+        else
+            verdict_json(&json, answered->verdict);
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
         buf_put(&many->out, value);
-        buf_put_format(&many->out, "\t%" PRIu64 "\n", count);
+        if (count == 0 && answered->incomplete)
+            buf_put_text(&many->out, "\t?\n");
+        else
+            buf_put_format(&many->out, "\t%" PRIu64 "\n", count);
     }
     command_print_buf(&many->out);
 }
@@ -123,19 +142,17 @@ static void count_print(struct many *many, const struct lookup *lookup, const st
 /* Waits for the answers to all lookups, and prints their counts. An input line is printed as written, unless it has several values
    and is not found as a whole: then each value is printed on its own. */
 static enum outcome lookups_print(struct many *many) {
-    enum outcome outcome = answers_take(many, 0);
-    if (outcome == OUTCOME_SUCCESS && many->network_count > 0)
-        outcome = search_within(&(struct client_answers){many->client, inner_count, many}, &many->filter);
+    const enum outcome outcome = networks_count(many);
     for (size_t at = 0; outcome == OUTCOME_SUCCESS && at < lookup_count(many); at += 1 + lookup_at(many, at)->parts) {
         const struct lookup *line = lookup_at(many, at);
         const bool whole = line->count > 0 || line->parts == 0;
-        if (whole || line->parts == 1) count_print(many, line, line + !whole);
+        const bool open = line->incomplete && (line->parts > 1 || (line->parts == 1 && line[1].count == 0));
+        if (whole || open || line->parts == 1) count_print(many, line, whole || open ? line : line + 1);
         for (size_t i = 1; !whole && line->parts > 1 && i <= line->parts; i++) count_print(many, line + i, line + i);
     }
     buf_clear(&many->lookups);
     buf_clear(&many->texts);
-    buf_clear(&many->filter);
-    many->answered = many->network_count = 0;
+    many->answered = 0;
     return outcome;
 }
 
@@ -143,12 +160,8 @@ static enum outcome lookups_print(struct many *many) {
 
 static enum outcome network_add(struct many *many, struct observable value) {
     if (many->network_count == NETWORKS_MAX || many->filter.size + ADDRESS_TEXT_BYTES + sizeof " or value = " > FILTER_BYTES_MAX) {
-        enum outcome outcome = answers_take(many, 0);
-        if (outcome == OUTCOME_SUCCESS)
-            outcome = search_within(&(struct client_answers){many->client, inner_count, many}, &many->filter);
+        const enum outcome outcome = networks_count(many);
         if (outcome != OUTCOME_SUCCESS) return outcome;
-        many->network_count = 0;
-        buf_clear(&many->filter);
     }
     struct network *network = &many->networks[many->network_count];
     *network = (struct network){.lookup = lookup_count(many) - 1, .kind = value.kind};

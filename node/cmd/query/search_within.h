@@ -7,7 +7,7 @@
 #include "node/control/answer.h"
 
 /* Asks the node for the objects that match `filter`, an expression made by within_filter, and passes each to the callback in
-   `answers`. */
-enum outcome search_within(struct client_answers *answers, const struct buf *filter) MUST_USE;
+   `answers`. *whole: the node could read all objects. */
+enum outcome search_within(struct client_answers *answers, const struct buf *filter, bool *whole) MUST_USE;
 
 #endif

@@ -11,10 +11,12 @@ static bool asks_long(const struct client *client) {
 }
 
 static void turn_take(struct engine *engine, struct client *client) {
+    server_turn_begin(client, engine->store);
     if (query_client_of(client)->feed.active) query_feed_pump(engine, client);
     if (ledger_client_of(client)->walk.active) ledger_ask_pump(engine, client);
     if (query_client_of(client)->page.active) query_page_pump(engine, client);
     if (fetch_client_of(client)->take.active) fetch_pump(engine, client);
+    server_turn_end(client);
 }
 
 void turns_take(struct engine *engine) {

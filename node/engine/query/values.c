@@ -1,3 +1,5 @@
+#include "node/engine/query/values.h"
+
 #include "node/control/requests_objects.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
@@ -7,10 +9,7 @@
 #include "node/engine/objects/object.h"
 #include "node/formats/stix/particular_terms.h"
 
-/* Lists the stored values for a client that searches its own data for them (`comity match`). Each request covers a few pages, and
-   the client asks again. The client uses `search` to get the matching objects that it may see. */
-
-#define TURN_ITEMS 4096
+#define TURN_ITEMS VALUES_CURSORS_MIN
 /* how many stored items one request for values scans if it wants only the values of indicators, which are quick to read from stored
    summaries */
 #define TURN_CLAIMS 8192

@@ -14,10 +14,8 @@ void server_later(struct client *client, uint64_t tag, client_go_on *go_on) {
     client->go_on = go_on;
 }
 
-/* Ends the reply with an error in place of a frame that is too long, such as one that repeats a client's longest text. The
-   request runs to its end, and the client passes over the rest of its frames. */
-static enum err too_long_queue(struct client *client, uint64_t tag) {
-    const struct told_error told = {ERR_TOO_BIG, bytes_of_text("the answer is too long: shorten the request, or ask for less")};
+static enum err error_queue(struct client *client, uint64_t tag, enum err error, const char *text) {
+    const struct told_error told = {error, bytes_of_text(text)};
     struct buf body = {0};
     enum err err = told_error_write(&body, &told);
     if (err == OK) err = channel_queue(&client->channel, FRAME_ANSWER_ERROR, tag, bytes_of_buf(&body));
@@ -25,14 +23,46 @@ static enum err too_long_queue(struct client *client, uint64_t tag) {
     return err;
 }
 
+void server_turn_begin(struct client *client, const struct store *store) {
+    client->reads.store = store;
+    client->reads.mark = store_read_mark(store);
+}
+
+void server_turn_end(struct client *client) {
+    client->reads.missed = server_missed(client);
+    client->reads.store = NULL;
+}
+
+enum err server_missed(const struct client *client) {
+    const struct reply_reads *reads = &client->reads;
+    return reads->missed == OK && reads->whole && reads->store ? store_read_since(reads->store, reads->mark) : reads->missed;
+}
+
+static enum err incomplete_queue(struct client *client, uint64_t tag, enum err missed) {
+    char text[CLIENT_WORDS_BYTES];
+    snprintf(text, sizeof text, "the answer is incomplete: part of the store cannot be read (%s); see `comity status`",
+             err_text(missed));
+    return error_queue(client, tag, missed, text);
+}
+
 void server_answer(struct client *client, enum frame_type type, uint64_t tag, struct bytes body) {
     const bool last = type == FRAME_ANSWER_DONE || type == FRAME_ANSWER_ERROR;
+    const enum err missed = last ? server_missed(client) : OK;
+    if (last) client->reads = (struct reply_reads){0};
     if (last && tag == client->tag) {
         client->later = false;
         client->go_on = NULL;
     }
-    const bool fits = body.size <= FRAME_BODY_BYTES_MAX;
-    if ((fits ? channel_queue(&client->channel, type, tag, body) : too_long_queue(client, tag)) != OK) client->closing = true;
+    enum err err;
+    if (missed != OK) {
+        err = incomplete_queue(client, tag, missed);
+    } else if (body.size > FRAME_BODY_BYTES_MAX) {
+        /* Such as a frame that repeats a client's longest text. The request runs to its end, and the client passes over the rest. */
+        err = error_queue(client, tag, ERR_TOO_BIG, "the answer is too long: shorten the request, or ask for less");
+    } else {
+        err = channel_queue(&client->channel, type, tag, body);
+    }
+    if (err != OK) client->closing = true;
 }
 
 enum err server_counts(struct client *client, uint64_t tag, const uint64_t *counts, uint32_t count) {

@@ -32,6 +32,7 @@ struct client {
     uint64_t tag; /* tag of the request whose answer was deferred */
     client_go_on *go_on;
     char words[CLIENT_WORDS_BYTES]; /* error message for the request (server_refuse); empty: the error's default text */
+    struct reply_reads reads;
     bool closing;
 };
 static_assert(offsetof(struct client, states) == 0, "state.h finds the states there");
