@@ -22,6 +22,7 @@
 #include "node/engine/trust/preshared_ask.h"
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/matters/matters.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/misp/catch_up.h"
 #include "node/engine/misp/feed_ask.h"
 #include "node/engine/nodes/ledger_look.h"
@@ -86,8 +87,27 @@
 #define LATE_STATE(name) .state = {&name##_slot, 0}
 #define CLIENT(name)     .client = {&name##_slot, sizeof *name##_of(NULL)}
 
+/* Who is told when a sibling's fact of a kind has changed the agency's memory. */
+static const struct memory_kind fact_kinds[] = {
+    {0},
+};
+
+static enum err memory_open(struct engine *engine) { return memory_load(engine, fact_kinds); }
+
 /* All modules, in the order in which they are called. To add a module, add a folder and a row here. */
 static const struct module list[] = {
+    {.name = "memory",
+     STATE(memory),
+     .load = memory_open,
+     .free = memory_free,
+     .work = memory_work,
+     .busy = memory_busy,
+     .stored = memory_stored},
+    {.name = "memory at all nodes",
+     STATE(memory_sync),
+     .load = memory_sync_load,
+     .work = memory_sync_work,
+     .matters = memory_sync_matters},
     {.name = "withdraw",
      STATE(recalls),
      .work = withdraw_pump,
@@ -352,6 +372,9 @@ static const struct message_type messages[] = {
     {QUESTION_TYPE, node_question_take, true},
     {CASE_SUMS_TYPE, case_sums_take, true},
     {CASE_ROWS_TYPE, case_part_take, true},
+    {MEMORY_NEWS_TYPE, memory_news_take, true},
+    {MEMORY_FETCH_TYPE, memory_fetch_take, true},
+    {MEMORY_FACTS_TYPE, memory_facts_take, true},
     {ANSWER_TYPE, node_answer_take, true},
     {0},
 };

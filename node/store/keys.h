@@ -116,6 +116,10 @@
 #define META_LOST_EPOCHS       "lost-epochs"              /* the time at which this node was restored from a backup */
 #define META_LOST_EPOCHS_ASK   "lost-ask/"                /* per node id: that node's request for the epoch secrets that it lost */
 
+/* --- The agency's memory (memory/) --- */
+#define META_FACT              "secret/~fact/"            /* per kind and key, without '/': the fact's end and value */
+#define META_FACT_PLACE        "fact/"                    /* per bucket, kind and key, without '/': nothing */
+
 /* --- Publishing (publish/, ownlog/, objects/) --- */
 /* followed by a serial number; stores part of the outbox: accepted objects that are not yet in a block */
 #define META_OUTBOX            "secret/outbox/"

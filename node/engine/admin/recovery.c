@@ -2,6 +2,7 @@
 
 #include "node/base/dir.h"
 #include "node/engine/ingest/successors.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/ingest/lost_epochs.h"
@@ -129,7 +130,7 @@ static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t mon
     return payloads == 0 || monotonic_ms - engine->replay_moved_ms >= REPLAY_GONE_MS;
 }
 
-/* True if a peer has reported the log heads, all that data has arrived, and the recalled objects are removed from the pages. */
+/* True if a peer has reported the log heads, all that data and the reachable siblings' facts have arrived, and the recalled objects are removed from the pages. */
 static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
     if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY ||
@@ -137,7 +138,7 @@ static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
         engine->replay_moved_ms = 0;
         return false;
     }
-    if (store_pending(engine->store) > 0) return false;
+    if (store_pending(engine->store) > 0 || memory_awaited(engine)) return false;
     if (!payloads_here(engine, payloads, monotonic_ms)) return false;
     for (size_t i = 0; i < recalls_of(engine)->count; i++) {
         const struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];

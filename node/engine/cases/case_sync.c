@@ -2,10 +2,8 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/ownlog/say.h"
-#include "node/engine/ownlog/statement.h"
-#include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <sys/param.h>
@@ -15,53 +13,20 @@
 #define REST_MS          1000 /* sums are compared when no row has changed for this long */
 #define PAUSE_MS         2000
 #define PAUSE_MS_MAX     3600000
-#define DIAL_MS          60000
 #define BEHIND_MS        3600000 /* a node that lacks rows for this long is an open matter */
 
 SCHEMA(case_sums, IS(1), BOOL(asks), BIN(sums, CASE_SUMS * 8, CASE_SUMS * 8));
 SCHEMA(case_part, IS(1), UINT(bundle), UINT(offset, 0, BUNDLE_BYTES_MAX), UINT(size, 1, BUNDLE_BYTES_MAX),
        BIN(text, 1, CASE_PART_BYTES));
 
-static const struct agency *own_agency(const struct engine *engine) { return gossip_agency(engine->gossip, 0); }
-
-static bool is_sibling(const struct engine *engine, const struct agency_node *node) {
-    return !node->revoked && memcmp(node->id, engine->node_id, NODE_ID_BYTES) != 0;
-}
-
-/* True if the node has said that it does not know cases. */
-static bool is_older(const struct engine *engine, const uint8_t *node_id) {
-    uint32_t features;
-    return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_CASES) == 0;
-}
-
 /* --- sending --- */
-
-/* Own records need the keys that the policy file requires for the agency's own nodes, or for any label. */
-static unsigned strength_needed(const struct engine *engine) {
-    bool ml_kem = engine->policy.own.ml_kem;
-    for (size_t tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) ml_kem |= engine->policy.labels[tlp].ml_kem;
-    return (ml_kem ? STRENGTH_ML_KEM : 0) | (sealing_needs_key(engine, engine->agency_id) ? STRENGTH_PRESHARED : 0);
-}
-
-static bool say(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const char *type,
-                const struct schema *schema, const void *record) {
-    const struct statement statement = {.type = type,
-                                        .schema = schema,
-                                        .record = record,
-                                        .tlp = TLP_RED,
-                                        .carriage = CARRIAGE_DIRECT,
-                                        .over_link = true,
-                                        .only_link = true,
-                                        .node_id = node_id,
-                                        .needs = strength_needed(engine)};
-    return statement_publish(engine, batch, &statement) == OK;
-}
 
 static bool sums_say(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, bool asks) {
     uint8_t packed[CASE_SUMS * 8] = {0};
     const struct case_sums sums = {asks, bytes_of(packed, sizeof packed)};
     for (size_t i = 0; i < CASE_SUMS; i++) put_be64(packed + 8 * i, case_rows_of(engine)->sums[i]);
-    return say(engine, batch, node_id, CASE_SUMS_TYPE, case_sums_schema(), &sums);
+    return sibling_say(engine, batch, node_id,
+                       (struct statement){.type = CASE_SUMS_TYPE, .schema = case_sums_schema(), .record = &sums});
 }
 
 /* Gets the next row that the node with this index may lack. */
@@ -105,8 +70,9 @@ static void rows_send(struct engine *engine, struct case_sibling *sibling, size_
         const size_t size = MIN(sibling->out.size - sibling->out_offset, CASE_PART_BYTES);
         const struct case_part part = {sibling->out_bundle, sibling->out_offset, sibling->out.size,
                                        bytes_of(sibling->out.data + sibling->out_offset, size)};
+        const struct statement statement = {.type = CASE_ROWS_TYPE, .schema = case_part_schema(), .record = &part};
         if (!batch) batch = store_batch_new(engine->store);
-        if (!batch || !say(engine, batch, node_id, CASE_ROWS_TYPE, case_part_schema(), &part)) break;
+        if (!batch || !sibling_say(engine, batch, node_id, statement)) break;
         sibling->out_offset += size;
     }
     if (batch) store_commit(engine->store, batch, 0);
@@ -118,19 +84,12 @@ static bool is_sending(const struct engine *engine, const struct case_sibling *s
 
 static void sibling_work(struct engine *engine, struct case_sibling *sibling, size_t index, const uint8_t *node_id) {
     const uint64_t now_ms = engine_monotonic_ms(engine), rested_ms = case_sync_of(engine)->changed_ms + REST_MS;
-    struct gossip_log_view log;
-    const bool linked = gossip_log_find(engine->gossip, node_id, &log) && log.linked;
+    const bool linked = sibling_linked(engine, node_id);
     sibling->compares |= linked && !sibling->linked;
     sibling->linked = linked;
     if (sibling->equal_at != cases_changes(engine) + 1 && sibling->behind_ms == 0) sibling->behind_ms = now_ms + 1;
-    if (!linked && sibling->behind_ms != 0) {
-        if (now_ms >= sibling->dial_ms) {
-            sibling->dial_ms = now_ms + DIAL_MS;
-            engine_must_step(engine, &(struct event){.kind = EVENT_SAY, .say = {.node_id = node_id}});
-        }
-        engine_wake_at(engine, sibling->dial_ms);
-    }
-    if (!linked || is_older(engine, node_id)) return;
+    if (!linked && sibling->behind_ms != 0) sibling_dial(engine, node_id, &sibling->dial_ms);
+    if (!linked || sibling_lacks(engine, node_id, FEATURE_CASES)) return;
     rows_send(engine, sibling, index, node_id);
     if (sibling->repairing && now_ms < sibling->repair_ms) engine_wake_at(engine, sibling->repair_ms);
     if (!sibling->compares || sibling->repairing || is_sending(engine, sibling)) return;
@@ -146,26 +105,18 @@ void case_sync_work(struct engine *engine) {
     if (case_rows_of(engine)->live == 0) return;
     if (changed) sync->changed_ms = engine_monotonic_ms(engine);
     sync->changes = cases_changes(engine);
-    for (size_t i = 0; i < own_agency(engine)->node_count; i++) {
-        const struct agency_node node = own_agency(engine)->nodes[i];
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        const uint8_t *node_id = sibling_at(engine, i);
         sync->siblings[i].compares |= changed;
-        if (is_sibling(engine, &node)) sibling_work(engine, &sync->siblings[i], i, node.id);
+        if (node_id) sibling_work(engine, &sync->siblings[i], i, node_id);
     }
 }
 
 /* --- receiving --- */
 
-/* The index of the sender among the agency's nodes. SIZE_MAX: it is no other node of this agency, or the message came in a log. */
-static size_t sender_of(const struct engine *engine, const struct statement_seen *seen) {
-    const struct agency *own = own_agency(engine);
-    const struct agency_node *node = agency_node_find(own, seen->node_id);
-    const bool good = node && is_sibling(engine, node) && seen->seq == 0 && memcmp(seen->agency_id, own->id, AGENCY_ID_BYTES) == 0;
-    return good ? (size_t)(node - own->nodes) : SIZE_MAX;
-}
-
 void case_sums_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct case_sync *sync = case_sync_of(engine);
-    const size_t index = sender_of(engine, seen);
+    const size_t index = sibling_of_message(engine, seen);
     struct case_sums sums;
     if (index == SIZE_MAX || !case_sums_read(&sums, seen->item->text)) return;
     struct case_sibling *sibling = &case_sync_of(engine)->siblings[index];
@@ -206,7 +157,7 @@ static void bundle_take(struct engine *engine, struct store_batch *batch, struct
 
 /* Parts arrive in order, and may arrive twice. A bundle that lacks a part is dropped, and the next comparison finds its rows. */
 void case_part_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    const size_t index = sender_of(engine, seen);
+    const size_t index = sibling_of_message(engine, seen);
     struct case_part part;
     if (index == SIZE_MAX || !case_part_read(&part, seen->item->text)) return;
     struct case_sibling *sibling = &case_sync_of(engine)->siblings[index];
@@ -236,16 +187,16 @@ void case_sync_free(struct engine *engine) {
 }
 
 void case_sync_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct agency *own = own_agency(engine);
-    for (size_t i = 0; i < own->node_count; i++) {
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
         const uint64_t behind_ms = case_sync_of(engine)->siblings[i].behind_ms;
-        const bool older = is_older(engine, own->nodes[i].id);
+        const uint8_t *node_id = sibling_at(engine, i);
         struct matter matter = {.source = secrecy_of_agency()};
         char hex[9];
-        if (!is_sibling(engine, &own->nodes[i]) || behind_ms == 0) continue;
+        if (!node_id || behind_ms == 0) continue;
+        const bool older = sibling_lacks(engine, node_id, FEATURE_CASES);
         if (!older && engine_monotonic_ms(engine) < behind_ms + BEHIND_MS) continue;
         matter.source.closed |= SECRECY_OWN_RECORD;
-        hex_encode(hex, bytes_of(own->nodes[i].id, 4));
+        hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "cases-%s", hex);
         matter_cause(&matter, "this agency's node %s %s", hex,
                      older ? "runs an older release, and gets no cases and own records until it is upgraded"

@@ -13,7 +13,8 @@ enum ticket_owner {
     TICKET_RECALL,
     TICKET_LEDGER, /* marks the tickets of commits that write ledger rows, and of commits that store the status of a TAXII POST */
     TICKET_FETCH,
-    TICKET_SAY
+    TICKET_SAY,
+    TICKET_MEMORY
 };
 
 static inline uint64_t ticket_of(enum ticket_owner owner, uint64_t number) { return (uint64_t)owner << 56 | number; }

@@ -15,6 +15,18 @@ export const formats = [
   ["{} asks for information ({*}) about {}", "{1} bittet um Auskunft ({2}) zu {3}"],
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
+    "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",
+    "Der eigene Knoten {1} hat mehr Fakten gesendet, als an einem Tag erlaubt sind; widerrufen Sie ihn, falls er gestohlen sein könnte",
+  ],
+  [
+    "this agency's node {} runs an older release, and does not learn what the others sent or recalled",
+    "Der eigene Knoten {1} läuft mit einer älteren Version und erfährt nicht, was die anderen gesendet oder zurückgerufen haben",
+  ],
+  [
+    "this agency's node {} may not know what the others sent or recalled: that needs a direct link to it",
+    "Der eigene Knoten {1} weiß vielleicht nicht, was die anderen gesendet oder zurückgerufen haben: Das braucht eine direkte Verbindung",
+  ],
+  [
     "{} asks whether it may pass an object of this agency with the handling code {} on to {}",
     "{1} möchte ein Objekt dieser Behörde mit dem Handhabungscode {2} weitergeben, an {3}",
   ],

@@ -1,0 +1,168 @@
+/* The agency's memory: all nodes of an agency come to hold the same facts, whatever their order, also after an absence or a
+   restore. */
+#include "tests/world/parts.h"
+
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/ownlog/say.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define KIND 200 /* which no module knows */
+
+static struct engine *at(struct world *world, size_t node) { return world->nodes[node].engine; }
+
+static size_t joined(struct world *world) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void put_until(struct world *world, size_t node, const char *key, const char *value, uint64_t until_ms) {
+    const struct memory_fact fact = {KIND, bytes_of_text(key), bytes_of_text(value), until_ms, {0}};
+    assert_int_equal(memory_put(at(world, node), NULL, &fact), OK);
+}
+
+static void put(struct world *world, size_t node, const char *key, const char *value) { put_until(world, node, key, value, 0); }
+
+static void put_many(struct world *world, size_t node, unsigned count) {
+    for (unsigned i = 0; i < count; i++) {
+        char key[16];
+        (void)snprintf(key, sizeof key, "many%u", i);
+        put(world, node, key, "1");
+    }
+}
+
+static bool list_visit(void *context, const struct memory_fact *fact) {
+    char *list = context;
+    (void)snprintf(list + strlen(list), 256 - strlen(list), "%.*s=%.*s ", (int)fact->key.size, fact->key.data,
+                   (int)fact->value.size, fact->value.data);
+    return true;
+}
+
+static const char *listed(struct world *world, size_t node, const char *prefix) {
+    static char list[256];
+    list[0] = 0;
+    assert_int_equal(memory_each(at(world, node), KIND, bytes_of_text(prefix), list_visit, list), OK);
+    return list;
+}
+
+/* A fact can be read before it is written, among those that are, and the greater value stays. */
+static void test_table(void **state) {
+    struct world *world = *state = world_open(1, 4501);
+    put(world, A, "kb", "2");
+    put(world, A, "kd", "2");
+    put(world, A, "l", "1");
+    world_run(world, MINUTE);
+    put(world, A, "ka", "1");
+    put(world, A, "kb", "1");
+    put(world, A, "kd", "3");
+    put_until(world, A, "ke", "1", world_now_ms(world) + HOUR);
+    assert_string_equal(listed(world, A, "k"), "ka=1 kb=2 kd=3 ke=1 ");
+    assert_int_equal(memory_get(at(world, A), KIND, bytes_of_text("kc"), NULL), ERR_NOT_FOUND);
+    assert_int_equal(memory_put(at(world, A), NULL, &(struct memory_fact){.key = bytes_of_text("twenty-five bytes of key.")}),
+                     ERR_RANGE);
+    world_run(world, MINUTE);
+    const uint64_t sum = memory_of(at(world, A))->sum;
+    world_crash(world, A);
+    world_start(world, A);
+    assert_int_equal(memory_of(at(world, A))->sum, sum);
+    for (unsigned i = 0; i < 8; i++) world_sleep(world, DAY / 4);
+    assert_string_equal(listed(world, A, ""), "ka=1 kb=2 kd=3 l=1 ");
+    assert_int_equal(memory_count(at(world, A), KIND), 4);
+    world_close(world);
+}
+
+static char hints[64];
+
+static void hint_note(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    (void)engine;
+    (void)batch;
+    (void)snprintf(hints + strlen(hints), sizeof hints - strlen(hints), "[%.*s]", (int)fact->hint.size, fact->hint.data);
+}
+
+/* A linked sibling gets a fact with its hint, and confirms it. One that was cut off gets the fact alone, and both sides merge. */
+static void test_siblings(void **state) {
+    static const struct memory_kind kinds[] = {{KIND, hint_note}, {0}};
+    struct world *world = *state = world_open(2, 4502);
+    const size_t second = joined(world);
+    struct memory_fact fact = {KIND, bytes_of_text("a"), bytes_of_text("1"), 0, bytes_of_text("why")};
+    memory_of(at(world, second))->kinds = kinds;
+    assert_int_equal(memory_put(at(world, A), NULL, &fact), OK);
+    assert_int_equal(memory_lagging(at(world, A), MEMORY_UNCONFIRMED, NULL), 1);
+    world_run(world, 5 * SECOND);
+    assert_int_equal(memory_lagging(at(world, A), ~0u, NULL), 0);
+    world_cut(world, A, second);
+    fact.value = bytes_of_text("2");
+    assert_int_equal(memory_put(at(world, A), NULL, &fact), OK);
+    put(world, A, "b", "1");
+    put(world, second, "b", "2");
+    world_run(world, 61 * MINUTE);
+    assert_string_equal(listed(world, second, ""), "a=1 b=2 "); /* the partner between them carries nothing */
+    assert_non_null(strstr(world_must(world, A, "matter list"), "needs a direct link"));
+    world_heal(world, A, second);
+    world_run(world, 5 * MINUTE);
+    assert_string_equal(listed(world, A, ""), "a=2 b=2 ");
+    assert_string_equal(listed(world, second, ""), "a=2 b=2 ");
+    assert_string_equal(hints, "[why][]");
+    assert_int_equal(memory_lagging(at(world, A), ~0u, NULL) + memory_lagging(at(world, second), ~0u, NULL), 0);
+    assert_int_equal(memory_count(at(world, B), KIND), 0);
+    world_close(world);
+}
+
+/* An added node gets a large table. Afterwards a small difference costs few messages, and a sibling cannot add without limit. */
+static void test_repair(void **state) {
+    struct world *world = *state = world_open(1, 4503);
+    put_many(world, A, 12000);
+    const size_t second = joined(world);
+    assert_int_equal(memory_count(at(world, second), KIND), 12000);
+    world_stop(world, second);
+    world_run(world, SECOND);
+    put(world, A, "many7", "2");
+    put(world, A, "new", "1");
+    world_run(world, MINUTE);
+    world_start(world, second);
+    world_run(world, 2 * MINUTE);
+    assert_int_equal(memory_of(at(world, second))->sum, memory_of(at(world, A))->sum);
+    assert_in_range(says_of(at(world, second))->tickets, 1, 16); /* messages that it has heard since its start */
+    memory_sync_of(at(world, second))->siblings[0].day_bytes = MEMORY_DAY_BYTES - 1;
+    put(world, A, "x1", "1");
+    put(world, A, "x2", "1");
+    world_run(world, MINUTE);
+    assert_string_equal(listed(world, second, "x"), "x1=1 ");
+    assert_non_null(strstr(world_must(world, second, "matter list"), "more facts than a day allows"));
+    for (unsigned i = 0; i < 5; i++) world_sleep(world, DAY / 4);
+    assert_string_equal(listed(world, second, "x"), "x1=1 x2=1 ");
+    world_close(world);
+}
+
+/* When a restored node first shows objects, it has the facts that a sibling made after the backup. */
+static void test_restored(void **state) {
+    struct world *world = *state = world_open(2, 4504);
+    char path[WORLD_DIR_BYTES + 16], dir[WORLD_DIR_BYTES + 16];
+    const size_t second = joined(world);
+    (void)snprintf(path, sizeof path, "%s/../a.backup", world_dir(world, A));
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    world_must(world, A, "backup %s", path);
+    world_crash(world, A);
+    put_many(world, second, 3000);
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", path);
+    world_must(world, B, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    for (unsigned i = 0; i < 1200 && at(world, node)->replaying; i++) world_run(world, 100);
+    assert_false(at(world, node)->replaying);
+    assert_int_equal(memory_count(at(world, node), KIND), 3000);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_table), world_test(test_siblings), world_test(test_repair),
+                                       world_test(test_restored)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
