@@ -15,6 +15,7 @@ struct policy_object {
     bool foreign;              /* another agency is its author */
     bool author_removed;       /* from its group, before the object came */
     bool reply;                /* a report on the reader's own object, without any text: a sighting */
+    bool hit;                  /* only a hit on its values would go; the reader's agreements are then those on hit/no-hit */
 };
 
 /* Where it would go. To several agencies: one decision each. Pointers are borrowed; a fact that is not given is not known. */

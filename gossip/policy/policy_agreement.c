@@ -31,7 +31,7 @@ static bool binds_reader(const struct policy_question *question, const struct po
 }
 
 static const struct policy_agreement *first_binding(const struct policy_question *question) {
-    for (size_t i = 0; i < question->reader->agreement_count; i++)
+    for (size_t i = 0; i < question->reader->agreement_count && !question->object->hit; i++)
         if (binds_reader(question, &question->reader->agreements[i])) return &question->reader->agreements[i];
     return NULL;
 }
@@ -43,7 +43,8 @@ static bool any_in_force(const struct policy_question *question) {
 }
 
 bool rule_agreement_missing(struct policy_question *question) {
-    return policy_to_agency(question) && question->settings->labels[question->object->tlp].agreement && !any_in_force(question) &&
+    return policy_to_agency(question) && question->settings->labels[question->object->tlp].agreement && !question->object->hit &&
+           !any_in_force(question) &&
            policy_deny(question, "the policy file lets %s go only where an agreement is in force, and there is none with %s",
                        tlp_name(question->object->tlp), policy_reader_name(question));
 }
@@ -151,6 +152,33 @@ bool rule_agreement_purpose(struct policy_question *question) {
 bool rule_agreement_retention(struct policy_question *question) {
     return uncovered(question, ASPECT_RETENTION, "keeping it longer than the clause allows (or without an end date)",
                      bytes_of(NULL, 0));
+}
+
+/* An agreement on hit/no-hit names its kinds of values itself, and a hit is no record that the reader keeps. So its clauses towards
+   the reader bound only label and purpose; without such a clause it sets no bound. Returns one that does not cover the hit. */
+static const struct policy_agreement *hit_uncovered(const struct policy_question *question, unsigned aspects) {
+    for (size_t i = 0; i < question->reader->agreement_count && question->object->hit; i++) {
+        const struct policy_agreement *agreement = &question->reader->agreements[i];
+        bool bounds = false, covered = false;
+        for (size_t j = 0; j < agreement->text->clause_count; j++) {
+            bounds |= covers(question, agreement, &agreement->text->clauses[j], ASPECT_DIRECTION);
+            covered |= covers(question, agreement, &agreement->text->clauses[j], ASPECT_DIRECTION | aspects);
+        }
+        if (bounds && !covered) return agreement;
+    }
+    return NULL;
+}
+
+bool rule_hit_label(struct policy_question *question) {
+    const struct policy_agreement *agreement = hit_uncovered(question, ASPECT_LABEL);
+    return agreement && policy_deny(question, "agreement %s lets no %s go to %s", agreement->id, tlp_name(question->object->tlp),
+                                    policy_reader_name(question));
+}
+
+bool rule_hit_purpose(struct policy_question *question) {
+    const struct policy_agreement *agreement = hit_uncovered(question, ASPECT_LABEL | ASPECT_PURPOSE);
+    return agreement && policy_deny(question, "agreement %s with %s does not cover %s", agreement->id, policy_reader_name(question),
+                                    question->marks->purposes.count > 0 ? "its purpose" : "a record without a purpose");
 }
 
 /* What the author's agency and ours agreed about passing its objects on. */

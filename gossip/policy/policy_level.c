@@ -17,6 +17,12 @@ size_t policy_level_place(const struct policy_authority *authority, struct bytes
     return 0;
 }
 
+/* A hit carries no marking, so nobody could treat it as classified. */
+bool rule_hit_level(struct policy_question *question) {
+    return question->object->hit && question->marks->level_count > 0 &&
+           policy_deny(question, "a classified record takes no part in hit/no-hit");
+}
+
 bool rule_level_authority(struct policy_question *question) {
     const struct marks *marks = question->marks;
     for (size_t i = 0; i < marks->level_count; i++)

@@ -109,6 +109,7 @@ bool rule_expired(struct policy_question *question);
 bool rule_retain_passed(struct policy_question *question);
 bool rule_retain_max(struct policy_question *question);
 /* policy_level.c */
+bool rule_hit_level(struct policy_question *question);
 bool rule_level_authority(struct policy_question *question);
 bool rule_level_unknown(struct policy_question *question);
 bool rule_level_accreditation(struct policy_question *question);
@@ -153,6 +154,8 @@ bool rule_group_label(struct policy_question *question);
 bool rule_group_start(struct policy_question *question);
 bool rule_group_end(struct policy_question *question);
 /* policy_agreement.c */
+bool rule_hit_label(struct policy_question *question);
+bool rule_hit_purpose(struct policy_question *question);
 bool rule_agreement_missing(struct policy_question *question);
 bool rule_agreement_over(struct policy_question *question);
 bool rule_agreement_direction(struct policy_question *question);

@@ -255,7 +255,7 @@ static const struct module list[] = {
      .withdrawn = meetings_withdrawn,
      .matters = meetings_matters},
     {.name = "node that answers hit/no-hit", STATE(answerer), .load = answerer_load, .work = answerer_work},
-    {.name = "listed cases", STATE(listings), .free = listings_free, .work = listings_work},
+    {.name = "listed cases", STATE(listings), .free = listings_free, .work = listings_work, .matters = listings_matters},
     {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work, .busy = hit_lists_busy},
     {.name = "answers of hit/no-hit", STATE(answering), .load = answering_load, .free = answering_free, .work = answering_work},
     {.name = "partners' filters", STATE(filters), .free = filters_free, .work = filters_work},

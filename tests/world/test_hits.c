@@ -249,6 +249,25 @@ static void test_lists(void **state) {
     world_close(world);
 }
 
+/* What the policy would not send does not hit, from the moment that it says so, and the officer learns what is left out for whom. */
+static void test_policy_decides(void **state) {
+    struct world *world = *state = pair_open(2, 391, "yes");
+    world_must(world, B, "case add heron --value informer.example --police-data");
+    assert_int_equal(ask(world, A, "informer.example"), NO_HIT);
+    assert_int_equal(ask(world, A, "listed.example"), HIT);
+    assert_true(has(world_must(world, B, "hit offer heron --to a"),
+                    "1 left out for all its partners, because of a. The first: police.reader"));
+    assert_true(
+        has(world_must(world, B, "matter list --json"), "listed case heron, because the rule police.reader refuses them for a"));
+    policy(world, B, "a: {hit_no_hit: yes, police: yes}");
+    assert_int_equal(ask(world, A, "informer.example"), HIT);
+    assert_false(has(world_must(world, B, "matter list --json"), "heron"));
+    policy(world, B, "a: {hit_no_hit: yes, police: yes, purposes: [research]}");
+    assert_int_equal(ask(world, A, "informer.example listed.example"), NO_HIT);
+    assert_true(has(world_must(world, B, "hit status --json"), "\"refused\":5,\"rule\":\"purpose.reader\""));
+    world_close(world);
+}
+
 /* A wrong proof, signature or filter is no answer, and never "no hit". A repeated message is counted once. */
 static void test_dishonest_holder(void **state) {
     struct world *world = *state = pair_open(2, 375, "{iban: 64}");
@@ -524,6 +543,7 @@ int main(void) {
         world_test(test_nothing_is_disclosed),
         world_test(test_nothing_unless_allowed),
         world_test(test_lists),
+        world_test(test_policy_decides),
         world_test(test_dishonest_holder),
         world_test(test_budget_of_an_agency),
         world_test(test_budget_after_a_restore),

@@ -194,7 +194,7 @@ static void test_agreement_bounds_hits(void **state) {
     struct world *world = agencies_open();
     world_must(world, A, "case open Lark " GROUNDS);
     world_must(world, B, "case open Secret --tlp red " GROUNDS);
-    world_refused(world, B, "at most TLP:AMBER", "hit offer Secret --to a");
+    world_refused(world, B, "lets no TLP:RED go to a", "hit offer Secret --to a");
     world_must(world, B, "case open Heron " GROUNDS);
     world_must(world, B, "case add Heron --value '" LATIN " 1980-03-04'");
     world_must(world, B, "case add Heron --value 'Anna Beispiel 1975-01-02' --tlp red");

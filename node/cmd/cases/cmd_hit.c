@@ -71,7 +71,7 @@ static enum err found_words(struct buf *out, struct bytes document) {
 static void left_out_cell(struct buf *out, struct bytes row, struct bytes document) {
     const uint64_t count = document_number(row, "left_out");
     (void)document;
-    if (count > 0) buf_put_format(out, "%llu for their label or markings", (unsigned long long)count);
+    if (count > 0) buf_put_format(out, "%llu by the policy", (unsigned long long)count);
 }
 
 static void keyless_cell(struct buf *out, struct bytes row, struct bytes document) {
@@ -81,11 +81,21 @@ static void keyless_cell(struct buf *out, struct bytes row, struct bytes documen
         buf_put_format(out, "%llu with a name without date of birth, or a number without country", (unsigned long long)count);
 }
 
+static void refusal_put(void *context, struct bytes row) {
+    const struct bytes name = document_string(row, "case"), agency = document_string(row, "agency");
+    const struct bytes rule = document_string(row, "rule"), reason = document_string(row, "reason");
+    if (rule.size == 0) return;
+    buf_put_format(context, "%.*s: %llu left out for all its partners, because of %.*s. The first: %.*s: %.*s\n", (int)name.size,
+                   (const char *)name.data, (unsigned long long)document_number(row, "refused"), (int)agency.size,
+                   (const char *)agency.data, (int)rule.size, (const char *)rule.data, (int)reason.size, (const char *)reason.data);
+}
+
 static enum err cases_words(struct buf *out, struct bytes document) {
     static const struct print_own cells[] = {{"records left out", left_out_cell}, {"not wholly compared", keyless_cell}, {0}};
     enum err err = print_list(out, document, "cases",
                               "case, partner: agency, mode, state, records left out: left_out, not wholly compared: keyless", cells,
                               "Nothing is listed or asked regularly.\n");
+    document_each(document, "cases", refusal_put, out);
     more_put(out, document);
     return err;
 }

@@ -53,11 +53,11 @@ static void pairs_renew(struct engine *engine, struct deconflict *state) {
              partner++) {
             const struct case_passes *former = pair_find(state, listed->id, partner->agency_id);
             if (partner->mode == LISTING_OFFERED) continue;
-            if (former && former->label_max >= listed->label_max) pairs[count] = *former;
+            if (former && former->selection == listed->selection) pairs[count] = *former;
             memcpy(pairs[count].case_id, listed->id, CASE_ID_BYTES);
             memcpy(pairs[count].agency_id, partner->agency_id, AGENCY_ID_BYTES);
             pairs[count].mode = partner->mode;
-            pairs[count++].label_max = listed->label_max;
+            pairs[count++].selection = listed->selection;
         }
     if (!pairs) engine_fail(engine, "out of memory for deconfliction");
     free(state->pairs);
@@ -175,7 +175,7 @@ static bool record_add(struct group *group, const struct case_row *row, uint64_t
     struct hit_values all = {0};
     struct own_record record;
     size_t next = done;
-    if (listing_record(group->engine, row, group->pairs[0]->label_max, &record))
+    if (listing_record(group->engine, row, &record))
         hit_values_of_record(&all, &(struct hit_record_walk){.row = row, .item = &record.item, .kinds = 1u << group->kind});
     for (; next < all.count; next++) {
         if (group->values.count > 0 && group->values.key_count + all.list[next].key_count > group->points_max) break;

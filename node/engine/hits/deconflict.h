@@ -19,7 +19,7 @@ struct case_passes {
     uint8_t case_id[CASE_ID_BYTES];
     uint8_t agency_id[AGENCY_ID_BYTES];
     enum listing_mode mode;
-    enum tlp label_max;
+    uint64_t selection; /* as in struct listed_case; with another one the passes begin again */
     struct pass passes[COMPARISON_KIND_COUNT];
 };
 

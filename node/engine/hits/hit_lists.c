@@ -75,7 +75,7 @@ static void list_renew(struct engine *engine, struct hit_lists *lists, struct hi
     }
     secret_wipe(seed, sizeof seed);
     for (struct list_member *member = lists->members; member < lists->members + lists->member_count; member++)
-        if (member->list == list) member->taken = member->rows = member->left_out = member->keyless = 0;
+        if (member->list == list) member->taken = member->rows = member->keyless = 0;
     lists->after = 0;
     lists->building = true;
 }
@@ -101,17 +101,14 @@ static void audience_of(struct buf *out, const struct listed_case *listed) {
         if (listing_offers(listed->partners[i].mode)) buf_put_raw(out, listed->partners[i].agency_id, AGENCY_ID_BYTES);
 }
 
-/* Makes the entry that ties a case to a hit/no-hit list. If the case's list and labels are unchanged, the entry keeps the progress
+/* Makes the entry that ties a case to a hit/no-hit list. If the case's list and selection are unchanged, the entry keeps the progress
    of the former one, whose `list` is set to null to show that it was carried over. */
-static struct list_member member_of(struct engine *engine, struct hit_lists *lists, const struct listed_case *listed,
-                                    struct hit_list *list) {
-    struct case_file file = {0};
-    (void)case_of_id(engine, listed->id, &file);
-    struct list_member member = {.list = list, .label_max = listed->label_max, .case_label = file.tlp};
+static struct list_member member_of(struct hit_lists *lists, const struct listed_case *listed, struct hit_list *list) {
+    struct list_member member = {.list = list, .selection = listed->selection};
     struct list_member *former = member_find(lists, listed->id);
     memcpy(member.case_id, listed->id, CASE_ID_BYTES);
     list->used = true;
-    if (former && former->list == list && former->label_max == member.label_max && former->case_label == member.case_label) {
+    if (former && former->list == list && former->selection == member.selection) {
         member = *former;
         former->list = NULL;
     } else {
@@ -132,7 +129,7 @@ static void members_assign(struct engine *engine, struct hit_lists *lists) {
         audience_of(&audience, &listings->cases[i]);
         if (audience.size == 0 && !audience.failed) continue;
         struct hit_list *list = audience.failed ? NULL : list_for(lists, bytes_of_buf(&audience));
-        if (list) members[count++] = member_of(engine, lists, &listings->cases[i], list);
+        if (list) members[count++] = member_of(lists, &listings->cases[i], list);
         lists->overflow |= !list;
     }
     for (size_t i = 0; i < lists->member_count; i++)
@@ -218,9 +215,8 @@ static void record_read(struct engine *engine, struct hit_lists *lists, struct l
     member->taken = lists->after;
     member->rows++;
     lists->waiting_list = member->list;
-    if (!listing_record(engine, row, member->label_max, &record))
-        member->left_out++;
-    else if (!particulars_of_item(&record.item, particular_note, &reading) || lists->waiting.failed)
+    if (listing_record(engine, row, &record) &&
+        (!particulars_of_item(&record.item, particular_note, &reading) || lists->waiting.failed))
         engine_fail(engine, "out of memory for a list of hit/no-hit");
     member->keyless += reading.keyless;
     if (member->taken <= member->known) return;

@@ -33,11 +33,11 @@ struct hit_list {
 struct list_member {
     uint8_t case_id[CASE_ID_BYTES];
     struct hit_list *list;
-    enum tlp label_max, case_label;
+    uint64_t selection; /* as in struct listed_case */
     /* row numbers of the case's records: the last one that is in the list now, and the last one that has ever been in it */
     uint64_t taken, known;
-    /* how many of the case's records were read for the list (up to row `taken`), and how many of those may not be listed */
-    uint64_t rows, left_out;
+    /* how many of the case's records were read for the list (up to row `taken`) */
+    uint64_t rows;
     /* how many of those records have a name or number without a comparison key, which no question can hit */
     uint64_t keyless;
 };

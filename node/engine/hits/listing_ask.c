@@ -21,6 +21,7 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
     const struct list_member *member = listing_offers(partner->mode) ? hit_lists_member(engine, partner->case_id) : NULL;
     struct case_file file;
     struct buf state = {0};
+    struct verdict verdict;
     enum hit_outcome why;
     if (!case_of_id(engine, partner->case_id, &file)) return;
     if (hit_kinds_agreed(engine, partner->agency_id, listing_mode_uses(partner->mode), &why) == 0)
@@ -31,9 +32,11 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
         buf_put_text(&state, hit_lists_of(engine)->building ? "being listed" : "listed");
     else
         deconflict_state(engine, &state, partner->case_id, partner->agency_id);
+    const bool refuses = listing_refusal(&verdict, engine, partner);
     document_row(rows, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("case", file.name),
-                 KEY("keyless", member ? member->keyless : 0), KEY("left_out", member ? member->left_out : 0),
-                 KEY("mode", listing_mode_name(partner->mode)), KEY("state", bytes_of_buf(&state)));
+                 KEY("keyless", member ? member->keyless : 0), KEY("left_out", listed_case_of(engine, partner->case_id)->left_out),
+                 KEY("mode", listing_mode_name(partner->mode)), KEY("reason", refuses ? verdict.reason : ""),
+                 KEY("refused", partner->refused), KEY("rule", refuses ? verdict.rule : ""), KEY("state", bytes_of_buf(&state)));
     buf_free(&state);
 }
 
@@ -126,6 +129,7 @@ static bool has_room(const struct engine *engine, const struct case_file *file, 
 static enum err listing_check(struct engine *engine, struct client *client, const struct case_file *file, enum listing_mode mode,
                               const struct buf *named) {
     uint32_t features = FEATURE_HITS;
+    struct verdict verdict;
     if (file->state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: only an open case can be listed");
     if (named->size == 0) return server_refuse(client, ERR_DENIED, "name the partners");
     for (const uint8_t *id = named->data; id < named->data + named->size; id += AGENCY_ID_BYTES) {
@@ -133,10 +137,12 @@ static enum err listing_check(struct engine *engine, struct client *client, cons
         if (hit_kinds_agreed(engine, id, listing_mode_uses(mode), &why) == 0)
             return server_refuse(client, ERR_DENIED, "refused for %s, so nothing was changed: %s", engine_agency_name(engine, id),
                                  hit_outcome_text(why));
-        if (listing_offers(mode) && file->tlp > listing_label_max(engine, id))
-            return server_refuse(client, ERR_DENIED,
-                                 "the case is %s, and policy and agreement give %s at most %s: nothing was changed",
-                                 tlp_name(file->tlp), engine_agency_name(engine, id), tlp_name(listing_label_max(engine, id)));
+        if (!listing_offers(mode)) continue;
+        /* What refuses the case's label refuses all its records. They may have purposes of their own, though. */
+        listing_decide(&verdict, engine, &(struct own_record){.item.tlp = file->tlp}, id);
+        if (!verdict.allow && strcmp(verdict.rule, "hit.purpose") != 0)
+            return server_refuse(client, ERR_DENIED, "the case is %s, so nothing was changed: %s: %s", tlp_name(file->tlp),
+                                 verdict.rule, verdict.reason);
     }
     if (!answerer_is_here(engine) && announced_find(announced_of(engine), answerer_of(engine)->seen.node_id, &features) &&
         !(features & FEATURE_HITS))

@@ -3,6 +3,7 @@
 #include "node/base/clock.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/policy/ended_agreements.h"
+#include "node/engine/policy/hit_terms.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
@@ -146,9 +147,20 @@ enum err agreements_merge(struct engine *engine, struct store_batch *batch, stru
     return err == ERR_EXISTS ? OK : err;
 }
 
+/* False: the agreement is not between this agency and that one. */
+static bool fact_of(struct policy_agreement *out, const struct engine *engine, const struct agreement_known *known,
+                    const uint8_t *agency_id) {
+    const int own = agreement_party(&known->agreement, engine->agency_id), other = agreement_party(&known->agreement, agency_id);
+    if (own < 0 || other < 0 || own == other) return false;
+    *out = (struct policy_agreement){.signed_by_all = true, .text = &known->agreement, .own = own, .other = other};
+    hex_encode(out->id, bytes_of(known->id, 4));
+    return true;
+}
+
 size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agency_id[static AGENCY_ID_BYTES],
                         const struct policy_agreement **out) {
-    static struct policy_agreement facts[2][AGREEMENTS_OF_PAIR_MAX];
+    static struct policy_agreement slots[2][AGREEMENTS_OF_PAIR_MAX];
+    struct policy_agreement *facts = slots[slot & 1];
     uint64_t now_ms = engine_wall_ms(engine);
     size_t count = 0;
     /* Collect this agency's agreements with the other agency that are in force; only if there is none, collect the expired ones,
@@ -156,15 +168,24 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
     for (int over = 0; over <= 1 && count == 0; over++)
         for (size_t i = 0; i < agreements_of(engine)->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
             const struct agreement_known *known = agreements_of(engine)->list[i];
-            int own = agreement_party(&known->agreement, engine->agency_id), other = agreement_party(&known->agreement, agency_id);
-            if (own < 0 || other < 0 || own == other) continue;
-            bool counts = over ? ended_agreements_has(engine, known, now_ms)
-                               : agreement_phase(&known->state, &known->agreement, now_ms) == AGREEMENT_IN_FORCE;
-            if (!counts) continue;
-            struct policy_agreement *fact = &facts[slot & 1][count++];
-            *fact = (struct policy_agreement){.signed_by_all = true, .text = &known->agreement, .own = own, .other = other};
-            hex_encode(fact->id, bytes_of(known->id, 4));
+            if (!fact_of(&facts[count], engine, known, agency_id)) continue;
+            count += over ? ended_agreements_has(engine, known, now_ms)
+                          : agreement_phase(&known->state, &known->agreement, now_ms) == AGREEMENT_IN_FORCE;
         }
-    *out = facts[slot & 1];
+    *out = facts;
+    return count;
+}
+
+size_t agreements_hit_facts(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                            const struct policy_agreement **out) {
+    static struct policy_agreement facts[LIMIT_AGREEMENTS];
+    size_t count = 0;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
+        if (!fact_of(&facts[count], engine, known, agency_id)) continue;
+        const enum agreement_phase phase = agreement_phase(&known->state, &known->agreement, engine_wall_ms(engine));
+        count += (phase == AGREEMENT_BEFORE || phase == AGREEMENT_IN_FORCE) && hit_terms_of(&known->agreement).kinds != 0;
+    }
+    *out = facts;
     return count;
 }

@@ -60,6 +60,9 @@ enum err agreements_merge(struct engine *engine, struct store_batch *batch, stru
 /* Handler of AGREEMENTS_TYPE. */
 statement_handler agreements_hear;
 
+/* The agreements on hit/no-hit with another agency that are in force or begin later. Valid until the next call. */
+size_t agreements_hit_facts(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                            const struct policy_agreement **out);
 /* Facts for policy_decide: the agreements in force between this agency and another, as this node sees them. `slot` (0 or 1) lets
    two results be valid at once. Borrowed until the next call with the same slot. */
 size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agency_id[static AGENCY_ID_BYTES],

@@ -44,6 +44,13 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
     reader->group_count = groups_facts(engine, exit, agency_id ? agency_id : engine->agency_id, &reader->groups);
 }
 
+void policy_context_hits(struct policy_facts *out, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    policy_context_fill(out, engine, POLICY_PUBLISH, agency_id);
+    out->reader.strength = out->reader.strength_there = STRENGTH_ALL;
+    out->reader.suspended = false;
+    out->reader.agreement_count = agreements_hit_facts(engine, agency_id, &out->reader.agreements);
+}
+
 void policy_context_author(struct policy_facts *facts, struct engine *engine, const uint8_t author_id[static AGENCY_ID_BYTES]) {
     static struct policy_permission permissions[PERMISSIONS_MAX];
     struct policy_context *context = &facts->context;

@@ -27,6 +27,10 @@ struct policy_facts {
    the agreements with its author. */
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id);
 
+/* Gathers the inputs for deciding about hits (policy_object.hit) at a partner. They leave out what may change while a list stays
+   as it is, and is checked for each answer instead: the partner's keys, its suspension, and whether an agreement has begun. */
+void policy_context_hits(struct policy_facts *out, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+
 /* Adds the agreements with the author of a foreign object and, for POLICY_RESHARE, that author's permissions. */
 void policy_context_author(struct policy_facts *facts, struct engine *engine, const uint8_t author_id[static AGENCY_ID_BYTES]);
 

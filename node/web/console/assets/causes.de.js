@@ -13,6 +13,10 @@ export const formats = [
     "{1} hat in der Gruppe {2} eine Aufgabe oder einen Einsatztermin für diese Behörde",
   ],
   ["{} asks for information ({*}) about {}", "{1} bittet um Auskunft ({2}) zu {3}"],
+  [
+    "no partner gets a hit on {} of the records of the listed case {}, because the rule {} refuses them for {}",
+    "Auf {1} der Datensätze des gelisteten Vorgangs {2} erhält kein Partner einen Treffer, weil die Regel {3} sie für {4} sperrt",
+  ],
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
     "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",
