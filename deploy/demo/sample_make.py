@@ -8,7 +8,6 @@ import sys
 import uuid
 
 NAMESPACE = uuid.uuid5(uuid.NAMESPACE_URL, "comity:demo:sample")
-OBSERVABLES = uuid.UUID("00abedb4-aa42-466c-9c01-fed23315a9b7")  # STIX 2.1, section 2.9
 NOW = "2026-11-24T00:00:00.000Z"
 CLEAR = "marking-definition--94868c89-83c2-464b-929b-a1a8aa3c8487"
 GREEN = "marking-definition--bab4a63c-aed9-4cf5-a766-dfca5abac2bb"
@@ -127,11 +126,9 @@ def stix(kind, key, **fields):
 
 
 def former_address(value, text, malware):
-    """An address that has long changed hands is an observable, which can be found and blocks nothing; and its relationship."""
-    address = {"type": "ipv4-addr", "spec_version": "2.1", "value": value,
-               "id": "ipv4-addr--%s" % uuid.uuid5(OBSERVABLES, json.dumps({"value": value}, separators=(",", ":")))}
-    return [address, stix("relationship", address["id"], relationship_type="communicates-with", description=text,
-                          source_ref=malware["id"], target_ref=address["id"])]
+    """An address that has long changed hands is history, not an indicator: the infrastructure, and its relationship."""
+    servers = stix("infrastructure", value, name=value, description=text, infrastructure_types=["command-and-control"])
+    return [servers, stix("relationship", servers["id"], relationship_type="uses", source_ref=malware["id"], target_ref=servers["id"])]
 
 
 def build():
