@@ -61,6 +61,22 @@ def followed(place):
 
 
 @story
+def steady(place):
+    """Under a flow that leaves no pause for a heartbeat, both clients stay longer than a silent one may."""
+    if zmq is None:
+        skip("python3-zmq or python3-msgpack is not installed")
+    a, b = live_mesh(place, "agency.a", "agency.b")
+    clients = [Client(b, Keys(b, language).admit(b), language).start() for language in ("python", "c")]
+    for number in range(12):
+        b.publish_good([indicator("steady%d.example" % number)], "TLP:GREEN", [a])
+        time.sleep(1.5)
+    for client in clients:
+        must(lambda: len(client.ids()) == 12, 20, "all arrive", client.said)
+        check_equal(client.said(), "", "in one session")
+        client.kill()
+
+
+@story
 def strangers(place):
     """Nobody enters without a key that was let in, or says what is no message; a client is bound to its subscriptions."""
     if zmq is None:

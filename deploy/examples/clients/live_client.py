@@ -29,7 +29,7 @@ def line(kind, fields):
 def follow(socket):
     position = json.load(open(position_file)) if os.path.exists(position_file) else [0, 0]  # from the beginning
     socket.send(msgpack.packb(["hello", 1, subscription, position, CREDIT]))
-    taken, quiet = 0, 0
+    taken, quiet, said = 0, 0, time.monotonic()
     while quiet < DEAD:
         if not socket.poll(QUIET_MS):
             socket.send(msgpack.packb(["still"]))
@@ -43,9 +43,9 @@ def follow(socket):
             print(json.dumps(line(kind, fields)) + "\n", end="", flush=True)  # one write: a kill must not part a line from its end
         position_save(fields[:2])
         quiet, taken = 0, taken + (kind in ("object", "withdrawn"))
-        if taken >= CREDIT // 2 or kind == "still":
+        if taken >= CREDIT // 2 or kind == "still" or time.monotonic() - said > QUIET_MS / 1000:  # a slow flow needs signs of life too
             socket.send(msgpack.packb(["ack", fields[0], fields[1], taken]))
-            taken = 0
+            taken, said = 0, time.monotonic()
     return True
 
 
