@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#define LOOKUP_RATE 5000
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
 
@@ -31,7 +32,9 @@ static const struct token_tool {
                "MISP API key: $T\n$!"},
     {"elastic", "# The integration MISP (ti_misp):\n"
                 "MISP URL:       $U\n"
-                "MISP API token: $T\n" COPIES},
+                "MISP API token: $T\n"
+                "# Its rules alert on every attribute, also on never-block values. So under the advanced options:\n"
+                "MISP API Filters: to_ids: 1\n" COPIES},
     {"cortex", "# The analyzer MISP:\n"
                "url: $U\n"
                "key: $T\n"},
@@ -63,6 +66,7 @@ static const struct token_tool {
                 "Token:               $T\n" COPIES},
     {"crowdsec", "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
                  "# crowdsec-firewall-bouncer 0.0.25 with nftables blocks only the first address of a network.\n"
+                 "# Traefik's plugin: crowdsecMode: stream. In live mode it turns visitors away above the token's --rate.\n"
                  "api_url: $U/\n"
                  "api_key: $T\n"},
     {"firewall",
@@ -80,6 +84,11 @@ const struct token_tool *token_tool_find(struct bytes name) {
         if (name.size == strlen(tools[i].name) && strncasecmp((const char *)name.data, tools[i].name, name.size) == 0)
             return &tools[i];
     return NULL;
+}
+
+unsigned token_tool_rate(const struct token_tool *tool) {
+    const bool looks_up = tool && (strcmp(tool->name, "crowdsec") == 0 || strcmp(tool->name, "graylog") == 0);
+    return looks_up ? LOOKUP_RATE : TOKENS_RATE_DEFAULT;
 }
 
 void token_settings_write(struct buf *out, const struct token_tool *tool, const struct token *token, const char *secret,

@@ -1,6 +1,8 @@
 /* The field tables (schemas) by which the bodies of requests_login.h are encoded and decoded. */
 #include "node/control/requests_login.h"
 
+#include "node/access/token_settings.h"
+
 #include "gossip/codec/schema_table.h"
 #include "node/access/rights.h"
 
@@ -42,7 +44,7 @@ const char *ask_token_take(struct token *out, const struct ask_token *ask) {
                           .misp_published = ask->misp_published,
                           .sightings = ask->sightings,
                           .expires_ms = ask->expires_ms,
-                          .rate = ask->rate != 0 ? ask->rate : TOKENS_RATE_DEFAULT,
+                          .rate = ask->rate != 0 ? ask->rate : token_tool_rate(token_tool_find(ask->tool)),
                           .recipients = ask->recipients.size > 0 ? ask->recipients : bytes_of_text("-"),
                           .bound = ask->certificate.size > 0};
     if (!fields_name_valid(ask->name)) return "a name is 1 to 64 of letters, digits, dot, dash and underscore";

@@ -8,13 +8,16 @@
 #include "node/web/web_blocklist.h"
 
 #include <netinet/in.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #define BASE            "/v1/decisions"
-#define DURATION        "4h"
-#define RENEW_MS        3600000
+#define METRICS         "/v1/usage-metrics"
+#define HOUR_MS         3600000
+#define TERM_HOURS      4
+#define SETTLED_MS      120000 /* the longest that a bouncer may take to apply an answer */
 #define BOUNCERS_MAX    64
 #define DECISIONS_MAX   500000           /* the most decisions (blocked addresses and networks) for one CrowdSec bouncer */
 #define REMEMBERED_MAX  2000000          /* of all bouncers together */
@@ -33,10 +36,16 @@ struct decisions {
 
 static struct bouncer {
     uint64_t key; /* identifies the bouncer: a hash of its token and address; 0: this element of the table is free */
-    uint64_t position, asked_ms, renewed_ms;
+    uint64_t position, asked_ms, round;
     struct decisions held;
 } bouncers[BOUNCERS_MAX];
 static pthread_mutex_t bouncers_lock = PTHREAD_MUTEX_INITIALIZER;
+
+struct crowdsec_term web_crowdsec_term(uint64_t now_ms) {
+    const uint64_t into_ms = now_ms % HOUR_MS;
+    return (struct crowdsec_term){.round = 2 * (now_ms / HOUR_MS) + (into_ms >= SETTLED_MS),
+                                  .seconds = (unsigned)(((uint64_t)TERM_HOURS * HOUR_MS - into_ms) / 1000)};
+}
 
 /* --- what a bouncer holds --- */
 
@@ -122,11 +131,16 @@ static enum err changes_read(struct decisions *out, const struct web_blocklist *
 
 struct writing {
     bool addresses, ranges; /* whether the bouncer asks for single addresses, and for address ranges */
+    unsigned seconds;       /* for which a new decision lasts */
     struct buf added, deleted, value;
 };
 
 static void decision_write(struct writing *writing, struct buf *out, uint64_t key, struct observable value) {
+    const unsigned seconds = writing->seconds;
     struct json_out json = json_out_of(out);
+    char duration[32] = "0s";
+    /* As Go prints a duration. */
+    if (out == &writing->added) snprintf(duration, sizeof duration, "%uh%um%us", seconds / 3600, seconds / 60 % 60, seconds % 60);
     buf_clear(&writing->value);
     observable_text(&writing->value, value);
     out->failed |= writing->value.failed;
@@ -136,7 +150,7 @@ static void decision_write(struct writing *writing, struct buf *out, uint64_t ke
     json_out_map(&json, KEY("id", key >> 11), /* 53 bits, so that a JavaScript number holds the id exactly */
                  KEY("origin", "comity"), KEY("scenario", "comity/indicator"), KEY("scope", range ? "Range" : "Ip"),
                  KEY("type", "ban"), KEY("value", bytes_of_buf(&writing->value)),
-                 KEY("duration", out == &writing->deleted ? "0s" : DURATION));
+                 KEY("duration", duration));
 }
 
 static void held_write(struct writing *writing, struct buf *out, const struct decision *decision) {
@@ -145,7 +159,7 @@ static void held_write(struct writing *writing, struct buf *out, const struct de
 }
 
 /* Merges the changes into the decisions that the bouncer holds, and writes the difference. `whole`: `changes` is the complete list.
-   `renew`: every decision is deleted and added again, because bouncers do not extend an entry that they already have. */
+   `renew`: every decision is sent again. */
 static enum err changes_apply(struct writing *writing, struct bouncer *bouncer, const struct decisions *changes, bool whole,
                               bool renew) {
     const struct decisions *held = &bouncer->held;
@@ -160,7 +174,6 @@ static enum err changes_apply(struct writing *writing, struct bouncer *bouncer, 
         if (after && after->size == 0) after = NULL;
         if (before && !after) held_write(writing, &writing->deleted, before);
         if (!after) continue;
-        if (renew) held_write(writing, &writing->deleted, after);
         if (renew || !before) held_write(writing, &writing->added, after);
         good = decision_add(&next, after);
     }
@@ -199,7 +212,7 @@ static struct writing writing_of(const struct web_request *request) {
     bool any = (!origins || !*origins || listed(origins, "comity")) && (!type || !*type || listed(type, "ban"));
     any = any && (!with || !*with || scenario_has(with)) && (!without || !scenario_has(without));
     if (!scopes || !*scopes) scopes = "ip,range";
-    return (struct writing){.addresses = any && listed(scopes, "ip"), .ranges = any && listed(scopes, "range")};
+    return (struct writing){.addresses = any && listed(scopes, "ip"), .ranges = any && listed(scopes, "range"), .seconds = TERM_HOURS * 3600};
 }
 
 static void list_put(struct buf *out, const struct buf *decisions) {
@@ -240,15 +253,18 @@ static enum MHD_Result stream_answer(struct web_request *request) {
     struct decisions changes = {0};
     struct bouncer bouncer = bouncer_take(bouncer_key(request));
     const bool known = bouncer.asked_ms != 0;
+    /* Each bouncer's hours begin at another moment, so that their renewals do not come at once. */
+    const struct crowdsec_term term = web_crowdsec_term(clock_wall_ms() + bouncer.key % HOUR_MS);
+    writing.seconds = term.seconds;
     enum err err = web_blocklist_ask(&list, request, EXPORT_KIND(OBSERVABLE_IPV4) | EXPORT_KIND(OBSERVABLE_IPV6), bouncer.position);
     if (err == OK && (list.told.reset ? 0 : bouncer.held.count) + list.told.count > 2 * DECISIONS_MAX) err = ERR_LIMIT;
     if (err == OK && list.told.reset && list.told.count > DECISIONS_MAX) err = ERR_LIMIT;
     if (err == OK) err = changes_read(&changes, &list);
     if (err == OK) {
-        const bool renew = known ? starts || now_ms - bouncer.renewed_ms >= RENEW_MS : !starts;
+        const bool renew = starts || term.round != bouncer.round;
         if (renew || list.told.reset || changes.count > 0)
             err = changes_apply(&writing, &bouncer, &changes, list.told.reset, renew);
-        if (renew || !known) bouncer.renewed_ms = now_ms;
+        bouncer.round = term.round;
         /* Remember the position in the block list that the bouncer has reached. After an error the bouncer is forgotten instead, so
            that the next answer sends it all decisions again. */
         bouncer.position = err == OK ? list.told.position : 0;
@@ -285,10 +301,14 @@ static enum MHD_Result address_answer(struct web_request *request) {
     return writing_send(request, &writing, err, false);
 }
 
-bool web_crowdsec_takes(const char *url) { return strncmp(url, BASE, strlen(BASE)) == 0; }
+bool web_crowdsec_takes(const char *url) { return strncmp(url, BASE, strlen(BASE)) == 0 || strcmp(url, METRICS) == 0; }
 
 enum MHD_Result web_crowdsec(struct web_request *request) {
     const char *rest = request->url + strlen(BASE);
+    /* Bouncers post their own statistics, of which the node keeps nothing; and some ask with HEAD whether it is there. */
+    const bool metrics = strcmp(request->url, METRICS) == 0;
+    if (strcmp(request->method, metrics ? "POST" : "HEAD") == 0)
+        return web_answer(request, &(struct web_answer){.status = metrics ? MHD_HTTP_CREATED : MHD_HTTP_OK, .type = "application/json"});
     if (strcmp(request->method, "GET") != 0) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed here");
     if (strcmp(rest, "/stream") == 0) return stream_answer(request);
     if (rest[0] == 0) return address_answer(request);

@@ -109,7 +109,7 @@ static enum outcome token_options(const struct invocation *invocation, struct to
     const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
     const char *rate = command_value(invocation, "rate");
     const char *certificate = command_value(invocation, "certificate");
-    uint64_t number = TOKENS_RATE_DEFAULT;
+    uint64_t number = token_tool_rate(token_tool_find(asked_text(command_value(invocation, "for"))));
     token->label_max = TLP_AMBER;
     if (label && (!tlp_parse(&token->label_max, bytes_of_text(label)) || token->label_max > TLP_AMBER_STRICT))
         return command_usage(
@@ -281,7 +281,7 @@ static const struct command_option options[] = {
     {"certificate", "FINGERPRINT",
      "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
     {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
-    {"rate", "N", "add: requests per second, 50 by default"},
+    {"rate", "N", "add: requests per second; 50 by default, 5000 for crowdsec and graylog"},
     {0},
 };
 

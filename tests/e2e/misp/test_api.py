@@ -192,20 +192,31 @@ def stream(place):
     web = Web(node, "fw", token(node, "fw", "--rate", "10000", "--tlp-max", "green"))
     blocked = ["2a01:4f8::7", "45.83.64.7", "45.83.65.0/24"]
     objects = [address(each) for each in blocked]
+
+    def changes():  # a renewal may fall on any request
+        new, deleted = decisions(web)
+        check(not set(new) & set(deleted), "no value is both new and deleted")
+        return [each for each in new if each not in blocked], deleted
     node.publish_good(objects + [address("10.0.0.1"), address("45.83.66.1", revoked=True), indicator("c2.example")], "green",
                       [partner])
     node.publish_good([address("45.83.67.1")], "amber", [partner])
     check_equal(decisions(web, True), (blocked, []), "at the start all whose verdict is block")
-    check_equal(decisions(web), ([], []), "then nothing")
+    check_equal(changes(), ([], []), "then nothing")
     node.publish_good([address("45.83.68.1")], "green", [partner])
     check_equal(node("recall", objects[1]["id"], "--reason", "wrong").code, OK, "one is recalled")
-    check_equal(decisions(web), (["45.83.68.1"], ["45.83.64.7"]), "then the changes")
+    check_equal(changes(), (["45.83.68.1"], ["45.83.64.7"]), "then the changes")
     ask = lambda value: web("/v1/decisions", {"ip": value}, Authorization=None, X_Api_Key=web.secret).value
     check_equal([bool(ask(each)) for each in ("45.83.65.9", "45.83.64.7", "45.83.67.1")], [True, False, False], "single addresses")
     check_equal(web("/v1/decisions/stream", Authorization=None, X_Api_Key="wrong").status, 403, "a wrong key is refused")
     node.stop()
     start(place, node, link=False)
-    check_equal(decisions(web, scopes="range"), (["45.83.65.0/24"], ["45.83.65.0/24"]), "a renewal, of the scopes asked for")
+    check_equal(decisions(web, scopes="range"), (["45.83.65.0/24"], []), "a renewal deletes nothing, and has the scopes asked for")
+    check_equal(decisions(web, True), (["2a01:4f8::7", "45.83.65.0/24", "45.83.68.1"], []), "nor does a bouncer's own restart")
+    check_equal(node("recall", objects[0]["id"], "--reason", "wrong").code, OK, "another is recalled")
+    key = {"Authorization": None, "X_Api_Key": web.secret}
+    check_equal([web("/v1/decisions/stream", method="HEAD", **key).status, web("/v1/usage-metrics", method="POST", body=b"{}", **key).status],
+                [200, 201], "a look whether the node is there, and a bouncer's statistics")
+    check_equal(decisions(web)[1], ["2a01:4f8::7"], "neither takes a change away")
 
 
 @story
@@ -253,6 +264,8 @@ def settings(place):
     for tool in tools:
         made = node("token", "add", tool, "--for", tool, "--json").value
         check(made["token"] in made["settings"] and made["url"] in made["settings"], "%s: its settings have both" % tool, made)
+    rates = {each["name"]: each["rate"] for each in node("token", "list", "--json").value}
+    check_equal((rates["crowdsec"], rates["misp"]), (5000, 50), "a proxy may ask for each of its visitors")
     asked = urllib.request.Request(made["url"] + "/servers/getVersion", headers={"Authorization": made["token"]})
     check_equal(opener.open(asked).status, 200, "the address answers, under a name that the certificate has")
 
