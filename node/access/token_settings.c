@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define LOOKUP_RATE 5000
+#define LOOKUP_RATE  5000
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
 

@@ -8,6 +8,7 @@
 #include "node/sink/sink_settings.h"
 
 #define CLUSTER_WHY_BYTES   1024
+#define CLUSTER_ID_BYTES    96
 #define CLUSTER_CHANGES_MAX 1000 /* most changes in one call to a cluster's `write` */
 
 struct cluster_change {
@@ -16,7 +17,8 @@ struct cluster_change {
     size_t at, size; /* offset and size of this change's document in the `documents` of the call to `write` */
     /* the cluster's own reference to the document: the caller gives it for a removal, and gets it back after a write */
     uint64_t handle;
-    bool rejected; /* returned: the cluster will never take this document, and `why` has the reason */
+    char id[CLUSTER_ID_BYTES]; /* of the document's object, fit for the log */
+    bool rejected;             /* returned: the cluster does not take this document, and `why` has the reason */
 };
 
 struct cluster_found {
@@ -37,20 +39,24 @@ struct cluster {
     bool (*found)(void *context, const struct cluster_found *found, uint64_t *surplus);
     /* What `count_writes` gives if only this sink has written since the last listing began. `list` sets it, `write` adds to it. */
     uint64_t writes;
-    uint64_t foreign; /* entries of the last listing that no sink wrote; they are left alone */
-    size_t server;    /* the index of the cluster's server that is tried first */
-    void *state;      /* private state of the cluster's kind (OpenSearch or JetStream); null while the cluster is closed */
+    uint64_t foreign;     /* entries of the last listing that no sink wrote; they are left alone */
+    bool full;            /* a document was rejected for lack of room, so a later try may succeed; the follower clears it */
+    size_t refused_bytes; /* the size of the smallest request that was refused as too large; 0: none */
+    size_t server;        /* the index of the cluster's server that is tried first */
+    void *state;          /* private state of the cluster's kind (OpenSearch or JetStream); null while the cluster is closed */
     char why[CLUSTER_WHY_BYTES];
 };
 
 /* The operations of one kind of cluster. If one returns false, cluster->why has the reason. */
 struct cluster_kind {
     void (*document)(struct buf *out, const struct sink_object *object);
+    /* Null, or writes the further document with this number, from 1. False: the object has no such one. */
+    bool (*part)(struct buf *out, const struct sink_object *object, size_t number);
     bool ages; /* the tools that read this kind of cluster ignore documents written a month ago, so documents must be renewed */
     /* Connects, and creates what is missing unless it is read-only. Close it after a failure, too. */
     bool (*open)(struct cluster *cluster);
     bool (*list)(struct cluster *cluster);
-    /* No key stands twice among the changes. */
+    /* No key stands twice among the changes, and removals come first. */
     bool (*write)(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents);
     /* Gives the number of writes that the index or stream has taken from anybody since it was made. */
     bool (*count_writes)(struct cluster *cluster, uint64_t *count);

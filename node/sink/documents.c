@@ -2,9 +2,10 @@
 
 #include "node/formats/json/document_map.h"
 
-#define KEYWORD     "{\"type\":\"keyword\",\"ignore_above\":2048}"
-#define DATE        "{\"type\":\"date\",\"ignore_malformed\":true}"
-#define OF(members) "{\"properties\":{" members "}}"
+#define PART_NAME_BYTES_MAX 256 /* further documents repeat no long text */
+#define KEYWORD             "{\"type\":\"keyword\",\"ignore_above\":2048}"
+#define DATE                "{\"type\":\"date\",\"ignore_malformed\":true}"
+#define OF(members)         "{\"properties\":{" members "}}"
 
 // clang-format off
 const char document_ecs_mappings[] =
@@ -121,8 +122,10 @@ void document_message(struct buf *out, const struct sink_object *object) {
 struct ecs {
     struct json_out json;
     const struct sink_object *object;
-    unsigned fields;  /* a bit for each enum field for which the object has a value */
-    const char *type; /* the STIX type of the object's first value; null: none */
+    unsigned fields;                    /* a bit for each enum field for which the document has a value */
+    const char *type;                   /* the STIX type of the document's first value; null: none */
+    size_t part;                        /* 0, or the number of a further document */
+    struct bytes single[FIELD_NETWORK]; /* of each field below threat.indicator, this document's value */
 };
 
 static void section(struct ecs *ecs, const char *name) {
@@ -146,6 +149,14 @@ static void values_write(struct ecs *ecs, const char *name, unsigned fields, boo
     json_out_array_end(&ecs->json);
 }
 
+static void single_write(struct ecs *ecs, const char *name, enum field field) {
+    if (!(ecs->fields & BIT(field))) return;
+    json_out_key(&ecs->json, name);
+    json_out_array(&ecs->json);
+    json_out_string(&ecs->json, ecs->single[field]);
+    json_out_array_end(&ecs->json);
+}
+
 /* The scale of STIX 2.1, appendix A. */
 static const char *confidence_of(const struct sink_object *object) {
     const uint32_t at = jsontree_member(object->tree, object->root, bytes_of_text("confidence"));
@@ -160,24 +171,24 @@ static const char *confidence_of(const struct sink_object *object) {
 }
 
 static void observables_write(struct ecs *ecs) {
-    values_write(ecs, "ip", BIT(FIELD_IP), false);
+    single_write(ecs, "ip", FIELD_IP);
     if (ecs->fields & (BIT(FIELD_URL) | BIT(FIELD_DOMAIN))) {
         section(ecs, "url");
-        values_write(ecs, "full", BIT(FIELD_URL), false);
-        values_write(ecs, "original", BIT(FIELD_URL), false);
-        values_write(ecs, "domain", BIT(FIELD_DOMAIN), false);
+        single_write(ecs, "full", FIELD_URL);
+        single_write(ecs, "original", FIELD_URL);
+        single_write(ecs, "domain", FIELD_DOMAIN);
         json_out_object_end(&ecs->json);
     }
     if (ecs->fields & BIT(FIELD_EMAIL)) {
         section(ecs, "email");
-        values_write(ecs, "address", BIT(FIELD_EMAIL), false);
+        single_write(ecs, "address", FIELD_EMAIL);
         json_out_object_end(&ecs->json);
     }
     if (!(ecs->fields & FIELDS_HASH)) return;
     section(ecs, "file");
     section(ecs, "hash");
     for (const struct kind *kind = kinds; kind->name; kind++)
-        if (BIT(kind->field) & FIELDS_HASH) values_write(ecs, kind->name, BIT(kind->field), false);
+        if (BIT(kind->field) & FIELDS_HASH) single_write(ecs, kind->name, kind->field);
     json_out_object_end(&ecs->json);
     json_out_object_end(&ecs->json);
 }
@@ -191,8 +202,9 @@ static void threat_write(struct ecs *ecs) {
     section(ecs, "indicator");
     if (ecs->type) json_out_keys(&ecs->json, KEY("type", ecs->type));
     json_out_keys(&ecs->json, KEY("provider", put->author), KEY("confidence", confidence_of(ecs->object)));
-    text_write(ecs, "name", member(ecs->object, "name"));
-    text_write(ecs, "description", member(ecs->object, "description"));
+    const struct bytes name = member(ecs->object, "name");
+    if (ecs->part == 0 || name.size <= PART_NAME_BYTES_MAX) text_write(ecs, "name", name);
+    if (ecs->part == 0) text_write(ecs, "description", member(ecs->object, "description"));
     text_write(ecs, "modified_at", member(ecs->object, "modified"));
     if (put->from_ms > 0) json_out_keys(&ecs->json, KEY_TIME("first_seen", put->from_ms));
     json_out_key(&ecs->json, "marking");
@@ -213,16 +225,21 @@ static void tags_write(struct ecs *ecs) {
     json_out_array_end(&ecs->json);
 }
 
-void document_ecs(struct buf *out, const struct sink_object *object) {
+bool document_ecs_part(struct buf *out, const struct sink_object *object, size_t number) {
     const struct mirror_put *put = object->put;
     const bool indicator = is_indicator(put);
-    struct ecs ecs = {.json = json_out_of(out), .object = object};
+    struct ecs ecs = {.json = json_out_of(out), .object = object, .part = number};
+    size_t seen[FIELD_NETWORK] = {0};
     struct pack_reader reader = pack_reader_of(put->values.values);
     struct mirror_value value;
     while (value_next(&reader, &value)) {
-        ecs.fields |= BIT(field_of(&value));
+        const enum field field = field_of(&value);
+        if (field < FIELD_NETWORK ? seen[field]++ != number : number > 0) continue;
+        if (field < FIELD_NETWORK) ecs.single[field] = value.value;
+        ecs.fields |= BIT(field);
         if (!ecs.type) ecs.type = kind_of(&value)->stix;
     }
+    if (number > 0 && (!indicator || ecs.fields == 0)) return false;
     json_out_object(&ecs.json);
     json_out_key(&ecs.json, "ecs");
     json_out_map(&ecs.json, KEY("version", "8.11.0"));
@@ -230,21 +247,25 @@ void document_ecs(struct buf *out, const struct sink_object *object) {
     json_out_key(&ecs.json, "event");
     json_out_map(&ecs.json, KEY("kind", "enrichment"), KEY("category", "threat"), KEY_IF(indicator, KEY("type", "indicator")),
                  KEY("module", "ti_comity"), KEY("dataset", indicator ? "ti_comity.indicator" : "ti_comity.context"),
-                 KEY("original", put->text));
+                 KEY_IF(number == 0, KEY("original", put->text)));
     section(&ecs, "comity");
     json_out_keys(&ecs.json, KEY("id", put->id), KEY("type", put->type), KEY_HEX("agency", put->agency.data, put->agency.size),
                   KEY("author", put->author), KEY("tlp", put->label));
     if (!indicator) text_write(&ecs, "name", member(object, "name"));
     verdict_write(&ecs.json, put);
     if (put->until_ms > 0) json_out_keys(&ecs.json, KEY_TIME("valid_until", put->until_ms));
-    values_write(&ecs, "block", FIELDS_ALL, true);
+    if (number > 0) json_out_keys(&ecs.json, KEY("part_of", object->key));
+    if (number == 0) values_write(&ecs, "block", FIELDS_ALL, true);
     values_write(&ecs, "network", BIT(FIELD_NETWORK), false);
     values_write(&ecs, "value", BIT(FIELD_OTHER), false);
     json_out_object_end(&ecs.json);
-    tags_write(&ecs);
+    if (number == 0) tags_write(&ecs);
     if (indicator) threat_write(&ecs);
     json_out_object_end(&ecs.json);
+    return true;
 }
+
+void document_ecs(struct buf *out, const struct sink_object *object) { document_ecs_part(out, object, 0); }
 
 /* Writes a node of the JSON tree as text again; JSON_DEPTH_MAX bounds the recursion. The sink's own documents have no scalars but
    strings, so any other scalar is written as null, which is enough to make the document differ. */
@@ -258,6 +279,7 @@ static void node_write(struct json_out *json, const struct jsontree *tree, uint3
     for (uint32_t child = node->child; child; child = jsontree_at(tree, child)->next) {
         const struct bytes key = jsontree_at(tree, child)->key;
         if (top && bytes_equal_text(key, "@timestamp")) continue;
+        if (bytes_equal_text(node->key, "event") && bytes_equal_text(key, "ingested")) continue; /* of an ingest pipeline */
         if (object) {
             json_out_string(json, key);
             buf_put_u8(json->out, ':');

@@ -14,6 +14,7 @@
 #define CLUSTER_RETRY_MS 30000
 #define PASSES_APART_MS  500
 #define COUNTS_APART_MS  2000
+#define FULL_RETRY_MS    60000 /* until the objects that found no room are tried again */
 /* when a node lacks objects: the pause before the next node is asked for them */
 #define OPINION_MS 10000
 
@@ -76,6 +77,7 @@ static void pass_begin(struct follower *follower) {
     follower->doubt = false;
     follower->terms_known = false;
     follower->review_ms = 0;
+    follower->cluster.full = false;
     follower->began_ms = clock_monotonic_ms();
     replica_pass_begin(&follower->replica);
     feed_session_open(&follower->pass, follower->zmq, follower->settings, follower->node, follower->keys);
@@ -130,7 +132,7 @@ static bool pass_end(struct follower *follower) {
         follower->node_retry.due_ms += OPINION_MS;
         return true;
     }
-    if (!replica->differs)
+    if (!replica->differs && !follower->cluster.full)
         log_info("the cluster equals %s: %" PRIu64 " objects; %" PRIu64 " withheld as personal data",
                  address_of(follower, &follower->tail), replica->counts.stored, replica->counts.withheld);
     follower->swept_node = follower->tail.node;
@@ -267,7 +269,7 @@ static void gauges_set(struct follower *follower) {
     gauges->writes = counts->writes;
     gauges->removals = counts->removals;
     if (follower->tail.socket && follower->current && !follower->pass.socket && !follower->doubt && !follower->strayed &&
-        follower->replica.change_count == 0)
+        !follower->cluster.full && follower->replica.change_count == 0)
         gauges->behind_ms = 0;
     else
         behind(follower, clock_monotonic_ms());
@@ -281,6 +283,7 @@ static bool turn(struct follower *follower) {
     bool busy = false;
     if ((!cluster->state || clock_monotonic_ms() >= follower->compare_ms) && !cluster_read(follower)) return false;
     if (!cluster_watch(follower)) return false;
+    if (cluster->full && !follower->pass.socket) review_note(follower, clock_wall_ms() + FULL_RETRY_MS);
     if (follower->review_ms != 0 && clock_wall_ms() >= follower->review_ms) follower->doubt = true;
     if (follower->doubt && !follower->pass.socket && clock_monotonic_ms() >= follower->node_retry.due_ms) pass_begin(follower);
     if (replica->change_count == 0) follower->gathered_ms = clock_monotonic_ms();
@@ -326,5 +329,5 @@ bool follower_once(struct follower *follower) {
         cluster_lost(follower);
         return false;
     }
-    return follower->gauges.passes > passes;
+    return follower->gauges.passes > passes && !follower->cluster.full;
 }

@@ -60,6 +60,12 @@ void sink_key_of(uint8_t out[static SINK_KEY_BYTES], struct bytes agency, struct
     crypto_generichash_final(&state, out, SINK_KEY_BYTES);
 }
 
+void sink_key_of_part(uint8_t out[static SINK_KEY_BYTES], const uint8_t key[static SINK_KEY_BYTES], uint32_t number) {
+    uint8_t digits[4];
+    put_be32(digits, number);
+    sink_key_of(out, bytes_of(key, SINK_KEY_BYTES), bytes_of(digits, sizeof digits));
+}
+
 bool sink_key_parse(uint8_t out[static SINK_KEY_BYTES], struct bytes text) {
     for (size_t i = 0; i < text.size; i++)
         if (text.data[i] >= 'A' && text.data[i] <= 'F') return false;

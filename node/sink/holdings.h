@@ -38,6 +38,8 @@ struct holding *holdings_add(struct holdings *holdings, const uint8_t key[static
 
 /* The name of an object in the cluster: the same at all nodes, and different for two agencies that use one id. */
 void sink_key_of(uint8_t out[static SINK_KEY_BYTES], struct bytes agency, struct bytes id);
+/* The name of the further document with this number of the object with this key. */
+void sink_key_of_part(uint8_t out[static SINK_KEY_BYTES], const uint8_t key[static SINK_KEY_BYTES], uint32_t number);
 /* Reads a key in small hexadecimal digits. */
 bool sink_key_parse(uint8_t out[static SINK_KEY_BYTES], struct bytes text);
 /* Tells two documents apart, within one run of the program. */

@@ -35,7 +35,7 @@ void replica_forget(struct replica *replica) {
     holdings_free(&replica->holdings);
     replica->counts = (struct replica_counts){.writes = replica->counts.writes, .removals = replica->counts.removals};
     replica->expiry_ms = 0;
-    replica->change_count = 0;
+    replica->change_count = replica->removal_count = 0;
     buf_clear(&replica->documents);
 }
 
@@ -60,6 +60,7 @@ bool replica_found(struct replica *replica, const struct cluster_found *found, u
 /* Records the cluster's results for the changes just written. For each rejected document it prepares a removal, so that no older
    version stays in its place. Returns the number of these removals. */
 static size_t results_take(struct replica *replica, size_t count) {
+    char id[CLUSTER_ID_BYTES];
     size_t removals = 0;
     for (size_t i = 0; i < count; i++) {
         const struct cluster_change change = replica->changes[i];
@@ -72,10 +73,11 @@ static size_t results_take(struct replica *replica, size_t count) {
         if (!change.rejected) row->handle = change.handle;
         if (!change.rejected) continue;
         flag_set(&row->stored, &replica->counts.stored, false);
+        memcpy(id, change.id, sizeof id);
         replica->changes[removals] = (struct cluster_change){.cause = "rejected", .handle = row->handle};
         memcpy(replica->changes[removals++].key, change.key, SINK_KEY_BYTES);
     }
-    if (removals > 0) log_warn("the cluster rejects %zu objects, such as %s", removals, replica->cluster->why);
+    if (removals > 0) log_warn("the cluster rejects %zu objects, such as %s: %s", removals, id, replica->cluster->why);
     return removals;
 }
 
@@ -87,6 +89,7 @@ bool replica_flush(struct replica *replica) {
             return false;
         replica->change_count = results_take(replica, replica->change_count);
     }
+    replica->removal_count = 0;
     replica->batch++;
     buf_clear(&replica->documents);
     return true;
@@ -98,8 +101,10 @@ static bool room_make(struct replica *replica, const struct holding *row) {
     return (!full && row->batch != replica->batch) || replica_flush(replica);
 }
 
-static struct cluster_change *change_add(struct replica *replica, struct holding *row) {
-    struct cluster_change *change = &replica->changes[replica->change_count++];
+static struct cluster_change *change_add(struct replica *replica, struct holding *row, bool removal) {
+    const size_t at = removal ? replica->removal_count++ : replica->change_count;
+    struct cluster_change *change = &replica->changes[at];
+    memmove(change + 1, change, (replica->change_count++ - at) * sizeof *change);
     *change = (struct cluster_change){.handle = row->handle};
     memcpy(change->key, row->key, SINK_KEY_BYTES);
     row->batch = replica->batch;
@@ -115,7 +120,7 @@ static bool row_remove(struct replica *replica, struct holding *row, struct byte
         replica->differs(replica->context, REPLICA_EXTRA, row->key, id);
         return true;
     }
-    struct cluster_change *change = change_add(replica, row);
+    struct cluster_change *change = change_add(replica, row, true);
     if (cause.size == 0) cause = bytes_of_text("unknown");
     snprintf(change->cause, sizeof change->cause, "%.*s", (int)cause.size, (const char *)cause.data);
     return true;
@@ -131,7 +136,8 @@ static bool row_write(struct replica *replica, struct holding *row, struct bytes
     if (replica->differs) {
         replica->differs(replica->context, row->stored ? REPLICA_DIFFERENT : REPLICA_MISSING, row->key, id);
     } else {
-        struct cluster_change *change = change_add(replica, row);
+        struct cluster_change *change = change_add(replica, row, false);
+        log_escape(change->id, sizeof change->id, id);
         change->at = replica->documents.size;
         change->size = document.size;
         buf_put(&replica->documents, document);
@@ -140,6 +146,43 @@ static bool row_write(struct replica *replica, struct holding *row, struct bytes
     row->digest = digest;
     row->day = day;
     return true;
+}
+
+/* Removes an object's further documents, from this number on. */
+static bool parts_remove(struct replica *replica, const uint8_t *key, uint32_t number, struct bytes cause, struct bytes id) {
+    uint8_t part[SINK_KEY_BYTES];
+    for (; replica->cluster->kind->part; number++) {
+        sink_key_of_part(part, key, number);
+        struct holding *row = holdings_find(&replica->holdings, part);
+        if (!row) break;
+        if (!row_remove(replica, row, cause, id)) return false;
+    }
+    return true;
+}
+
+static bool object_remove(struct replica *replica, struct holding *row, struct bytes cause, struct bytes id) {
+    return row_remove(replica, row, cause, id) && parts_remove(replica, row->key, 1, cause, id);
+}
+
+/* Writes the object's documents. The rows of the further ones end and are swept with the first, and `row` may move. */
+static bool object_write(struct replica *replica, struct holding *row, const struct sink_object *object, uint64_t now_ms) {
+    const struct cluster_kind *kind = replica->cluster->kind;
+    const struct holding first = *row;
+    uint8_t part[SINK_KEY_BYTES];
+    buf_clear(&replica->document);
+    kind->document(&replica->document, object);
+    for (uint32_t number = 1;; number++) {
+        if (replica->document.failed) return no_memory(replica);
+        if (!row_write(replica, row, object->put->id, now_ms)) return false;
+        buf_clear(&replica->document);
+        if (!kind->part || !kind->part(&replica->document, object, number))
+            return parts_remove(replica, first.key, number, bytes_of_text("newer"), object->put->id);
+        sink_key_of_part(part, first.key, number);
+        row = holdings_add(&replica->holdings, part);
+        if (!row) return no_memory(replica);
+        row->pass = first.pass;
+        row->until_ms = first.until_ms;
+    }
 }
 
 /* --- what the node shows --- */
@@ -168,12 +211,10 @@ bool replica_put(struct replica *replica, const struct mirror_put *put, bool ear
     if (err == ERR_MEMORY) return no_memory(replica);
     const bool readable = err == OK && jsontree_at(&replica->tree, object.root)->kind == JSONTREE_OBJECT;
     flag_set(&row->withheld, &replica->counts.withheld, readable && !replica->personal && document_personal(&object));
-    if (!readable || row->withheld) return row_remove(replica, row, bytes_of_text("newer"), put->id);
-    if (!document_wanted(put, now_ms)) return row_remove(replica, row, bytes_of_text("verdict"), put->id);
+    if (!readable || row->withheld) return object_remove(replica, row, bytes_of_text("newer"), put->id);
+    if (!document_wanted(put, now_ms)) return object_remove(replica, row, bytes_of_text("verdict"), put->id);
     expiry_note(replica, row->until_ms);
-    buf_clear(&replica->document);
-    replica->cluster->kind->document(&replica->document, &object);
-    return replica->document.failed ? no_memory(replica) : row_write(replica, row, put->id, now_ms);
+    return object_write(replica, row, &object, now_ms);
 }
 
 bool replica_drop(struct replica *replica, const struct mirror_drop *drop, bool earlier, bool *doubt) {
@@ -184,7 +225,7 @@ bool replica_drop(struct replica *replica, const struct mirror_drop *drop, bool 
     if (drop->version != 0 && drop->version != row->cursor) return true;
     *doubt |= drop->version != 0;
     flag_set(&row->withheld, &replica->counts.withheld, false);
-    return row_remove(replica, row, drop->cause, drop->id);
+    return object_remove(replica, row, drop->cause, drop->id);
 }
 
 uint64_t replica_unnamed(const struct replica *replica) {

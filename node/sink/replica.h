@@ -29,7 +29,7 @@ struct replica {
     uint64_t expiry_ms; /* the earliest time at which an indicator in the cluster expires; 0: none does */
     uint32_t batch;     /* the number of the batch of changes that is being gathered */
     struct cluster_change changes[CLUSTER_CHANGES_MAX];
-    size_t change_count;
+    size_t change_count, removal_count; /* the removals stand first, so that no refused write holds them up */
     struct buf documents, document;
     struct jsontree tree;
 };

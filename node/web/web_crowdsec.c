@@ -149,8 +149,7 @@ static void decision_write(struct writing *writing, struct buf *out, uint64_t ke
     json.comma = out->size > 0;
     json_out_map(&json, KEY("id", key >> 11), /* 53 bits, so that a JavaScript number holds the id exactly */
                  KEY("origin", "comity"), KEY("scenario", "comity/indicator"), KEY("scope", range ? "Range" : "Ip"),
-                 KEY("type", "ban"), KEY("value", bytes_of_buf(&writing->value)),
-                 KEY("duration", duration));
+                 KEY("type", "ban"), KEY("value", bytes_of_buf(&writing->value)), KEY("duration", duration));
 }
 
 static void held_write(struct writing *writing, struct buf *out, const struct decision *decision) {
@@ -212,7 +211,8 @@ static struct writing writing_of(const struct web_request *request) {
     bool any = (!origins || !*origins || listed(origins, "comity")) && (!type || !*type || listed(type, "ban"));
     any = any && (!with || !*with || scenario_has(with)) && (!without || !scenario_has(without));
     if (!scopes || !*scopes) scopes = "ip,range";
-    return (struct writing){.addresses = any && listed(scopes, "ip"), .ranges = any && listed(scopes, "range"), .seconds = TERM_HOURS * 3600};
+    return (struct writing){
+        .addresses = any && listed(scopes, "ip"), .ranges = any && listed(scopes, "range"), .seconds = TERM_HOURS * 3600};
 }
 
 static void list_put(struct buf *out, const struct buf *decisions) {
@@ -308,7 +308,8 @@ enum MHD_Result web_crowdsec(struct web_request *request) {
     /* Bouncers post their own statistics, of which the node keeps nothing; and some ask with HEAD whether it is there. */
     const bool metrics = strcmp(request->url, METRICS) == 0;
     if (strcmp(request->method, metrics ? "POST" : "HEAD") == 0)
-        return web_answer(request, &(struct web_answer){.status = metrics ? MHD_HTTP_CREATED : MHD_HTTP_OK, .type = "application/json"});
+        return web_answer(request,
+                          &(struct web_answer){.status = metrics ? MHD_HTTP_CREATED : MHD_HTTP_OK, .type = "application/json"});
     if (strcmp(request->method, "GET") != 0) return web_error(request, MHD_HTTP_METHOD_NOT_ALLOWED, "Only GET is allowed here");
     if (strcmp(rest, "/stream") == 0) return stream_answer(request);
     if (rest[0] == 0) return address_answer(request);

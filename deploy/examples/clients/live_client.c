@@ -33,7 +33,8 @@ static bool take(zsock_t *socket, FILE *file, const msgpack_object *part, uint64
     rewind(file); /* twenty characters each: what stood there before is overwritten */
     if (fflush(stdout) != 0 || fprintf(file, "%20" PRIu64 "%20" PRIu64, at[0], at[1]) < 0 || fflush(file) != 0) exit(1);
     static int64_t said; /* a slow flow needs signs of life too */
-    if (at[2] >= CREDIT / 2 || kind == 's' || zclock_mono() - said > QUIET_MS) say(socket, "ack", NULL, at), at[2] = 0, said = zclock_mono();
+    if (at[2] >= CREDIT / 2 || kind == 's' || zclock_mono() - said > QUIET_MS)
+        say(socket, "ack", NULL, at), at[2] = 0, said = zclock_mono();
     return true;
 }
 

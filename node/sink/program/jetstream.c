@@ -1,5 +1,6 @@
 /* jetstream: the sink's stream, through JetStream's JSON API. */
 #include "node/base/clock.h"
+#include "node/base/log.h"
 #include "node/formats/json/document_map.h"
 #include "node/sink/program/engines.h"
 #include "node/sink/program/nats_link.h"
@@ -51,6 +52,14 @@ static bool stream_check(struct cluster *cluster) {
     const uint32_t first = cluster_first(tree, cluster_member(tree, config, "subjects"));
     char subjects[SUBJECT_BYTES];
     snprintf(subjects, sizeof subjects, "%s.>", cluster->settings->subject);
+    static const char *const bars[] = {"deny_delete", "deny_purge", "sealed"};
+    for (size_t i = 0; i < sizeof bars / sizeof *bars; i++) {
+        const uint32_t at = cluster_member(tree, config, bars[i]);
+        if (at && jsontree_at(tree, at)->kind == JSONTREE_TRUE)
+            return cluster_fail(cluster,
+                                "the stream %s has the setting %s, so the sink could not erase from it. Choose another name",
+                                cluster->settings->name, bars[i]);
+    }
     const bool bounded = cluster_number(tree, config, "max_msgs") > 0 || cluster_number(tree, config, "max_bytes") > 0;
     if (bytes_equal_text(cluster_text(tree, first, ""), subjects) && !jsontree_at(tree, first)->next &&
         bytes_equal_text(cluster_text(tree, config, "retention"), "limits") && cluster_number(tree, config, "max_age") == 0 &&
@@ -112,6 +121,7 @@ static bool surplus_erase(struct cluster *cluster) {
 struct listing {
     char consumer[SINK_NAME_BYTES];
     uint64_t count, last;
+    uint64_t batch;    /* messages in one request */
     uint64_t outdated; /* the sequence number of the last withdrawal message that is old enough to be purged; 0: none */
 };
 
@@ -162,10 +172,10 @@ static bool messages_read(struct cluster *cluster, struct listing *listing) {
     struct nats_link *link = &((struct jetstream *)cluster->state)->link;
     char subject[SUBJECT_BYTES], body[64];
     snprintf(subject, sizeof subject, "$JS.API.CONSUMER.MSG.NEXT.%s.%s", cluster->settings->name, listing->consumer);
-    snprintf(body, sizeof body, "{\"batch\":%d,\"no_wait\":true}", LISTED_AT_ONCE);
+    snprintf(body, sizeof body, "{\"batch\":%" PRIu64 ",\"no_wait\":true}", listing->batch);
     for (;;) {
         if (!nats_link_send(link, subject, bytes_of_text(body), 0)) return false;
-        for (int i = 0; i < LISTED_AT_ONCE; i++) {
+        for (uint64_t i = 0; i < listing->batch; i++) {
             if (!nats_link_next(link)) return false;
             /* A message without a reply subject is a status from the server, which ends the listing. */
             if (!natsMsg_GetReply(link->message)) return true;
@@ -191,6 +201,8 @@ static bool stream_list(struct cluster *cluster) {
     if (!body_ask(cluster, "CONSUMER.CREATE", "reading it")) return false;
     const struct bytes consumer = cluster_text(&link->tree, link->root, "name");
     snprintf(listing.consumer, sizeof listing.consumer, "%.*s", (int)consumer.size, (const char *)consumer.data);
+    listing.batch = cluster_number(&link->tree, link->root, "config.max_batch"); /* the server's max_request_batch */
+    if (listing.batch == 0 || listing.batch > LISTED_AT_ONCE) listing.batch = LISTED_AT_ONCE;
     if (!messages_read(cluster, &listing)) return false;
     snprintf(subject, sizeof subject, "$JS.API.CONSUMER.DELETE.%s.%s", name, listing.consumer);
     if (!nats_link_send(link, subject, bytes_of(NULL, 0), 0) || !nats_link_answer(link, &number)) return false;
@@ -226,25 +238,48 @@ static bool change_send(struct cluster *cluster, struct cluster_change *change, 
     return change->rejected || nats_link_send(&stream->link, subject, body, number);
 }
 
-/* A withdrawal is announced before its object is erased. After a crash in between, the next pass repeats both. */
-static bool stream_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
+static bool lacks_room(const struct nats_link *link) {
+    const uint64_t error = nats_link_error(link);
+    return error == JSStreamStoreFailedErr || error == JSAccountResourcesExceededErr || error == JSInsufficientResourcesErr;
+}
+
+/* Publishes the changes' messages, and marks those that the stream does not take as rejected. `again`: only those that were so marked. */
+static bool messages_publish(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents,
+                             bool again) {
     struct jetstream *stream = cluster->state;
     struct nats_link *link = &stream->link;
     size_t sent = 0, number;
     for (size_t i = 0; i < count; i++)
-        if (!change_send(cluster, &changes[i], i, documents, &sent)) return false;
+        if ((!again || changes[i].rejected) && !change_send(cluster, &changes[i], i, documents, &sent)) return false;
     buf_clear(&stream->body);
     for (; sent > 0; sent--) {
         if (!nats_link_answer(link, &number)) return false;
         if (number >= count) return cluster_fail(cluster, "NATS: an answer belongs to no request");
         struct cluster_change *change = &changes[number];
-        change->rejected = !change->cause[0] && nats_link_error(link) == JSStreamMessageExceedsMaximumErr;
+        change->rejected = lacks_room(link) || nats_link_error(link) == JSStreamMessageExceedsMaximumErr;
         if (!nats_link_good(link, "writing") && !change->rejected) return false;
         cluster->writes += !change->rejected;
-        if (change->cause[0]) buf_put_u64(&stream->surplus, change->handle);
+        if (change->cause[0]) continue;
+        cluster->full |= lacks_room(link);
         change->handle = cluster_number(&link->tree, link->root, "seq");
     }
-    return surplus_erase(cluster);
+    return true;
+}
+
+/* A withdrawal is announced before its object is erased. After a crash in between, the next pass repeats both. In a full stream it is
+   the erasure that makes room for the announcement. */
+static bool stream_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
+    struct jetstream *stream = cluster->state;
+    size_t removals = 0;
+    for (; removals < count && changes[removals].cause[0]; removals++)
+        if (changes[removals].handle != 0) buf_put_u64(&stream->surplus, changes[removals].handle);
+    if (!messages_publish(cluster, changes, removals, documents, false) || !surplus_erase(cluster)) return false;
+    if (!messages_publish(cluster, changes, removals, documents, true)) return false;
+    size_t untold = 0;
+    for (size_t i = 0; i < removals; i++) untold += changes[i].rejected;
+    if (untold > 0)
+        log_warn("%zu objects were erased without a withdrawal, so readers must read the stream anew: %s", untold, cluster->why);
+    return messages_publish(cluster, changes + removals, count - removals, documents, false);
 }
 
 const struct cluster_kind jetstream_kind = {.document = document_message,

@@ -14,6 +14,7 @@
 #define SCROLL_TIME    "5m"
 #define BUSY_TRIES     7 /* attempts at a write that the cluster refuses because its queues are full; the pause doubles each time */
 #define BUSY_MS        100
+#define CHANGE_BYTES   100 /* what a change adds to a request beside its document, at most */
 #define NO_BODY        bytes_of(NULL, 0)
 
 struct opensearch {
@@ -59,6 +60,11 @@ static bool index_open(struct cluster *cluster) {
     const struct jsontree *tree = &http->tree;
     const uint32_t first = jsontree_at(tree, http->root)->kind == JSONTREE_OBJECT ? jsontree_at(tree, http->root)->child : 0;
     if (first && !jsontree_at(tree, first)->next && cluster_number(tree, first, "mappings._meta.comity_sink") == 1) return true;
+    if (first && jsontree_at(tree, first)->next)
+        return cluster_fail(cluster,
+                            "%s names several indices, as after a rollover; the sink needs one. Take it out of the lifecycle "
+                            "policy, and delete the indices",
+                            name);
     return cluster_fail(cluster, "the index %s was not made by comity-sink, and is left alone: choose another name", name);
 }
 
@@ -171,11 +177,14 @@ static bool index_list(struct cluster *cluster) {
 
 /* --- writing --- */
 
-static void bulk_make(struct buf *out, const struct cluster_change *changes, size_t count, struct bytes documents) {
+/* Makes a request of the first changes: at least one, and no more than fit into `bytes_max`. Returns how many. */
+static size_t bulk_make(struct buf *out, const struct cluster_change *changes, size_t count, struct bytes documents,
+                        size_t bytes_max) {
     char key[SINK_KEY_CHARS + 1], now[MOMENT_TEXT_BYTES];
     moment_text(now, clock_wall_ms());
     buf_clear(out);
     for (const struct cluster_change *change = changes; change < changes + count; change++) {
+        if (change > changes && out->size + CHANGE_BYTES + change->size > bytes_max) return (size_t)(change - changes);
         hex_encode(key, bytes_of(change->key, SINK_KEY_BYTES));
         buf_put_format(out, "{\"%s\":{\"_id\":\"%s\"}}\n", change->cause[0] ? "delete" : "index", key);
         if (change->cause[0]) continue;
@@ -183,6 +192,7 @@ static void bulk_make(struct buf *out, const struct cluster_change *changes, siz
         buf_put_raw(out, documents.data + change->at + 1, change->size - 1);
         buf_put_u8(out, '\n');
     }
+    return count;
 }
 
 /* The answer has the status 200 even if items failed. *busy: some met a full queue. */
@@ -212,13 +222,14 @@ static bool items_check(struct cluster *cluster, struct cluster_change *changes,
     return true;
 }
 
-static bool index_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
+/* Sends the request that was made of these changes. True with the status 413: it is too large, and nothing was written. */
+static bool bulk_send(struct cluster *cluster, struct cluster_change *changes, size_t count) {
     struct opensearch *index = cluster->state;
-    bulk_make(&index->body, changes, count, documents);
     for (int tries = 1;; tries++) {
         if (!body_send(cluster, "POST", cluster->settings->name,
                        "/_bulk?require_alias=true&filter_path=error,items.*.status,items.*.error.type,items.*.error.reason"))
             return false;
+        if (index->http.status == 413) return true;
         bool busy = index->http.status == 429;
         if ((!http_good(&index->http, "writing") || !items_check(cluster, changes, count, &busy)) && !busy) return false;
         if (!busy) return true;
@@ -230,7 +241,29 @@ static bool index_write(struct cluster *cluster, struct cluster_change *changes,
     }
 }
 
+/* A server, or a proxy before it, does not tell its limit. So requests keep to half of the smallest one that it refused. */
+static bool index_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
+    struct opensearch *index = cluster->state;
+    while (count > 0) {
+        const size_t taken =
+            bulk_make(&index->body, changes, count, documents, cluster->refused_bytes ? cluster->refused_bytes / 2 : SIZE_MAX);
+        if (!bulk_send(cluster, changes, taken)) return false;
+        if (index->http.status == 413) {
+            if (cluster->refused_bytes == 0 || index->body.size < cluster->refused_bytes) cluster->refused_bytes = index->body.size;
+            if (taken > 1) continue;
+            cluster_fail(cluster, "a request of %zu bytes is too large for %s (status 413)", index->body.size,
+                         cluster->settings->name);
+            if (changes->cause[0]) return false;
+            changes->rejected = true;
+        }
+        changes += taken;
+        count -= taken;
+    }
+    return true;
+}
+
 const struct cluster_kind opensearch_kind = {.document = document_ecs,
+                                             .part = document_ecs_part,
                                              .ages = true,
                                              .open = index_open,
                                              .list = index_list,

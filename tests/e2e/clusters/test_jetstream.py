@@ -74,6 +74,29 @@ def withdrawals(place):
 
 
 @sink_story
+def full(place):
+    """A recall leaves a full stream, and is announced. A stream from which nothing can be erased is refused at the start."""
+    store = JetStream(place, 1, "")
+    config = {"name": "COMITY", "subjects": ["comity.green.>"], "max_msgs_per_subject": 1, "max_msgs": 4, "discard": "new"}
+    store.ask("$JS.API.STREAM.CREATE.COMITY", config)
+    a, b = pair(place)
+    made = [indicator("full%d.example" % i) for i in range(6)]
+    b.publish_good(made, "TLP:GREEN", [a])
+    sink = Sink([b], store)
+    result = sink("run", "--once")
+    check(result.code == UNREACHED and made[5]["id"].encode() in result.err, "what does not fit is named, and is no success", result)
+    sink.start()
+    must(lambda: sink.metric("rejected_objects") == 2, 20, "the sink goes on", sink.said)
+    recall(b, made[0]["id"])
+    must(lambda: len(store.messages("withdrawn") or {}) == 1 and len(store.alarms()) == 3, 20, "the recall is carried out", sink.said)
+    check(sink.metric("lag_seconds") > 0, "the lag says that objects are missing")
+    sink.stop()
+    store.ask("$JS.API.STREAM.UPDATE.COMITY", dict(config, max_msgs=-1, deny_delete=True))
+    result = sink("run", "--once")
+    check(result.code == UNREACHED and b"deny_delete" in result.err, "the setting is named", result)
+
+
+@sink_story
 def secured(place):
     """TLS with a certificate on each side, and a password from a file."""
     server, client, elsewhere = certificate(place, "server"), certificate(place, "client"), certificate(place, "other", "127.0.0.2")

@@ -90,6 +90,8 @@ class Front(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length", "0")))
         if self.headers.get("Authorization") not in self.logins:
             return 401, {}
+        if len(body) > self.server.most:
+            return 413, {}
         if "/_bulk" in self.path and self.server.busy > 0:
             self.server.busy -= 1
             return 200, {"items": [{"index": {"status": 429, "error": {"type": "rejected_execution_exception"}}}]}
@@ -114,7 +116,7 @@ class Front(http.server.BaseHTTPRequestHandler):
 
 @sink_story
 def secured(place):
-    """TLS with a certificate on each side, a password or a key from a file, a dead server in the list, and a full queue."""
+    """TLS with a certificate on each side, a password or a key from a file, a dead server in the list, a full queue, and a limit on requests."""
     index = Index(place)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*certificate(place, "server"))
@@ -122,6 +124,7 @@ def secured(place):
     context.verify_mode = ssl.CERT_REQUIRED
     front = http.server.HTTPServer(("127.0.0.1", 0), Front)
     front.socket, front.engine, front.busy = context.wrap_socket(front.socket, server_side=True), index.server, 2
+    front.most = 20000
     front.handle_error = lambda *_: None
     threading.Thread(target=front.serve_forever, daemon=True).start()
     a, b = pair(place)
@@ -141,6 +144,18 @@ def secured(place):
     check_equal((result.code, front.busy), (OK, 0), "with the right files it runs, and waits for a full queue", result)
     sink.settings["opensearch"] = dict(tls, api_key_file="api.key")
     check_equal(sinking.equal(sink)["objects"], 1, "it has written")
+    large = indicator("large.example", description="long " * 5000)
+    either = indicator("either", pattern="[ipv4-addr:value = '45.77.2.1' OR ipv4-addr:value = '45.77.2.2']")
+    b.publish_good([large, either] + [indicator("small%d.example" % i) for i in range(50)], "TLP:GREEN", [a])
+    result = sink("run", "--once")
+    check(result.code == OK and large["id"].encode() in result.err, "an object that no request can hold is named", result)
+    must(lambda: len(index.documents()) == 53, 10, "the others arrive in smaller requests")
+    addresses = lambda: sorted(filter(None, (each["threat"]["indicator"].get("ip") for each in index.documents().values())))
+    check_equal(addresses(), [["45.77.2.1"], ["45.77.2.2"]], "each of an indicator's addresses has a document")
+    sink.start()
+    must(lambda: sink.metric("passes_total") > 0, 20, "the sink follows", sink.said)
+    sinking.recall(b, either["id"])
+    must(lambda: addresses() == [], 20, "a recall takes both", sink.said)
     front.shutdown()
 
 

@@ -31,6 +31,7 @@ static bool kept_write(struct cluster *cluster, struct cluster_change *changes, 
         struct holding *row = holdings_add(&scene->kept, change->key);
         assert_int_not_equal(row->batch, call);
         row->batch = call;
+        if (change > changes && change->cause[0]) assert_true(change[-1].cause[0]);
         change->rejected = change->size > 2000;
         if (change->rejected) continue;
         if (change->cause[0]) assert_int_equal(change->handle, row->handle);
@@ -42,7 +43,8 @@ static bool kept_write(struct cluster *cluster, struct cluster_change *changes, 
 }
 
 static int scene_open(void **state) {
-    static const struct cluster_kind kind = {.document = document_ecs, .ages = true, .write = kept_write};
+    static const struct cluster_kind kind = {
+        .document = document_ecs, .part = document_ecs_part, .ages = true, .write = kept_write};
     struct scene *scene = *state = calloc(1, sizeof *scene);
     scene->cluster = (struct cluster){.kind = &kind, .context = scene};
     scene->now_ms = NOW_MS;
@@ -170,6 +172,15 @@ static void test_a_version_that_is_left_out_removes_the_one_before(void **state)
     }
 }
 
+static void test_removals_go_first(void **state) {
+    struct scene *scene = *state;
+    put(scene, indicator("old", 1, "{}"), false);
+    assert_true(has(scene, "old"));
+    put(scene, indicator("new", 2, "{}"), false);
+    drop(scene, "old", 0, false);
+    assert_true(!has(scene, "old") && has(scene, "new"));
+}
+
 static void test_time(void **state) {
     struct scene *scene = *state;
     struct mirror_put brief = indicator("brief", 1, "{}");
@@ -235,6 +246,7 @@ int main(void) {
         SCENE(test_a_sweep_keeps_what_another_node_has_sent),
         SCENE(test_the_end_of_one_version),
         SCENE(test_a_version_that_is_left_out_removes_the_one_before),
+        SCENE(test_removals_go_first),
         SCENE(test_time),
         cmocka_unit_test(test_settings),
     };
