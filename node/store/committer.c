@@ -54,6 +54,7 @@ static enum err group_write(struct committer *committer, struct commit *group, c
         waltail_mark(commit->batch, &place);
         rocksdb_write(committer->rocks->db, committer->rocks->write, commit->batch, &error);
         if (error != NULL) return rocks_err(error, why);
+        if (committer->sync) commit->sequence = rocksdb_get_latest_sequence_number(committer->rocks->db);
     }
     if (committer->sync) rocksdb_flush_wal(committer->rocks->db, 1, &error);
     return rocks_err(error, why);

@@ -9,7 +9,8 @@
 struct commit {
     struct commit *next;
     rocksdb_writebatch_t *batch;
-    enum err result; /* before: an error already known, nothing is written then */
+    enum err result;   /* before: an error already known, nothing is written then */
+    uint64_t sequence; /* afterwards: RocksDB's number of a change that is on disk with it; 0 without syncs */
 };
 
 struct committer;

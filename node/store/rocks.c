@@ -33,6 +33,14 @@ static const struct family {
     [ROCKS_DUE] = {"due", 1 * MIB, 4 * KIB, false},
 };
 
+const char *rocks_family_name(enum rocks_family family) { return families[family].name; }
+
+enum rocks_family rocks_family_named(struct bytes name) {
+    enum rocks_family family = 0;
+    while (family < ROCKS_FAMILY_COUNT && !bytes_equal_text(name, families[family].name)) family++;
+    return family;
+}
+
 static rocksdb_block_based_table_options_t *table_of(const struct rocks *rocks, enum rocks_family family) {
     rocksdb_block_based_table_options_t *table = rocksdb_block_based_options_create();
     rocksdb_block_based_options_set_block_cache(table, rocks->cache);

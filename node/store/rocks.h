@@ -22,6 +22,9 @@ enum rocks_family {
     ROCKS_FAMILY_COUNT
 };
 
+const char *rocks_family_name(enum rocks_family family);
+enum rocks_family rocks_family_named(struct bytes name); /* ROCKS_FAMILY_COUNT: none */
+
 /* Visible to the store's files only. The handles may be used by several threads at once. */
 struct rocks {
     rocksdb_t *db;

@@ -23,7 +23,6 @@
 #include <unistd.h>
 
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
-#define LOCK_NAME       "store.lock"
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
 #define FORMAT         4
@@ -59,13 +58,39 @@ static enum err directory_make(const char *path, char *why) {
 /* Our own lock, held from before the log is looked through until closing: RocksDB's is taken only when it opens. */
 static enum err lock_take(struct store *store, char *why) {
     char name[4200];
-    snprintf(name, sizeof name, "%s/" LOCK_NAME, store->path);
+    snprintf(name, sizeof name, "%s/" WATERMARK_FILE, store->path);
     store->lock_fd = open(name, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (store->lock_fd >= 0 && flock(store->lock_fd, LOCK_EX | LOCK_NB) == 0) return OK;
     if (store->lock_fd >= 0 && errno == EWOULDBLOCK) return ERR_BUSY;
-    snprintf(why, ROCKS_WHY_BYTES, "cannot lock " LOCK_NAME ": %s", strerror(errno));
+    snprintf(why, ROCKS_WHY_BYTES, "cannot lock " WATERMARK_FILE ": %s", strerror(errno));
     return errno == ENOSPC || errno == EDQUOT ? ERR_FULL : ERR_IO;
 }
+
+/* Before anything is changed: a store is never made over the remains of one, and never opened by a list that lacks tables. */
+static enum err list_check(struct store *store, char *why) {
+    struct manifest list;
+    watermark_read(&store->mark, store->path);
+    const enum err error = manifest_read(&list, store->path, &store->mark);
+    manifest_free(&list);
+    if (error == OK || error == ERR_NOT_FOUND || error == ERR_VERSION) return OK;
+    snprintf(why, ROCKS_WHY_BYTES, "its file %s %s", list.name,
+             error == ERR_CORRUPT ? "is missing, cut or changed" : "cannot be read");
+    return error == ERR_CORRUPT || error == ERR_MEMORY ? error : ERR_IO;
+}
+
+static void watermark_open(struct store *store) {
+    struct manifest list;
+    if (store->rolled_back) return;
+    memcpy(store->mark.instance, store->instance, sizeof store->instance);
+    if (manifest_read(&list, store->path, &store->mark) == OK) {
+        store->mark.manifest = list.number;
+        store->mark.manifest_bytes = list.bytes;
+    }
+    manifest_free(&list);
+    (void)watermark_write(&store->mark, store->lock_fd);
+}
+
+bool store_rolled_back(const struct store *store) { return store->rolled_back; }
 
 enum err store_totals_put(struct store *store, rocksdb_writebatch_t *batch) {
     uint8_t record[COUNTS_BYTES];
@@ -200,6 +225,7 @@ enum err store_open(struct store **out, const struct store_options *options, cha
     enum err error = store->event_fd < 0 || store->path == NULL || store->item == NULL ? ERR_MEMORY : OK;
     if (error == OK) error = directory_make(options->path, said);
     if (error == OK) error = lock_take(store, said);
+    if (error == OK) error = list_check(store, said);
     if (error == OK && !options->torn_log) {
         error = waltail_trim(store->path, &store->log_bytes_cut);
         if (error == ERR_CORRUPT) snprintf(said, sizeof said, "the write-ahead log is damaged before its end");
@@ -211,7 +237,9 @@ enum err store_open(struct store **out, const struct store_options *options, cha
         if (error == ERR_IO && store_is_newer(options->path, said)) error = ERR_VERSION;
     }
     if (error == ERR_BUSY) snprintf(said, sizeof said, "another process uses this directory");
+    if (error == OK) store->rolled_back = rocksdb_get_latest_sequence_number(store->rocks.db) < store->mark.sequence;
     if (error == OK) error = identity_open(store, options, said);
+    if (error == OK) watermark_open(store);
     if (error == OK) error = parts_open(store, options);
     if (error == OK) {
         *out = store;

@@ -5,7 +5,9 @@
 #include "node/store/bucket_counts.h"
 #include "node/store/committer.h"
 #include "node/store/eraser.h"
+#include "node/store/health.h"
 #include "node/store/index.h"
+#include "node/store/manifest.h"
 #include "node/store/pages.h"
 #include "node/store/read_failures.h"
 #include "node/store/store.h"
@@ -60,6 +62,8 @@ struct store {
     bool erase_unfinished; /* the last round ended and could not rewrite all files */
     int event_fd;
     int lock_fd;
+    struct watermark mark;
+    bool rolled_back; /* the watermark then stays as it is, for the repair */
     char *path;
     uint8_t instance[16];
     struct store_chain chain;    /* of all that was committed */
@@ -85,6 +89,8 @@ struct store_batch {
     struct store *store;
     struct store_batch *previous, *next;
     uint64_t ticket;
+    struct store_chain chain;  /* the ledger's end with this batch */
+    uint64_t own_seq;          /* the last entry that it adds to the own log; 0: none */
     uint64_t cursor_first;     /* UINT64_MAX without pages */
     struct store_totals added; /* wraps around below zero */
     struct buckets_carried buckets;

@@ -81,6 +81,7 @@ void store_batch_entry(struct store_batch *batch, const struct entry *entry, boo
         store_batch_failed(batch, buf_result(value));
         return;
     }
+    if (memcmp(entry->node_id, store->mark.own_node, NODE_ID_BYTES) == 0) batch->own_seq = entry->seq;
     keyring_tag(store->vault, tag, ROCKS_ENTRIES, key, bytes_of_buf(value));
     if (!stands(store, ROCKS_ENTRIES, key, NULL)) {
         struct store_usage *usage = store_batch_usage(batch, entry->node_id);
@@ -210,6 +211,7 @@ void store_commit(struct store *store, struct store_batch *batch, uint64_t ticke
     totals->payloads += batch->added.payloads;
     totals->payload_bytes += batch->added.payload_bytes;
     store_ledger_commit(batch);
+    batch->chain = store->chain;
     store_usage_commit(batch);
     enum err error = store_totals_put(store, batch->commit.batch);
     if (error != OK) store_batch_failed(batch, error);
@@ -239,6 +241,18 @@ static enum err ended(struct store *store) {
     return store->error;
 }
 
+/* If the watermark cannot be written, it is only behind. */
+static void watermark_raise(struct store *store, const struct store_batch *batch) {
+    struct watermark *mark = &store->mark;
+    if (batch->commit.sequence == 0 || store->rolled_back) return;
+    mark->sequence = batch->commit.sequence;
+    mark->cursor_next = store->totals.cursor_next;
+    mark->ledger_number = batch->chain.number;
+    memcpy(mark->ledger_hash, batch->chain.hash, HASH_BYTES);
+    if (batch->own_seq > mark->own_seq) mark->own_seq = batch->own_seq;
+    (void)watermark_write(mark, store->lock_fd);
+}
+
 enum err store_completed(struct store *store, uint64_t *ticket) {
     if (store->error != OK) return store->error;
     struct commit *commit = committer_take(store->committer);
@@ -258,6 +272,7 @@ enum err store_completed(struct store *store, uint64_t *ticket) {
         store_batch_free(batch);
         return store->error;
     }
+    watermark_raise(store, batch);
     pages_buckets_durable(store->pages, &batch->buckets);
     pages_changed(store->pages);
     if (batch->rewrote) {

@@ -1,6 +1,7 @@
 #include "node/store/waltail.h"
 
 #include "crypto/layout.h"
+#include "node/store/rocks_format.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -10,16 +11,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define BLOCK_BYTES  32768 /* RocksDB's log format: blocks of records {masked crc32c 4, length 2, type 1}, little-endian */
-#define HEAD_BYTES   7
 #define SECTOR_BYTES 512
 #define LOGS_MAX     64
 
 #define MARK_MAGIC      0x434d5431u
 #define MARK_BYTES      28 /* magic 4, run 8, group 8, index 4, count 4 */
 #define MARK_HEAD_BYTES 2  /* in a batch: tag 3 (log data), length */
-
-enum { RECORD_FULL = 1, RECORD_FIRST = 2, RECORD_MIDDLE = 3, RECORD_LAST = 4 };
 
 FIXED_LAYOUT(place_layout, waltail_place, NUMBER(run, 8), NUMBER(group, 8), NUMBER(index, 4), NUMBER(count, 4));
 
@@ -39,7 +36,6 @@ struct log {
 
 /* The state of the scan so far, over all logs in order. */
 struct scan {
-    uint32_t crc_table[256];
     struct log logs[LOGS_MAX];
     size_t log_count;
     struct waltail_place last; /* of the last sound record before the damage; group 0: none yet */
@@ -53,31 +49,16 @@ struct scan {
     size_t tail_bytes;
 };
 
-static void crc_init(uint32_t table[static 256]) {
-    for (uint32_t i = 0; i < 256; i++) {
-        uint32_t value = i;
-        for (int bit = 0; bit < 8; bit++) value = value & 1 ? value >> 1 ^ 0x82f63b78u : value >> 1;
-        table[i] = value;
-    }
-}
-
-static uint32_t crc_masked(const struct scan *scan, const uint8_t *data, size_t size) {
-    uint32_t crc = ~0u;
-    for (size_t i = 0; i < size; i++) crc = scan->crc_table[(crc ^ data[i]) & 0xff] ^ crc >> 8;
-    crc = ~crc;
-    return (crc >> 15 | crc << 17) + 0xa282ead8u;
-}
-
 /* The size of a sound physical record at `at`, with its head; 0: none. */
-static size_t record_at(const struct scan *scan, const struct log *log, size_t at) {
-    size_t room = BLOCK_BYTES - at % BLOCK_BYTES;
+static size_t record_at(const struct log *log, size_t at) {
+    size_t room = LOG_BLOCK_BYTES - at % LOG_BLOCK_BYTES;
     if (room > log->size - at) room = log->size - at;
-    if (room < HEAD_BYTES) return 0;
+    if (room < LOG_HEAD_BYTES) return 0;
     const uint8_t *head = log->data + at;
     size_t length = head[4] | (size_t)head[5] << 8;
-    if (head[6] < RECORD_FULL || head[6] > RECORD_LAST || length > room - HEAD_BYTES) return 0;
+    if (head[6] < PIECE_FULL || head[6] > PIECE_LAST || length > room - LOG_HEAD_BYTES) return 0;
     uint32_t crc = head[0] | (uint32_t)head[1] << 8 | (uint32_t)head[2] << 16 | (uint32_t)head[3] << 24;
-    return crc == crc_masked(scan, head + 6, length + 1) ? HEAD_BYTES + length : 0;
+    return crc == crc32c_masked(bytes_of(head + 6, length + 1)) ? LOG_HEAD_BYTES + length : 0;
 }
 
 static bool zeros(const uint8_t *data, size_t size) {
@@ -91,7 +72,7 @@ static bool hole_in(const struct log *log, size_t from, size_t to) {
     while (from < to) {
         size_t end = from - from % SECTOR_BYTES + SECTOR_BYTES;
         if (end > to) end = to;
-        if (end - from >= HEAD_BYTES && zeros(log->data + from, end - from)) return true;
+        if (end - from >= LOG_HEAD_BYTES && zeros(log->data + from, end - from)) return true;
         from = end;
     }
     return false;
@@ -144,12 +125,12 @@ static void log_scan(struct scan *scan, size_t index) {
     size_t at = 0, begin = 0; /* of the logical record under way */
     bool open = false;
     while (at < log->size) {
-        size_t room = BLOCK_BYTES - at % BLOCK_BYTES;
-        if (room < HEAD_BYTES) {
+        size_t room = LOG_BLOCK_BYTES - at % LOG_BLOCK_BYTES;
+        if (room < LOG_HEAD_BYTES) {
             at += room;
             continue;
         }
-        size_t size = record_at(scan, log, at);
+        size_t size = record_at(log, at);
         if (size == 0) {
             /* An end that is cut, or the zeros of room reserved ahead, are no damage: RocksDB drops them. */
             if (zeros(log->data + at, log->size - at)) {
@@ -158,14 +139,14 @@ static void log_scan(struct scan *scan, size_t index) {
             }
             size_t from = at;
             do at++;
-            while (at < log->size && record_at(scan, log, at) == 0);
+            while (at < log->size && record_at(log, at) == 0);
             if (at == log->size && from + room >= log->size && !hole_in(log, from, at)) break;
             damage_note(scan, index, open ? begin : from, from, at);
             open = false;
             continue;
         }
         uint8_t type = log->data[at + 6];
-        bool starts = type == RECORD_FULL || type == RECORD_FIRST;
+        bool starts = type == PIECE_FULL || type == PIECE_FIRST;
         /* A piece without its beginning, or a beginning without its end, was spoilt where its other pieces stood. */
         if (starts == open) damage_note(scan, index, open ? begin : at, at, at);
         if (starts) {
@@ -173,9 +154,9 @@ static void log_scan(struct scan *scan, size_t index) {
             scan->tail_bytes = 0;
         }
         bool sound = starts || open;
-        tail_add(scan, log->data + at + HEAD_BYTES, size - HEAD_BYTES);
-        open = sound && (type == RECORD_FIRST || type == RECORD_MIDDLE);
-        if (sound && (type == RECORD_FULL || type == RECORD_LAST)) record_ended(scan);
+        tail_add(scan, log->data + at + LOG_HEAD_BYTES, size - LOG_HEAD_BYTES);
+        open = sound && (type == PIECE_FIRST || type == PIECE_MIDDLE);
+        if (sound && (type == PIECE_FULL || type == PIECE_LAST)) record_ended(scan);
         at += size;
     }
     if (open && index + 1 < scan->log_count) damage_note(scan, index, begin, log->size, log->size);
@@ -245,7 +226,6 @@ enum err waltail_trim(const char *path, uint64_t *cut) {
     struct scan *scan = calloc(1, sizeof *scan);
     enum err error = scan == NULL ? ERR_MEMORY : logs_read(scan, dirfd(listing), listing);
     if (error == OK) {
-        crc_init(scan->crc_table);
         for (size_t i = 0; i < scan->log_count; i++) log_scan(scan, i);
         if (scan->damaged) error = scan->holed && !scan->synced ? tail_cut(scan, dirfd(listing), cut) : ERR_CORRUPT;
     }

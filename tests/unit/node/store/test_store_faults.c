@@ -1,6 +1,9 @@
 #define _GNU_SOURCE /* pipe2 */
 /* The store under kills, damage and a full disk: what was called completed is there, and nothing wrong is ever given. */
+#include "node/store/health.h"
 #include "node/store/rocks.h"
+#include "node/store/rocks_format.h"
+#include "node/base/dir.h"
 #include "tests/unit/support/store_fixture.h"
 
 #include <setjmp.h>
@@ -211,6 +214,54 @@ static void test_damage(void **state) {
     fixture_expect_all(f);
 }
 
+/* Twice, as a service manager would: the store names the file, and keeps its tables. */
+static void refused_for(struct fixture *f, const char *name, size_t tables) {
+    static struct damaged files[64];
+    for (int i = 0; i < 2; i++) {
+        char why[256] = "";
+        assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_CORRUPT);
+        assert_non_null(strstr(why, name));
+        assert_int_equal(files_of(f->dir, ".sst", files, 64), tables);
+    }
+}
+
+/* Without CURRENT, or with a MANIFEST that is cut anywhere, also between two records, the store does not open. */
+static void test_list_of_files(void **state) {
+    struct fixture *f = *state;
+    static struct damaged files[64];
+    struct buf current = {0};
+    struct record_log list = {0};
+    struct bytes record;
+    char name[FILE_NAME_BYTES];
+    fixture_fill(f, 4, 32);
+    fixture_close(f);
+    fixture_open(f);
+    fixture_close(f);
+    const size_t tables = files_of(f->dir, ".sst", files, 64);
+    assert_true(tables >= 4);
+    assert_int_equal(dir_read(&current, f->dir, "CURRENT", 64), OK);
+    snprintf(name, sizeof name, "%.*s", (int)current.size - 1, (const char *)current.data);
+    assert_int_equal(dir_remove(f->dir, "CURRENT"), OK);
+    refused_for(f, "CURRENT", tables);
+    assert_int_equal(dir_write(f->dir, "CURRENT", bytes_of(current.data, 12), 0600), OK);
+    refused_for(f, "CURRENT", tables);
+    assert_int_equal(dir_write(f->dir, "CURRENT", bytes_of_buf(&current), 0600), OK);
+    assert_int_equal(dir_read(&list.file, f->dir, name, 1 << 20), OK);
+    assert_int_equal(dir_remove(f->dir, name), OK);
+    refused_for(f, name, tables);
+    for (size_t end = 0; record_log_next(&list, &record); end = list.at)
+        for (size_t more = 0; more <= 8; more += 8) {
+            assert_int_equal(dir_write(f->dir, name, bytes_of(list.file.data, end + more), 0600), OK);
+            refused_for(f, name, tables);
+        }
+    assert_int_equal(dir_write(f->dir, name, bytes_of_buf(&list.file), 0600), OK);
+    fixture_open(f);
+    assert_false(store_rolled_back(f->store));
+    fixture_expect_all(f);
+    record_log_free(&list);
+    buf_free(&current);
+}
+
 /* The log cut at its end loses what was cut and nothing before it; cut bytes are never taken for records. */
 static void test_torn_tail(void **state) {
     struct fixture *f = *state;
@@ -222,6 +273,7 @@ static void test_torn_tail(void **state) {
     snprintf(path, sizeof path, "%s/%s", f->dir, files[0].name);
     assert_int_equal(truncate(path, files[0].size - 100), 0);
     fixture_open(f);
+    assert_true(store_rolled_back(f->store)); /* unlike a kill, this cut took what was acknowledged */
     f->numbered -= 32;
     fixture_expect_all(f);
     assert_false(fixture_found(f, f->numbered));
@@ -385,8 +437,8 @@ int main(int argc, char **argv) {
 #define TEST(name)       cmocka_unit_test_setup_teardown(name, fixture_test_setup, fixture_test_teardown)
 #define TEST_SMALL(name) cmocka_unit_test_setup_teardown(name, fixture_test_setup_small, fixture_test_teardown)
     const struct CMUnitTest tests[] = {
-        TEST_SMALL(test_kills), TEST(test_kills),           TEST_SMALL(test_damage), TEST(test_torn_tail),
-        TEST(test_power_cut),   TEST(test_hole_before_end), TEST(test_misplaced),    TEST(test_full),
+        TEST_SMALL(test_kills),     TEST(test_kills),     TEST_SMALL(test_damage), TEST(test_torn_tail),     TEST(test_power_cut),
+        TEST(test_hole_before_end), TEST(test_misplaced), TEST(test_full),         TEST(test_list_of_files),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
