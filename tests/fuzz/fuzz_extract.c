@@ -1,6 +1,7 @@
 /* Fuzzes the extraction of values from reports, as text and as HTML. Only valid values may come out, each with a sentence of
    bounded size. */
 #include "node/formats/values/extract.h"
+#include "node/formats/text/html.h"
 #include "node/formats/values/prose.h"
 
 #include <stdlib.h>
@@ -15,7 +16,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct buf text = {0};
     (void)prose_mostly(bytes_of(data, size));
     if (extract_text(bytes_of(data, size), on_found, NULL) != OK) abort();
-    if (extract_html(&text, bytes_of(data, size)) != OK || extract_text(bytes_of_buf(&text), on_found, NULL) != OK) abort();
+    html_text(&text, bytes_of(data, size), size % 2);
+    if (text.failed || extract_text(bytes_of_buf(&text), on_found, NULL) != OK) abort();
     buf_free(&text);
     return 0;
 }

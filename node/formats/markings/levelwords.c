@@ -144,3 +144,14 @@ enum scheme_said levelwords_within(struct bytes text, const char *folded, struct
         if (fold_find(folded, house_names[i])) return SCHEME_UNKNOWN;
     return SCHEME_OTHER;
 }
+
+void levelwords_put(struct buf *out, const struct marks_level *level) {
+    for (size_t i = 0; i < COUNT(names); i++) {
+        if (!bytes_equal_text(level->authority, names[i].authority) || !bytes_equal_text(level->level, names[i].level)) continue;
+        for (const char *c = names[i].words; *c; c++) buf_put_u8(out, (uint8_t)(*c >= 'a' && *c <= 'z' ? *c - 0x20 : *c));
+        return;
+    }
+    buf_put(out, level->authority);
+    buf_put_u8(out, ':');
+    buf_put(out, level->level);
+}

@@ -13,4 +13,7 @@ enum scheme_said levelwords_read(const char *folded, struct marks *marks) MUST_U
    `folded` the same text normalised by fold(). A name that is also an ordinary English word is recognised only in capitals. */
 enum scheme_said levelwords_within(struct bytes text, const char *folded, struct marks *marks) MUST_USE;
 
+/* Writes the name of a level, which levelwords_read reads back if it knows the level. */
+void levelwords_put(struct buf *out, const struct marks_level *level);
+
 #endif

@@ -35,7 +35,4 @@ typedef void extract_found(void *context, const struct extract_value *found);
    wrapped over lines are joined first (unwrap.h). */
 enum err extract_text(struct bytes text, extract_found *found, void *context) MUST_USE;
 
-/* The text of an HTML page: without tags, scripts and styles, with a line end for each block. */
-enum err extract_html(struct buf *out, struct bytes page) MUST_USE;
-
 #endif

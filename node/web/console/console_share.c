@@ -5,7 +5,8 @@
    indicators out of a running text); leave (numbers of objects to leave out, with commas between); own_source; marks (encoded,
    in hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value,
    values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format,
-   accepted, known, refused, withdrawn}. A row's state is "read", "left", "goes", "known" or "refused". */
+   accepted, known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not
+   taken], aside_count}. A row's state is "read", "left", "goes", "known" or "refused". */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
@@ -17,8 +18,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/text/csvcell.h"
-#include "node/formats/values/extract.h"
+#include "node/formats/table/report.h"
 #include "node/formats/values/observable.h"
 #include "node/web/web_markings.h"
 
@@ -27,6 +27,7 @@
 
 #define OBJECTS_MAX     20000 /* most objects in one input of the console; a larger file needs `comity publish` */
 #define KINDS_MAX       64    /* combinations of label, type and marks for which the page can ask who would get them */
+#define ASIDE_MAX       100   /* values that were not taken, and are named */
 #define FRAME_BYTES     (256 * 1024)
 #define FRAME_ITEMS_MAX 1024
 #define SHOWN_BYTES     300         /* of a value or name in a row */
@@ -57,6 +58,7 @@ struct sharing {
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
     struct web_markings markings;
     struct derived derived;
+    struct report report; /* of a running text */
     struct jsontree tree;
     struct arena arena;
     struct buf table, audience, frame, scratch;
@@ -110,22 +112,14 @@ static bool form_take(struct sharing *sharing) {
     return marks_take(sharing);
 }
 
-static void prose_found(void *context, const struct extract_value *found) {
-    struct sharing *sharing = context;
-    if (found->aside != EXTRACT_INDICATOR) return;
-    buf_clear(&sharing->scratch);
-    observable_text(&sharing->scratch, found->value);
-    csvcell_put(&sharing->table, bytes_of_buf(&sharing->scratch));
-    buf_put_text(&sharing->table, "\n");
-}
-
 /* The text to publish. Of a running text only the values are taken: its sentences may say more than the user wants to share. */
 static struct bytes input_of(struct sharing *sharing) {
     const struct bytes text = console_field(sharing->ask, "text");
     if (console_field(sharing->ask, "prose").size == 0) return text;
-    buf_put_text(&sharing->table, "value\n");
     sharing->options.format = INTAKE_CSV;
-    if (extract_text(text, prose_found, sharing) != OK || sharing->table.failed) refuse(sharing, ERR_MEMORY, err_text(ERR_MEMORY));
+    const enum err err = report_read(&sharing->report, text);
+    if (err == OK) report_table(&sharing->table, &sharing->report, false);
+    if (err != OK || sharing->table.failed) refuse(sharing, ERR_MEMORY, err_text(ERR_MEMORY));
     return bytes_of_buf(&sharing->table);
 }
 
@@ -340,12 +334,28 @@ static void rows_put(struct json_out *json, const struct sharing *sharing) {
     json_out_keys(json, KEY("accepted", accepted), KEY("known", known), KEY("refused", refused));
 }
 
-static void response_put(const struct sharing *sharing, enum intake_format format) {
+static void report_put(struct json_out *json, struct sharing *sharing) {
+    const struct report *report = &sharing->report;
+    buf_clear(&sharing->scratch);
+    textlabel_put(&sharing->scratch, &report->label);
+    json_out_keys(json, KEY("label", bytes_of_buf(&sharing->scratch)), KEY("aside_count", report->count - report->taken));
+    json_out_key(json, "aside");
+    json_out_array(json);
+    for (size_t i = 0, named = 0; i < report->count && named < ASIDE_MAX; i++) {
+        if (report_takes(report, &report->rows[i])) continue;
+        json_out_string(json, report_value(report, &report->rows[i]));
+        named++;
+    }
+    json_out_array_end(json);
+}
+
+static void response_put(struct sharing *sharing, enum intake_format format) {
     struct json_out json = json_out_of(sharing->out);
     struct audience_rows recipients = audience_rows_of(bytes_of_buf(&sharing->audience));
     struct audience_row recipient;
     json_out_object(&json);
     rows_put(&json, sharing);
+    report_put(&json, sharing);
     json_out_keys(&json, KEY("format", intake_format_name(format)), KEY("withdrawn", sharing->withdrawn));
     json_out_key(&json, "kinds");
     json_out_array(&json);
@@ -407,6 +417,7 @@ void console_share(struct console_ask *ask, struct buf *out) {
     }
     web_markings_close(&sharing->markings);
     derived_free(&sharing->derived);
+    report_free(&sharing->report);
     jsontree_free(&sharing->tree);
     arena_free(&sharing->arena);
     buf_free(&sharing->table);

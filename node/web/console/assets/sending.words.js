@@ -67,6 +67,14 @@ words({
   "share.review": ["What was read", "Was gelesen wurde"],
   "share.nothing": ["Nothing in this text can be shared.", "Nichts in diesem Text lässt sich teilen."],
   "share.prose": ["This is running text: take only its indicators", "Das ist Fließtext: nur seine Indikatoren übernehmen"],
+  "share.label": [
+    "The text is marked {label}. That covers all its values, unless you choose a stricter label.",
+    "Der Text ist mit {label} gekennzeichnet. Das gilt für alle seine Werte, sofern Sie keine strengere Kennzeichnung wählen.",
+  ],
+  "share.aside": [
+    "Not taken ({count}): references, file names, fingerprints, and values that are not defanged although others are.",
+    "Nicht übernommen ({count}): Quellen, Dateinamen, Fingerabdrücke und Werte, die anders als andere nicht entschärft sind.",
+  ],
   "share.object": ["Object", "Objekt"],
   "share.line": ["Line {line}", "Zeile {line}"],
   "share.values": ["and {count} more", "und {count} weitere"],

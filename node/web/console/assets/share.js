@@ -107,6 +107,15 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
   return node;
 }
 
+// What the text says about itself, and what was left out of it.
+const text_notes = ({ label, aside, aside_count }) =>
+  el(
+    "div",
+    {},
+    label ? el("p", { class: "notice", role: "status" }, t("share.label", { label: plain(label, 200) })) : null,
+    aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
+  );
+
 // Gives each row the never-block `list` that has its value. Returns the warning, if there is one.
 async function never_block(rows, lists, leave, signal) {
   const valued = rows.filter((row) => row.values > 0);
@@ -191,6 +200,7 @@ export async function show(page) {
         ? check(t("share.prose"), { checked: prose, onchange: prose_choose, "data-row": "prose" })
         : null,
       answer.withdrawn > 0 ? el("p", { class: "problem" }, t("share.withdrawn", { count: answer.withdrawn })) : null,
+      text_notes(answer),
       warning,
       answer.rows.length === 0 ? empty(t("share.nothing")) : review(answer.rows, toggle),
     ];

@@ -1,6 +1,7 @@
 /* Extracting values from reports: which words are values, whether they were defanged, and the sentence shown with each. */
 #include "gossip/codec/pack.h"
 #include "node/formats/values/extract.h"
+#include "node/formats/text/html.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/prose.h"
 
@@ -71,7 +72,7 @@ static void test_html(void **state) {
     const char *page = "<!DOCTYPE html><html><head><title>x</title></head><body><script>a<b</script><p>evil<b>[.]</b>com&#46; "
                        "&lt;x&gt;</p><!-- <p> -->end<br"
                        "/>&unknown; & <unclosed";
-    assert_int_equal(extract_html(&out, bytes_of_text(page)), OK);
+    html_text(&out, bytes_of_text(page), false);
     buf_put_u8(&out, 0);
     assert_non_null(strstr((const char *)out.data, "evil[.]com. <x>\nend\n&unknown; & "));
     assert_null(strstr((const char *)out.data, "a<b"));

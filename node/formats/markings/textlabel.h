@@ -1,0 +1,32 @@
+/* textlabel: the label that a text gives itself, wherever in it that stands: in a banner, a subject, a footer or a sentence. Of
+   several labels the strictest counts. Pure. */
+#ifndef NODE_TEXTLABEL_H
+#define NODE_TEXTLABEL_H
+
+#include "gossip/records/marks.h"
+
+#define TEXTLABEL_UNKNOWN_BYTES 200
+
+/* Zeros: no label. */
+struct textlabel {
+    enum tlp tlp;
+    unsigned colours; /* a bit for each enum tlp that was named */
+    struct marks marks;
+    char unknown[TEXTLABEL_UNKNOWN_BYTES + 1]; /* the first marking that is not understood */
+};
+
+/* Adds the labels of a running text. A word such as "secret" counts only in capitals, and where it stands by itself. Returns
+   whether there are any. */
+bool textlabel_read(struct textlabel *label, struct bytes text);
+/* The same for a place where labels are expected, such as a page's header. There, such a word counts in any case. */
+bool textlabel_banner(struct textlabel *label, struct bytes text);
+
+void textlabel_merge(struct textlabel *label, const struct textlabel *more);
+bool textlabel_said(const struct textlabel *label);
+/* Does it say more than the label `tlp`? */
+bool textlabel_beyond(const struct textlabel *label, enum tlp tlp);
+
+/* Writes "TLP:RED; PAP:AMBER", which textlabel_read and a table's column of markings read back. */
+void textlabel_put(struct buf *out, const struct textlabel *label);
+
+#endif

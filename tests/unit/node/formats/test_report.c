@@ -1,0 +1,83 @@
+#include "node/formats/table/report.h"
+
+#include "tests/unit/support/fixture_intake.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#define STORY "The loader called gate[.]harbour[.]example and 198.51.100[.]9 each hour.\n"
+
+/* Publishes the table of a report as TLP:GREEN. */
+static void publish(struct taking *taking, const char *text, bool sentences) {
+    struct report report = {0};
+    struct buf table = {0};
+    assert_int_equal(report_read(&report, bytes_of_text(text)), OK);
+    report_table(&table, &report, sentences);
+    taking->options.tlp = TLP_GREEN;
+    taking->options.format = INTAKE_CSV;
+    taking_run(taking, bytes_of_buf(&table), 4096);
+    buf_free(&table);
+    report_free(&report);
+}
+
+/* Wherever a text names its label, the label covers each of its values, with and without their sentences. */
+static void test_label_covers_all(void **state) {
+    (void)state;
+    static const struct {
+        const char *text;
+        enum tlp tlp;
+    } cases[] = {
+        {STORY, TLP_GREEN},
+        {"TLP:RED\n\n" STORY, TLP_RED},
+        {STORY "\nPage 1 of 1 | tlp: amber\n", TLP_AMBER},
+        {"Subject: [TLP:AMBER+STRICT] harbour\n" STORY, TLP_AMBER_STRICT},
+        {"TLP:CLEAR\n" STORY "Please treat all of this as TLP\u00a0Red, as agreed.\n", TLP_RED},
+        {"Traffic Light Protocol (TLP): Amber\n" STORY, TLP_AMBER},
+        {"<html><body><p>" STORY "</p><footer>TLP:<b>RED</b></footer></body></html>", TLP_RED},
+        {"TLP:CLEAR\n" STORY, TLP_GREEN},
+        {"Red\n" STORY "It kept a secret. We use the TLP: see our terms.\n", TLP_GREEN},
+    };
+    struct taking taking;
+    taking_init(&taking);
+    for (size_t i = 0; i < 2 * sizeof cases / sizeof *cases; i++) {
+        publish(&taking, cases[i / 2].text, i % 2);
+        if (taking.item_count != 2 || taking.items[0].tlp != cases[i / 2].tlp || taking.items[1].tlp != cases[i / 2].tlp)
+            fail_msg("%s", cases[i / 2].text);
+        assert_int_equal(taking.items[0].marks.size, 0);
+    }
+    taking_free(&taking);
+}
+
+/* Other markings travel too, and so do those that are not understood. */
+static void test_other_markings(void **state) {
+    (void)state;
+    static const char *const texts[] = {"PAP:RED\n" STORY, STORY "This paper is NATO RESTRICTED.\n", "[SECRET] harbour\n" STORY,
+                                        "TLP:PURPLE\n" STORY};
+    struct taking taking;
+    taking_init(&taking);
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        publish(&taking, texts[i], false);
+        if (taking.item_count != 2 || taking.items[1].marks.size == 0) fail_msg("%s", texts[i]);
+    }
+    taking_free(&taking);
+}
+
+/* Each value of the text is taken or counted. */
+static void test_account(void **state) {
+    (void)state;
+    struct report report = {0};
+    assert_int_equal(report_read(&report, bytes_of_text(STORY "It came as bill.zip, says vendor.example today.\n")), OK);
+    assert_int_equal(report.count, 4);
+    assert_int_equal(report.taken, 2);
+    assert_int_equal(report.aside[EXTRACT_CODE], 1);
+    assert_int_equal(report.aside[EXTRACT_PLAIN], 1);
+    report_free(&report);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_label_covers_all), cmocka_unit_test(test_other_markings),
+                                       cmocka_unit_test(test_account)};
+    return cmocka_run_group_tests_name("report", tests, NULL, NULL);
+}
