@@ -15,7 +15,7 @@ SCHEMA(told_sso_begun, BIN(secret, SSO_SECRET_BYTES, SSO_SECRET_BYTES), STR(url)
 SCHEMA(ask_sso_finish, WORD("finish"), FIXED(secret), STR(state), LINE(code, 1, SSO_CODE_BYTES_MAX), STR(issuer), STR(origin),
        STR(address));
 SCHEMA(told_sso_job, UINT(number), STR(code), STR(verifier));
-SCHEMA(ask_sso_token, WORD("token"), UINT(number), BIN(token), BIN(keys), BIN(problem));
+SCHEMA(ask_sso_token, WORD("token"), UINT(number), BIN(token), BIN(keys), BIN(problem), BIN(userinfo));
 
 SCHEMA(ask_token, WORD("add"), STR(name), STR(label), STR(collections), STR(recipients), BOOL(read), BOOL(write),
        BOOL(misp_published), BOOL(sightings), UINT(expires_ms), UINT(rate, 0, TOKENS_RATE_MAX), BIN(certificate), STR(tool),

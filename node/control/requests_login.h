@@ -92,10 +92,10 @@ struct told_sso_job {
 };
 SCHEMA_FOR(told_sso_job);
 
-/* The outcome of a job: the provider's token and keys, or why there are none. */
+/* The outcome of a job: the provider's token, keys and userinfo, or why there are none. */
 struct ask_sso_token {
     uint64_t number;
-    struct bytes token, keys, problem;
+    struct bytes token, keys, problem, userinfo;
 };
 SCHEMA_FOR(ask_sso_token);
 

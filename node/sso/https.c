@@ -69,6 +69,8 @@ static bool options_set(CURL *handle, const struct https_request *request, struc
     if (request->form) failed |= curl.set(handle, CURLOPT_POSTFIELDS, request->form) != CURLE_OK;
     if (request->user) failed |= curl.set(handle, CURLOPT_USERNAME, request->user) != CURLE_OK;
     if (request->user) failed |= curl.set(handle, CURLOPT_PASSWORD, request->password) != CURLE_OK;
+    if (request->bearer) failed |= curl.set(handle, CURLOPT_HTTPAUTH, CURLAUTH_BEARER) != CURLE_OK;
+    if (request->bearer) failed |= curl.set(handle, CURLOPT_XOAUTH2_BEARER, request->bearer) != CURLE_OK;
     return !failed;
 }
 

@@ -11,6 +11,7 @@ struct https_request {
     const char *url;
     const char *form;            /* the body of a POST; null: the request is a GET */
     const char *user, *password; /* for HTTP Basic; null: none */
+    const char *bearer;          /* an access token (RFC 6750); null: none */
     const char *authorities;     /* a PEM file with the certificate authorities to trust */
     const char *proxy;           /* the proxy for the request; empty: none */
     size_t bytes_max;            /* of the response's body */

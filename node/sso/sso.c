@@ -21,7 +21,7 @@
 #define RETRY_FIRST_MS     1000 /* after a failed discovery; doubles up to RETRY_LAST_MS */
 #define RETRY_LAST_MS      30000
 #define ENGINE_MS          60000
-#define WHY_BYTES          (HTTPS_WHY_BYTES + 200)
+#define WHY_BYTES          (HTTPS_WHY_BYTES + 360)
 
 struct sso {
     struct proc_child child;
@@ -29,7 +29,7 @@ struct sso {
     struct sso_file file;
     struct buf user,
         password; /* for HTTP Basic, encoded as RFC 6749, 2.3.1 asks, and ending in zero; empty: the client is public */
-    char token_url[SSO_ENDPOINT_BYTES], keys_url[SSO_ENDPOINT_BYTES];
+    char token_url[SSO_ENDPOINT_BYTES], keys_url[SSO_ENDPOINT_BYTES], userinfo_url[SSO_ENDPOINT_BYTES];
     struct jsontree tree;
     uint64_t discover_ms, retry_ms;
 };
@@ -38,23 +38,24 @@ static const char *authorities_of(const struct sso *sso) {
     return sso->file.authorities[0] ? sso->file.authorities : SYSTEM_AUTHORITIES;
 }
 
-/* Gets a JSON object from the provider, as text in `out` and as *root in sso->tree. With a `form`, posts it as the client. */
-static bool fetch(struct sso *sso, const char *url, const char *form, struct buf *out, uint32_t *root, char why[static WHY_BYTES]) {
-    const struct https_request request = {.url = url,
-                                          .form = form,
-                                          .user = form ? (const char *)sso->user.data : NULL,
-                                          .password = (const char *)sso->password.data,
-                                          .authorities = authorities_of(sso),
-                                          .proxy = sso->file.proxy,
-                                          .bytes_max = DOCUMENT_BYTES_MAX};
+/* Gets a JSON object from the provider, as text in `out` and as *root in sso->tree. The caller gives the request's url, and its form or
+   bearer. A form is posted as the client. */
+static bool fetch(struct sso *sso, struct https_request request, struct buf *out, uint32_t *root, char why[static WHY_BYTES]) {
+    request.user = request.form ? (const char *)sso->user.data : NULL;
+    request.password = (const char *)sso->password.data;
+    request.authorities = authorities_of(sso);
+    request.proxy = sso->file.proxy;
+    request.bytes_max = DOCUMENT_BYTES_MAX;
     struct jsonwalk_fault fault;
-    char problem[HTTPS_WHY_BYTES], error[48] = "";
+    char problem[HTTPS_WHY_BYTES], error[48] = "", described[160] = "";
     const bool answered = https_ask(&request, out, problem);
     const bool object = out->size > 0 && jsontree_add(&sso->tree, bytes_of_buf(out), root, &fault) == OK &&
                         jsontree_at(&sso->tree, *root)->kind == JSONTREE_OBJECT;
     if (answered && object) return true;
     if (object) log_escape(error, sizeof error, jsontree_string(&sso->tree, *root, "error"));
-    snprintf(why, WHY_BYTES, "%.120s: %s %s", url, answered ? "the response is no JSON object" : problem, error);
+    if (object) log_escape(described, sizeof described, jsontree_string(&sso->tree, *root, "error_description"));
+    snprintf(why, WHY_BYTES, "%.120s: %s %s %s", request.url, answered ? "the response is no JSON object" : problem, error,
+             described);
     return false;
 }
 
@@ -81,13 +82,15 @@ static bool discover(struct sso *sso) {
     struct buf document = {0};
     uint32_t root;
     snprintf(url, sizeof url, "%s%s.well-known/openid-configuration", issuer, issuer[strlen(issuer) - 1] == '/' ? "" : "/");
-    bool good = fetch(sso, url, NULL, &document, &root, why);
+    bool good = fetch(sso, (struct https_request){.url = url}, &document, &root, why);
     if (good && !bytes_equal_text(jsontree_string(&sso->tree, root, "issuer"), issuer))
         snprintf(why, sizeof why, "%.120s names another issuer than " SSO_FILE ": copy it letter by letter", url);
     else if (good &&
              !(endpoint_take(login_url, sso, root, "authorization_endpoint") &&
                endpoint_take(sso->token_url, sso, root, "token_endpoint") && endpoint_take(sso->keys_url, sso, root, "jwks_uri")))
         snprintf(why, sizeof why, "%.120s lacks an https:// address for authorization, tokens or keys", url);
+    else if (good && sso->file.userinfo && !endpoint_take(sso->userinfo_url, sso, root, "userinfo_endpoint"))
+        snprintf(why, sizeof why, "%.120s lacks an https:// address for the userinfo, which groups_from asks for", url);
     good = !why[0];
     buf_free(&document);
     jsontree_clear(&sso->tree);
@@ -107,9 +110,26 @@ static void field_put(struct buf *form, const char *name, struct bytes value) {
     fields_percent_put(form, value);
 }
 
+/* `response` is the root of the token endpoint's answer. */
+static bool userinfo_fetch(struct sso *sso, uint32_t response, struct buf *out, char why[static WHY_BYTES]) {
+    const struct bytes token = jsontree_string(&sso->tree, response, "access_token");
+    struct buf bearer = {0};
+    uint32_t root;
+    bool good = token.size > 0;
+    for (size_t i = 0; i < token.size; i++) good &= token.data[i] > ' ' && token.data[i] <= '~';
+    if (!good) snprintf(why, WHY_BYTES, "the provider gave no access token for its userinfo");
+    buf_put(&bearer, token);
+    buf_put_u8(&bearer, 0);
+    good = good && !bearer.failed &&
+           fetch(sso, (struct https_request){.url = sso->userinfo_url, .bearer = (const char *)bearer.data}, out, &root, why);
+    if (bearer.data) secret_wipe(bearer.data, bearer.capacity);
+    buf_free(&bearer);
+    return good;
+}
+
 /* Exchanges a browser's code for a token (RFC 6749, 4.1.3; RFC 7636, 4.5). False: the engine is gone. */
 static bool redeem(struct sso *sso, const struct told_sso_job *job) {
-    struct buf form = {0}, response = {0}, keys = {0};
+    struct buf form = {0}, response = {0}, keys = {0}, userinfo = {0};
     struct ask_sso_token told = {.number = job->number};
     char why[WHY_BYTES] = "out of memory", safe[WHY_BYTES];
     uint32_t root, key_root;
@@ -119,8 +139,11 @@ static bool redeem(struct sso *sso, const struct told_sso_job *job) {
     field_put(&form, "redirect_uri", bytes_of_text(sso->file.console));
     field_put(&form, "client_id", bytes_of_text(sso->file.client));
     buf_put_u8(&form, 0);
-    if (!form.failed && fetch(sso, sso->token_url, (const char *)form.data, &response, &root, why) &&
-        fetch(sso, sso->keys_url, NULL, &keys, &key_root, why)) {
+    if (!form.failed &&
+        fetch(sso, (struct https_request){.url = sso->token_url, .form = (const char *)form.data}, &response, &root, why) &&
+        fetch(sso, (struct https_request){.url = sso->keys_url}, &keys, &key_root, why) &&
+        (!sso->file.userinfo || userinfo_fetch(sso, root, &userinfo, why))) {
+        told.userinfo = bytes_of_buf(&userinfo);
         told.token = jsontree_string(&sso->tree, root, "id_token");
         told.keys = bytes_of_buf(&keys);
     } else {
@@ -133,6 +156,7 @@ static bool redeem(struct sso *sso, const struct told_sso_job *job) {
     buf_free(&form);
     buf_free(&response);
     buf_free(&keys);
+    buf_free(&userinfo);
     return heard;
 }
 

@@ -34,7 +34,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                                          .second_factor_count = 1,
                                          .roles = {{.group = "desk"}},
                                          .role_count = 1};
-    struct id_token_expected expected = {&file, bytes_of(data, size), "nonce", 1800000000000, 1800000010000};
+    struct id_token_expected expected = {&file, bytes_of(data, size), "nonce", 1800000000000, 1800000010000, {0}};
     struct id_token token;
     const struct bytes first = fields_split(&expected.keys, '\n');
     if (!id_token_check(&token, first, &expected)) accepted_check(&token, &expected);

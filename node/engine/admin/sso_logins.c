@@ -68,6 +68,7 @@ enum err sso_ask_begin(struct engine *engine, struct client *client, const struc
     field_put(&url, "client_id", file->client);
     field_put(&url, "redirect_uri", file->console);
     field_put(&url, "scope", file->scopes);
+    if (file->acr_values[0]) field_put(&url, "acr_values", file->acr_values);
     derive(text, engine, "comity-sso-state", secret);
     field_put(&url, "state", text);
     derive(text, engine, "comity-sso-nonce", secret);
@@ -128,7 +129,9 @@ static enum err account_of(struct engine *engine, struct client *client, const s
     struct user *known = account_find(users, out);
     if (token->role == SIZE_MAX) {
         if (known) accounts_sessions_end(engine, known->name, 0);
-        return server_refuse(client, ERR_DENIED, "%s knows you, but puts you in no group that may use this console", file->name);
+        return server_refuse(
+            client, ERR_DENIED,
+            "%s knows you, but names no group of yours that may use this console: the node's log says what it named", file->name);
     }
     if (known) *out = *known;
     const struct user before = *out;
@@ -254,8 +257,8 @@ enum err sso_ask_next(struct engine *engine, struct client *client, const struct
 static void token_judge(struct engine *engine, struct sso_attempt *attempt, const struct ask_sso_token *told) {
     char nonce[DERIVED_BYTES], problem[400];
     const uint64_t now_ms = engine_wall_ms(engine);
-    const struct id_token_expected expected = {accounts_provider(engine), told->keys, nonce,
-                                               now_ms - age_ms(engine, attempt->secret), now_ms};
+    const struct id_token_expected expected = {
+        accounts_provider(engine), told->keys, nonce, now_ms - age_ms(engine, attempt->secret), now_ms, told->userinfo};
     derive(nonce, engine, "comity-sso-nonce", attempt->secret);
     log_escape(problem, sizeof problem, told->problem);
     const char *fault = told->problem.size > 0 ? problem : id_token_check(&attempt->token, told->token, &expected);
@@ -264,6 +267,11 @@ static void token_judge(struct engine *engine, struct sso_attempt *attempt, cons
     if (fault)
         log_event(LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", "")), "a single sign-on was refused: %s: %s",
                   fault == problem ? "no token" : "the token is bad", fault);
+    else if (attempt->token.role == SIZE_MAX)
+        log_event(LOG_LOGIN_REFUSED, LOG_FIELDS(LOG_TEXT("user", "")), "a single sign-on was refused: %s gets no role: %s",
+                  attempt->token.subject, attempt->token.lack);
+    else if (attempt->token.lack[0])
+        log_info("the single sign-on of %s shows no second factor: %s", attempt->token.subject, attempt->token.lack);
 }
 
 enum err sso_ask_token(struct engine *engine, struct client *client, const struct frame *frame) {

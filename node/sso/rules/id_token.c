@@ -5,12 +5,14 @@
 #include <gnutls/abstract.h>
 #include <gnutls/crypto.h>
 #include <sodium.h>
+#include <stdio.h>
 #include <string.h>
 
 #define RSA_BITS_LEAST 2048
 /* largest size of a number in a public key, such as an RSA modulus: 8,192 bits, and a leading zero byte */
 #define NUMBER_BYTES   1025
 #define P256_BYTES     32
+#define LISTED_BYTES   240 /* of one list in an explanation */
 #define KEYS_TRIED_MAX 16
 #define SECONDS_MAX    (1ull << 40)
 
@@ -176,7 +178,82 @@ static uint64_t factor_time(struct object claims, const struct id_token_expected
     return shown_ms < expected->now_ms ? shown_ms : expected->now_ms;
 }
 
-static const char *claims_fault(struct id_token *out, struct object claims, const struct id_token_expected *expected) {
+/* --- groups --- */
+
+static struct bytes path_trimmed(struct bytes path) {
+    return path.size > 0 && path.data[0] == '/' ? bytes_of(path.data + 1, path.size - 1) : path;
+}
+
+static bool group_is(const struct jsontree_node *node, const char *group, bool paths) {
+    if (!paths || node->kind != JSONTREE_STRING) return is_text(node, group);
+    const struct bytes path = path_trimmed(node->text), above = path_trimmed(bytes_of_text(group));
+    return above.size > 0 && path.size >= above.size && memcmp(path.data, above.data, above.size) == 0 &&
+           (path.size == above.size || path.data[above.size] == '/');
+}
+
+static size_t role_of(struct object claims, const struct sso_file *file, bool paths) {
+    const struct jsontree_node *node = member(claims, file->groups_claim);
+    for (size_t i = 0; node && i < file->role_count; i++) {
+        if (group_is(node, file->roles[i].group, paths)) return i;
+        for (uint32_t at = node->kind == JSONTREE_ARRAY ? node->child : 0; at != 0; at = jsontree_at(claims.tree, at)->next)
+            if (group_is(jsontree_at(claims.tree, at), file->roles[i].group, paths)) return i;
+    }
+    return SIZE_MAX;
+}
+
+/* --- what a good token lacks --- */
+
+struct listed {
+    char text[LISTED_BYTES];
+};
+
+static void listed_add(struct listed *list, struct bytes word) {
+    const size_t used = strlen(list->text), room = sizeof list->text - used;
+    if (word.size > 0 &&
+        (size_t)snprintf(list->text + used, room, "%s%.*s", used ? ", " : "", (int)word.size, (const char *)word.data) >= room)
+        memcpy(list->text + sizeof list->text - sizeof "...", "...", sizeof "...");
+}
+
+/* Lists an object's keys, an array's texts, or one text. */
+static void members_list(struct listed *list, const struct jsontree *tree, const struct jsontree_node *node) {
+    if (node && node->kind == JSONTREE_STRING) listed_add(list, node->text);
+    for (uint32_t at = node && node->kind > JSONTREE_STRING ? node->child : 0; at != 0; at = jsontree_at(tree, at)->next) {
+        const struct jsontree_node *each = jsontree_at(tree, at);
+        if (node->kind == JSONTREE_OBJECT || each->kind == JSONTREE_STRING)
+            listed_add(list, node->kind == JSONTREE_OBJECT ? each->key : each->text);
+    }
+}
+
+static void role_lack(struct id_token *out, struct object claims, const struct sso_file *file) {
+    const char *source = file->userinfo ? "the userinfo" : "the ID token";
+    const struct jsontree_node *groups = member(claims, file->groups_claim);
+    struct listed came = {0}, wanted = {0};
+    members_list(&came, claims.tree, groups ? groups : jsontree_at(claims.tree, claims.node));
+    for (size_t i = 0; i < file->role_count; i++) listed_add(&wanted, bytes_of_text(file->roles[i].group));
+    const char *advice =
+        member(claims, "_claim_names") || member(claims, "hasgroups")
+            ? "the person has too many groups for a token: let the provider send only those of this application, or roles"
+        : file->userinfo ? "check groups_claim and scopes"
+                         : "check groups_claim and scopes, or set groups_from: userinfo";
+    if (!groups)
+        snprintf(out->lack, sizeof out->lack, "%s has no claim %s, only [%s]; %s", source, file->groups_claim, came.text, advice);
+    else
+        snprintf(out->lack, sizeof out->lack, "the claim %s of %s has [%s], and roles names [%s]%s", file->groups_claim, source,
+                 came.text, wanted.text, role_of(claims, file, true) != SIZE_MAX ? "; set group_paths: yes" : "");
+}
+
+static void factor_lack(struct id_token *out, struct object claims, const struct sso_file *file) {
+    struct listed came = {0}, wanted = {0};
+    members_list(&came, claims.tree, member(claims, "amr"));
+    members_list(&came, claims.tree, member(claims, "acr"));
+    for (size_t i = 0; i < file->second_factor_count; i++) listed_add(&wanted, bytes_of_text(file->second_factor[i]));
+    snprintf(out->lack, sizeof out->lack, "the claims amr and acr have [%s], and second_factor names [%s]", came.text, wanted.text);
+}
+
+/* --- all together --- */
+
+static const char *claims_fault(struct id_token *out, struct jsontree *tree, struct object claims,
+                                const struct id_token_expected *expected) {
     const struct sso_file *file = expected->file;
     if (!is_text(member(claims, "iss"), file->issuer)) return "its issuer is another one";
     if (!audience_good(claims, file->client)) return "its audience is another client";
@@ -186,9 +263,16 @@ static const char *claims_fault(struct id_token *out, struct object claims, cons
     if (!subject_read(out, text_of(claims, "sub"))) return "its subject is not 1 to 255 ASCII characters";
     const struct bytes name = text_of(claims, file->name_claim);
     if (name.size > 0) memcpy(out->name, name.data, name.size < sizeof out->name ? name.size : sizeof out->name - 1);
-    for (size_t i = file->role_count; i-- > 0;)
-        if (has(claims, file->groups_claim, file->roles[i].group)) out->role = i;
+    struct object groups = claims;
+    /* OpenID Connect Core 1.0, 5.3.2. */
+    if (file->userinfo && !(object_read(&groups, tree, expected->userinfo) && is_text(member(groups, "sub"), out->subject)))
+        return "its subject is not that of the userinfo";
+    out->role = role_of(groups, file, file->group_paths);
     out->factor_ms = factor_time(claims, expected);
+    if (out->role == SIZE_MAX)
+        role_lack(out, groups, file);
+    else if (out->factor_ms == 0 && file->second_factor_count > 0)
+        factor_lack(out, claims, file);
     return NULL;
 }
 
@@ -197,7 +281,8 @@ const char *id_token_claims(struct id_token *out, struct bytes claims, const str
     struct object object;
     *out = (struct id_token){.role = SIZE_MAX};
     if (jsontree_init(&tree) != OK) return err_text(ERR_MEMORY);
-    const char *fault = object_read(&object, &tree, claims) ? claims_fault(out, object, expected) : "its claims are no JSON object";
+    const char *fault =
+        object_read(&object, &tree, claims) ? claims_fault(out, &tree, object, expected) : "its claims are no JSON object";
     jsontree_free(&tree);
     return fault;
 }

@@ -8,6 +8,7 @@
 
 #define ID_TOKEN_BYTES_MAX      (64 * 1024)
 #define ID_TOKEN_KEYS_BYTES_MAX (256 * 1024)
+#define ID_TOKEN_LACK_BYTES     1024
 #define ID_TOKEN_SKEW_MS        (2ull * 60 * 1000) /* by which the provider's clock may differ */
 
 struct id_token_expected {
@@ -15,6 +16,7 @@ struct id_token_expected {
     struct bytes keys; /* the provider's key set, as JSON */
     const char *nonce;
     uint64_t begun_ms, now_ms; /* when the browser was sent to the provider, and the present */
+    struct bytes userinfo;     /* the answer of the provider's endpoint, if the file asks for it */
 };
 
 struct id_token {
@@ -23,6 +25,9 @@ struct id_token {
     size_t role;                          /* the first row of the file's roles whose group the person is in; SIZE_MAX: none */
     /* When the person showed a second factor. 0: the provider does not say that there was one; 1: it does not say when. */
     uint64_t factor_ms;
+    /* For the operator, if there is no role, or no second factor though the file names some: what came, and what was expected. It has the
+       names of claims, and the values of those for groups and factors; any bytes. */
+    char lack[ID_TOKEN_LACK_BYTES];
 };
 
 /* Returns null if the token is good, else a sentence that names the first fault. */

@@ -30,6 +30,9 @@ struct sso_file {
     char console[SSO_TEXT_BYTES]; /* the address to which the provider sends the browser back */
     char scopes[SSO_TEXT_BYTES];
     char name_claim[65], groups_claim[SSO_TEXT_BYTES];
+    bool userinfo;    /* the claim with the groups is read at the provider's userinfo endpoint, not in the ID token */
+    bool group_paths; /* the provider's groups are paths, and a member of /soc/night is one of soc */
+    char acr_values[SSO_TEXT_BYTES];                     /* the kinds of login to ask for; empty: the provider chooses */
     char second_factor[SSO_METHODS_MAX][SSO_TEXT_BYTES]; /* values of the claims amr and acr that prove a second factor */
     size_t second_factor_count;
     enum user_role role_max;

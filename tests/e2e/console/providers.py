@@ -82,13 +82,15 @@ class Mock:
         self.keys = {"rsa": rsa.generate_private_key(65537, 2048), "short": rsa.generate_private_key(65537, 1024),
                      "ec": ec.generate_private_key(ec.SECP256R1()), "stranger": ec.generate_private_key(ec.SECP256R1())}
         self.codes, self.claims, self.head, self.signer, self.discovery = {}, {}, {}, "rsa", {}
-        mock = self
+        self.userinfo, mock = {}, self
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 if self.path.startswith("/authorize"):
                     return self.answer(302, {}, Location=query_of(self.path)["redirect_uri"] + "?"
                                        + urllib.parse.urlencode(mock.authorize(self.path)))
+                if self.path == "/userinfo":
+                    return self.answer(*((200, mock.userinfo) if self.headers["Authorization"] == "Bearer opaque" else (401, {})))
                 return self.answer(200, mock.key_set() if self.path == "/keys" else mock.described())
 
             def do_POST(self):
@@ -117,7 +119,7 @@ class Mock:
     def described(self):
         return {"issuer": self.issuer, "authorization_endpoint": self.issuer + "/authorize",
                 "token_endpoint": self.issuer + "/token",
-                "jwks_uri": self.issuer + "/keys", **self.discovery}
+                "jwks_uri": self.issuer + "/keys", "userinfo_endpoint": self.issuer + "/userinfo", **self.discovery}
 
     def jwk(self, name):
         numbers = self.keys[name].public_key().public_numbers()
@@ -146,7 +148,7 @@ class Mock:
         head = {"alg": "ES256" if self.signer in ("ec", "stranger") else "RS256", "kid": self.signer, **self.head}
         text = ".".join(b64(json.dumps({key: value for key, value in part.items() if value is not None}).encode())
                         for part in (head, claims))
-        return 200, {"token_type": "Bearer", "access_token": "unused", "id_token": text + "." + b64(self.sign(text.encode()))}
+        return 200, {"token_type": "Bearer", "access_token": "opaque", "id_token": text + "." + b64(self.sign(text.encode()))}
 
     def sign(self, text):
         if self.signer == "nobody":

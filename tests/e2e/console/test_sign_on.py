@@ -167,5 +167,31 @@ def dishonest(place):
          "a provider with an unknown certificate is not used", node.log_tail)
 
 
+@story
+def groups_elsewhere(place):
+    """A refusal is explained in the log. Groups may be paths, or come from the userinfo, once the settings say so."""
+    node, mock = node_of(place), providers.Mock(place)
+    providers.configure(place, node, mock)
+    start(place, node)
+    mock.userinfo = {"sub": "1001", "groups": ["/desk/night"]}
+    for claims, said in (({"groups": None}, "has no claim groups, only [iss, aud, sub, "),
+                         ({"groups": None, "_claim_names": {"groups": "src1"}}, "too many groups"),
+                         ({"groups": ["/desk"]}, "has [/desk], and roles names [chiefs, desk]; set group_paths: yes")):
+        mock.claims = claims
+        check_equal(log_in(node, mock.authorize)[1], (403, "ERR_DENIED"), "no role")
+        must(lambda: said in node.log(), 10, "the log says: " + said, node.log_tail)
+    node.stop()
+    providers.configure(place, node, mock, groups_from="userinfo", group_paths="yes", acr_values="gold silver")
+    start(place, node)
+    mock.claims = {"groups": ["chiefs"], "acr": "bronze"}
+    check_equal(who(log_in(node, mock.authorize)[0])[1], "reader", "only the userinfo counts, and a group has those below it")
+    check_equal(list(mock.codes.values())[-1]["acr_values"], "gold silver", "the provider was asked for a kind of login")
+    must(lambda: "amr and acr have [bronze], and second_factor names [mfa]" in node.log(), 10, "the factor is explained", node.log_tail)
+    for userinfo, error in (({"groups": ["/other/desk", "/desks"]}, "ERR_DENIED"), ({"sub": "1002"}, "ERR_SIGNATURE")):
+        mock.userinfo.update({"groups": ["/desk"], **userinfo})
+        check_equal(log_in(node, mock.authorize)[1][1], error, "refused: %s" % userinfo)
+    check("eyJ" not in node.log() and "opaque" not in node.log(), "no token is in the log")
+
+
 if __name__ == "__main__":
     main()

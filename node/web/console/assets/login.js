@@ -83,7 +83,9 @@ export async function returned(done) {
     begun = JSON.parse(localStorage.getItem("sso") || "{}");
   history.replaceState(null, "", location.pathname + (begun.state === fields.state ? begun.hash : ""));
   try {
-    if (fields.error) throw new Error(t("sso.refused"));
+    // Anybody can write a link to this page, so the words count only in the answer to this browser's own login.
+    const said = begun.state && begun.state === fields.state ? ` (${fields.error_description || fields.error})` : "";
+    if (fields.error) throw new Error(t("sso.refused") + said);
     await explained("sso", patient("sso-finish", fields, 100));
   } catch (error) {
     return login(done, error);

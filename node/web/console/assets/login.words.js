@@ -125,8 +125,8 @@ words({
     "Der Knoten hat die Antwort des Anmeldedienstes abgelehnt. Den Grund findet der Betrieb im Log.",
   ],
   "sso.ERR_DENIED": [
-    "The provider knows you, but you are in no group that may use this console.",
-    "Der Anmeldedienst kennt Sie, aber Sie sind in keiner Gruppe, die diese Konsole benutzen darf.",
+    "The provider names no group of yours that may use this console. The node's log says what it named.",
+    "Der Anmeldedienst nennt keine Gruppe von Ihnen, die diese Konsole benutzen darf. Was er nannte, steht im Log des Knotens.",
   ],
   "account.sessions": ["Sessions", "Sitzungen"],
   "account.address": ["From", "Von"],

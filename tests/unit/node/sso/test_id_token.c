@@ -31,7 +31,7 @@ static int example_read(void **state) {
 static const char *fault_of(struct id_token *out, const char *members) {
     char text[1024];
     snprintf(text, sizeof text, "{%s}", members);
-    return id_token_claims(out, bytes_of_text(text), &(struct id_token_expected){&file, {0}, "n", NOW_MS - 5000, NOW_MS});
+    return id_token_claims(out, bytes_of_text(text), &(struct id_token_expected){&file, {0}, "n", NOW_MS - 5000, NOW_MS, {0}});
 }
 
 static void claims_are_checked(void **state) {
