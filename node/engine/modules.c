@@ -71,6 +71,7 @@
 #include "node/engine/publish/publishing.h"
 #include "node/engine/query/fetch.h"
 #include "node/engine/query/query.h"
+#include "node/engine/query/search.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/sharing/group_errands.h"
@@ -272,6 +273,7 @@ static const struct module list[] = {
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
     {.name = "queries", CLIENT(query_client), .left = query_left},
+    {.name = "searches", CLIENT(search_reply), .left = search_left},
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
     {.name = "MISP feed",

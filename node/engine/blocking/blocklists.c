@@ -188,11 +188,11 @@ static bool claim_weigh(struct verdict_reader *reader, struct blocklist *list, s
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     struct engine *engine = reader->engine;
     const struct item *item = &claims->view.item;
-    if (!turns_note(engine, list, claims, reader->seen.context.now_ms)) return false;
+    if (!turns_note(engine, list, claims, reader->sight.facts.context.now_ms)) return false;
     /* If the policy blocks only values that several agencies report (min_sources), queue this indicator's values for a new verdict:
        even if the indicator does not block by itself, it may be the second source that a quarantined report waits for. */
     if (!list->passing && quarantine_min_sources(engine) > 1) claim_doubt(engine, list, claims);
-    if (!(reader->labels >> item->tlp & 1) || !claims_stands(claims, engine)) return true;
+    if (!(reader->sight.labels >> item->tlp & 1) || !claims_stands(claims, engine)) return true;
     if (!verdict_weigh(reader, &claims->view, &claims->claim, reasons)) return true;
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable value = item->observables[i];
@@ -280,7 +280,7 @@ enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct
     if (list->at + LONG_CURSORS < goal.cursor && versions_busy(engine)) return ERR_BUSY;
     verdict_reader_of(&reader, engine, &list->rights);
     reader.followed = true;
-    const uint64_t now_ms = reader.seen.context.now_ms;
+    const uint64_t now_ms = reader.sight.facts.context.now_ms;
     if (now_ms > list->looked_ms) list->looked_ms = now_ms;
     enum err err = claims_weigh(&reader, list, goal.cursor);
     if (err == OK) err = turns_take(engine, list, now_ms);

@@ -32,8 +32,8 @@ void verdict_reader_at(struct verdict_reader *out, struct engine *engine, enum p
                        const struct scope *scope) {
     const uint64_t end = claims_end(engine);
     const bool followed = overrules_of(engine)->at + FOLLOW_AT_ONCE >= end && overrules_reach(engine, end);
-    *out = (struct verdict_reader){.engine = engine, .labels = labels, .scope = scope, .followed = followed};
-    policy_context_fill(&out->seen, engine, exit, NULL);
+    *out = (struct verdict_reader){.engine = engine, .followed = followed};
+    sight_open(&out->sight, engine, exit, labels, scope);
     policy_context_fill(&out->blocking, engine, POLICY_BLOCKING, NULL);
 }
 
@@ -65,13 +65,13 @@ static bool is_own(const struct verdict_reader *reader, const struct object_view
    null: no rule does. */
 static bool sees(struct verdict_reader *reader, const struct object_view *view, const char **rule) {
     struct marks marks;
-    const struct egress leaving = egress_of(view, reader->scope);
-    if (!(reader->labels >> view->item.tlp & 1)) return false;
+    const struct egress leaving = egress_of(view, reader->sight.scope);
+    if (!(reader->sight.labels >> view->item.tlp & 1)) return false;
     if (!reader->conditional && view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK)
         reader->conditional = marks.group.size > 0 || reading_facts_needed(&marks);
     reader->conditional |= view->via != NULL;
     const bool may_block = egress_policy(reader->engine, &reader->blocking, &leaving, rule);
-    return (may_block && reader->blocks) || egress_policy(reader->engine, &reader->seen, &leaving, NULL);
+    return (may_block && reader->blocks) || egress_policy(reader->engine, &reader->sight.facts, &leaving, NULL);
 }
 
 /* --- benign verdicts and revocations --- */
@@ -105,7 +105,7 @@ static bool cancel_stands(void *context, uint64_t cursor) {
 /* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */
 static bool cancelled(struct verdict_reader *reader, struct observable value, const uint8_t *author, enum verdict_reason kind,
                       uint64_t since_ms) {
-    const struct cancel_question question = {value,         author, kind, reader->seen.context.now_ms, reader->seen.serial,
+    const struct cancel_question question = {value,         author, kind, reader->sight.facts.context.now_ms, reader->sight.facts.serial,
                                              cancel_stands, reader};
     const struct cancel *newest = cancels_newest(&overrules_of(reader->engine)->table, reader->engine, &question);
     return newest && newest->modified_ms >= since_ms;
@@ -219,7 +219,7 @@ static enum verdict_reason weigh(struct verdict_reader *reader, struct report *r
 }
 
 static enum verdict_reason said_now(const struct verdict_reader *reader, const struct claim *claim, enum verdict_reason said) {
-    return verdict_in_time(said, claim->from_ms, claim->until_ms, reader->seen.context.now_ms);
+    return verdict_in_time(said, claim->from_ms, claim->until_ms, reader->sight.facts.context.now_ms);
 }
 
 bool verdict_weigh(struct verdict_reader *reader, const struct object_view *view, const struct claim *claim,
@@ -428,11 +428,4 @@ void verdict_attach(struct verdict_reader *reader, enum policy_exit exit, struct
         values_strip(reader, view, stops);
     else
         view->verdict = object_verdict_of(reader, view);
-}
-
-enum err verdict_view_at(struct verdict_reader *reader, struct object_view *out, uint64_t cursor) {
-    static struct buf copy;
-    const enum err err = object_copy_at(reader->engine, out, &copy, cursor);
-    if (err == OK) out->verdict = object_verdict_of(reader, out);
-    return err;
 }

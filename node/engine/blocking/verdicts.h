@@ -14,7 +14,7 @@
 
 #include "node/control/scope.h"
 #include "node/engine/blocking/claims.h"
-#include "node/engine/policy/facts.h"
+#include "node/engine/blocking/sight.h"
 #include "node/neverblock/stops.h"
 
 struct principal;
@@ -22,8 +22,7 @@ struct principal;
 /* The reader for whom verdicts are made: which objects it may see. Valid for one round of the engine's loop. */
 struct verdict_reader {
     struct engine *engine;
-    unsigned labels;           /* the labels that the reader may see, as bits of enum tlp */
-    const struct scope *scope; /* the groups whose objects the reader may see; borrowed; null: all groups */
+    struct sight sight;
     /* the reader may use blocking exports, and so also sees every object that the policy lets into those exports */
     bool blocks;
     /* the table of benign and revoked values (overrules.h) is up to date, so verdicts can use it instead of searching the index */
@@ -34,7 +33,7 @@ struct verdict_reader {
     /* set once a verdict for this reader has depended on a group, an agreement or a permission, so that a change of those can
        change it */
     bool conditional;
-    struct policy_facts seen, blocking;
+    struct policy_facts blocking;
 };
 
 /* Initialises `out` for making verdicts for a reader who may see these labels and groups through the output channel `exit`. */
@@ -77,13 +76,10 @@ bool verdict_weigh_here(struct engine *engine, const struct object_view *view, u
 enum verdict_reason verdict_of_report(struct verdict_reader *reader, const struct object_view *view,
                                       uint8_t reasons[static ITEM_OBSERVABLES_MAX]);
 
-/* Prepares an object that has passed egress_allowed for the output channel `exit`. For a blocking export, view->encoded loses the
+/* Prepares an object that the reader may see for the output channel `exit`. For a blocking export, view->encoded loses the
    values that are overruled, on a never-block list or in the quarantine, and is valid until the next call; view->verdict.own says
    why if one was overruled. For other channels, sets view->verdict, without `value` if too many other objects
    would have to be read. `stops` counts never-block values, and may be null. */
 void verdict_attach(struct verdict_reader *reader, enum policy_exit exit, struct object_view *view, struct stops *stops);
-/* Loads the object at store position `cursor`, and sets its verdict for this reader (like object_view_at followed by
-   verdict_attach). The view is valid until the next call. */
-enum err verdict_view_at(struct verdict_reader *reader, struct object_view *out, uint64_t cursor) MUST_USE;
 
 #endif

@@ -2,11 +2,9 @@
 #include "node/control/requests_dossiers.h"
 #include "node/engine/dossiers/reading.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/query/people.h"
 #include "node/engine/query/query.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sources/sources.h"
 
 #include <stdlib.h>
 
@@ -20,33 +18,27 @@ static int newest_first(const void *a, const void *b) {
 }
 
 /* Sends the object with the verdict on its values. Returns its size. */
-static size_t object_send(struct reading *reading, uint64_t tag, unsigned level) {
-    struct engine *engine = reading->engine;
+static size_t object_send(struct reading *reading, uint64_t tag) {
     struct object_view *view = &reading->view;
     const bool indicator = bytes_equal_text(view->item.type, "indicator");
     if (indicator) {
-        verdict_attach(&reading->verdicts, people_exit(reading->client), view, NULL);
+        verdict_attach(&reading->verdicts, sight_exit(&reading->sight), view, NULL);
     } else if (view->item.observable_count == 1) {
         struct value_verdict verdict = {0};
         verdict_of_value(&reading->verdicts, view->item.observables[0], &verdict);
         view->verdict.value = verdict.reason;
     }
-    buf_clear(&engine->scratch);
-    query_object_counted(engine, &engine->scratch, view, level);
-    server_answer(reading->client, FRAME_ANSWER_OBJECT, tag, bytes_of_buf(&engine->scratch));
     ledger_client_of(reading->client)->look.shown++;
-    return engine->scratch.size;
+    return query_counted_answer(&reading->sight, reading->client, tag, view);
 }
 
 static void objects_send(struct reading *reading, uint64_t tag, const uint64_t *cursors, size_t count, uint64_t *before) {
-    const struct principal *principal = &reading->client->principal;
-    const unsigned level = sources_level(reading->engine, people_exit(reading->client), principal->labels, &principal->scope);
     size_t read = 0, sent = 0;
     for (size_t i = 0; i < count; i++) {
         if (*before != 0 && cursors[i] >= *before) continue;
         if (read++ == READ_MAX || sent > SENT_BYTES_MAX) return;
         *before = cursors[i];
-        if (reading_at(reading, cursors[i])) sent += object_send(reading, tag, level);
+        if (reading_at(reading, cursors[i])) sent += object_send(reading, tag);
     }
     *before = 0;
 }

@@ -82,7 +82,6 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     ledger_client_of(reading->client)->look.shown += lookup->found_count;
     const bool found = lookup->found_count > 0;
     if (found) verdict_of_readings(verdicts, values, count, &verdict);
-    const struct value_reader scoring = {engine, &verdicts->seen, verdicts->scope, verdicts->labels};
     if (found && lookup->full) timeline_scores(&lookup->timeline, reading, values[meant], &lookup->scores);
     const struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
     if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
@@ -93,7 +92,7 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
                  KEY("network", (bool)(count > 0 && within_network(values[0]))),
                  KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),
                  KEY_IF(lookup->normal.size > 0, KEY("normal", bytes_of_buf(&lookup->normal))),
-                 KEY("score", found ? value_score(&scoring, values[meant]) : 0),
+                 KEY("score", found ? value_score(&verdicts->sight, values[meant]) : 0),
                  KEY_IF(lookup->full, KEY("scores", &lookup->scores)), KEY("value", text),
                  KEY("verdict", verdict_word_name(verdict_word_of(verdict.reason))), KEY("verdict_detail", verdict.detail),
                  KEY("verdict_reason", found ? verdict_reason_name(verdict.reason) : ""));

@@ -1,7 +1,7 @@
 #include "node/engine/dossiers/reading.h"
 
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/query/people.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/query/query.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -17,8 +17,7 @@ struct reading *reading_new(struct engine *engine, struct client *client) {
     reading->client = client;
     neverblock_fresh(engine);
     verdict_reader_of(&reading->verdicts, engine, &client->principal);
-    policy_context_fill(&reading->facts, engine, people_exit(client), NULL);
-    query_newest_begin(&reading->newest);
+    sight_of_person(&reading->sight, engine, &client->principal);
     return reading;
 }
 
@@ -43,11 +42,11 @@ size_t reading_find(struct reading *reading, struct observable term, uint64_t *c
 bool reading_version_at(struct reading *reading, uint64_t cursor) {
     const enum err err = object_copy_at(reading->engine, &reading->view, &reading->copy, cursor);
     if (err == ERR_MEMORY) reading->err = err;
-    return err == OK && people_see(reading->engine, reading->client, &reading->facts, &reading->view);
+    return err == OK && sight_allows(&reading->sight, &reading->view);
 }
 
 bool reading_at(struct reading *reading, uint64_t cursor) {
-    return reading_version_at(reading, cursor) && !query_newest_other(&reading->newest, reading->engine, &reading->view);
+    return reading_version_at(reading, cursor) && !versions_superseded(reading->engine, &reading->view);
 }
 
 bool reading_parse(struct reading *reading) { return subject_read(&reading->subject, &reading->tree, &reading->view.item); }

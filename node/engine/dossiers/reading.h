@@ -3,7 +3,7 @@
 #define NODE_DOSSIERS_READING_H
 
 #include "node/engine/blocking/verdicts.h"
-#include "node/engine/objects/newest.h"
+#include "node/engine/objects/walk.h"
 #include "node/formats/stix/subject.h"
 
 struct client;
@@ -14,8 +14,7 @@ struct reading {
     struct engine *engine;
     struct client *client;
     struct verdict_reader verdicts;
-    struct policy_facts facts;
-    struct query_newest newest;
+    struct sight sight;
     struct object_view view; /* the object that was read last; it points into `copy`, so other pages may be read meanwhile */
     struct buf copy;
     struct subject subject; /* of the object that was parsed last; points into `tree` and `copy` */

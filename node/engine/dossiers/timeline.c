@@ -27,7 +27,7 @@ struct adding {
 
 static void event_add(const struct adding *adding, struct happening event) {
     struct timeline *timeline = adding->timeline;
-    const uint64_t now_ms = adding->reading->facts.context.now_ms;
+    const uint64_t now_ms = adding->reading->sight.facts.context.now_ms;
     if (timeline->events.count == TIMELINE_EVENTS_MAX) return;
     if (event.at_ms > timeline->last_ms) timeline->last_ms = event.at_ms < now_ms ? event.at_ms : now_ms;
     document_row(&timeline->events, KEY("agency", event.agency), KEY("at_ms", event.at_ms), KEY("count", event.count),
@@ -102,13 +102,12 @@ void timeline_add(struct timeline *timeline, struct reading *reading) {
 }
 
 void timeline_scores(const struct timeline *timeline, struct reading *reading, struct observable value, struct document_rows *out) {
-    struct policy_facts facts = reading->verdicts.seen;
-    const struct value_reader reader = {reading->engine, &facts, reading->verdicts.scope, reading->verdicts.labels};
-    const uint64_t now_ms = facts.context.now_ms, past_ms = timeline->last_ms ? now_ms - timeline->last_ms : 0;
+    struct sight then = reading->verdicts.sight;
+    const uint64_t now_ms = then.facts.context.now_ms, past_ms = timeline->last_ms ? now_ms - timeline->last_ms : 0;
     for (unsigned i = past_ms >= OBSERVED_DAY_MS ? 0 : SCORES_PAST; i <= SCORES_PAST + SCORES_AHEAD; i++) {
         /* The score falls fastest at first, so the earlier samples are closer together. */
-        facts.context.now_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
+        then.facts.context.now_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
                                                : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);
-        document_row(out, KEY("at_ms", facts.context.now_ms), KEY("points", value_score(&reader, value)));
+        document_row(out, KEY("at_ms", then.facts.context.now_ms), KEY("points", value_score(&then, value)));
     }
 }

@@ -1,9 +1,9 @@
 #include "node/control/bodies.h"
 #include "node/engine/evidence/evidence.h"
 
+#include "node/engine/blocking/sight.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/query/people.h"
-#include "node/engine/objects/object.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/notices.h"
@@ -124,12 +124,6 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
 
 /* --- export --- */
 
-static bool may_be_shown(const struct exporting *exporting, const struct object_view *view) {
-    struct policy_facts facts;
-    policy_context_fill(&facts, exporting->engine, people_exit(exporting->client), NULL);
-    return people_see(exporting->engine, exporting->client, &facts, view);
-}
-
 /* May the client see a version that only a hold keeps? */
 static bool kept_shown(const struct exporting *exporting, const struct evidence_copy *copy) {
     struct proof proof = {.item = copy->item};
@@ -143,20 +137,21 @@ static bool kept_shown(const struct exporting *exporting, const struct evidence_
 static enum err live_answer(struct exporting *exporting, struct bytes id) {
     struct object_view view;
     struct engine *engine = exporting->engine;
-    uint64_t *cursors = NULL;
-    size_t count = 0;
-    enum err err = store_find_id_all(engine->store, id, &cursors, &count);
-    for (size_t i = 0; i < count && err == OK; i++) {
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .past_damage = true};
+    struct sight sight;
+    enum err err = OK;
+    sight_of_person(&sight, engine, &exporting->client->principal);
+    walk_find(&walk, found_id(id));
+    while (err == OK && walk_next(&walk, &view)) {
         struct evidence_copy copy;
         struct buf value = {0};
-        if (object_view_at(engine, &view, cursors[i]) != OK || !bytes_equal(view.item.id, id) || !may_be_shown(exporting, &view))
-            continue;
-        err = evidence_copy_make(engine, cursors[i], &value);
+        if (!bytes_equal(view.item.id, id) || !sight_allows(&sight, &view)) continue;
+        err = evidence_copy_make(engine, view.cursor, &value);
         if (err == OK && evidence_copy_read(&copy, bytes_of_buf(&value))) version_answer(exporting, &copy, 0, TOMBSTONE_RECALL);
-        buf_put_u64(&exporting->live, cursors[i]);
+        buf_put_u64(&exporting->live, view.cursor);
         buf_free(&value);
     }
-    free(cursors);
+    walk_leave(&walk);
     return err;
 }
 
@@ -197,11 +192,10 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     if (hold.order.size == 0 || hold.order.size > HOLD_ORDER_BYTES_MAX || id.size == 0 || id.size > ITEM_ID_BYTES_MAX)
         return server_refuse(client, ERR_RANGE, "name the object and the court's order, in at most %d bytes", HOLD_ORDER_BYTES_MAX);
     engine_settle(engine);
-    uint64_t *cursors = NULL;
-    size_t count = 0;
-    enum err err = store_find_id_all(engine->store, id, &cursors, &count);
-    free(cursors);
-    if (err == OK && count == 0) err = ERR_NOT_FOUND;
+    struct found found = {0};
+    enum err err = found_add(&found, engine, found_id(id));
+    if (err == OK && found.count == 0) err = ERR_NOT_FOUND;
+    found_free(&found);
     if (err == OK) err = hold_set_here(engine, &hold);
     if (err != OK)
         return server_refuse(client, err, "%.*s %s", (int)id.size, (const char *)id.data,

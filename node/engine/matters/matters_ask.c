@@ -1,10 +1,10 @@
 /* FRAME_ASK_MATTER: lists the open matters in parts, shows one matter, or acknowledges a matter. */
+#include "node/engine/blocking/sight.h"
 #include "node/engine/matters/matters.h"
 #include "node/access/access_files.h"
 #include "node/control/requests_node.h"
 #include "node/engine/policy/accounts.h"
 #include "crypto/secret.h"
-#include "node/engine/query/people.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/engine/sharing/shared_access.h"
@@ -25,10 +25,10 @@
 static void text_read(struct engine *engine, const struct client *client, struct matter *matter) {
     static uint8_t room[ITEM_TEXT_BYTES_MAX];
     struct object_view view;
-    struct policy_facts facts;
+    struct sight sight;
     if (matter->text_cursor == 0 || object_view_at(engine, &view, matter->text_cursor) != OK) return;
-    policy_context_fill(&facts, engine, people_exit(client), NULL);
-    if (!people_see(engine, client, &facts, &view)) return;
+    sight_of_person(&sight, engine, &client->principal);
+    if (!sight_allows(&sight, &view)) return;
     const struct bytes text = jsonpick_string(view.item.text, "description", room, sizeof room);
     matter_text(matter, text);
     secret_wipe(room, text.size);

@@ -1,6 +1,5 @@
 #include "node/engine/misp/offer.h"
 
-#include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
@@ -44,6 +43,7 @@ void offer_begin(struct offer *offer, struct engine *engine, const struct misp_v
     offer->view = view;
     offer->report.cursor = offer->shown = 0;
     verdict_reader_at(&offer->reader, engine, POLICY_LIST, view->reads, &view->scope);
+    sight_open(&offer->sight, engine, POLICY_LIST, view->selection.labels, &view->scope);
 }
 
 /* --- what is shown --- */
@@ -59,12 +59,6 @@ bool offer_load(struct offer *offer, uint64_t cursor) {
     return object_load(offer->engine, &offer->object, cursor);
 }
 
-static bool may_leave(struct offer *offer, const struct object_view *object) {
-    const struct egress leaving = egress_of(object, &offer->view->scope);
-    return selection_label(&offer->view->selection, object->item.tlp) &&
-           egress_allowed(offer->engine, &offer->reader.seen, &leaving);
-}
-
 bool offer_shown(struct offer *offer) {
     const struct misp_view *view = offer->view;
     const struct object_view *object = &offer->object.view;
@@ -72,8 +66,7 @@ bool offer_shown(struct offer *offer) {
     if (object->item.revoked || !export_carries_values(object->item.type)) return false;
     if (view->from_set && memcmp(view->from, object->author, AGENCY_ID_BYTES) != 0) return false;
     if (view->type[0] && !bytes_equal_text(object->item.type, view->type)) return false;
-    if (!may_leave(offer, object) || !selection_matches(offer->engine, &view->selection, object, &offer->reader.seen, &view->scope))
-        return false;
+    if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
     if (web_facts_read(offer->facts_reader, &object->item, &facts) != OK) return false;
     offer->back = misp_back_read(offer->back_reader, &object->item);
     if (offer->back && !uuid_valid(stixid_uuid(object->item.id))) offer->back = NULL;
@@ -90,7 +83,7 @@ bool offer_report(struct offer *offer, uint64_t cursor) {
     if (offer->report.cursor == cursor) return offer->report.usable;
     offer->report.cursor = cursor;
     offer->report.usable = object_load(offer->engine, &offer->other, cursor) && bytes_equal_text(report->item.type, "report") &&
-                           !report->item.revoked && may_leave(offer, report) && !versions_superseded(offer->engine, report);
+                           !report->item.revoked && sight_shows(&offer->sight, report);
     return offer->report.usable;
 }
 
@@ -115,7 +108,7 @@ struct misp_written offer_attribute(struct offer *offer, size_t index) {
 
 uint64_t offer_judge(struct offer *offer) {
     const struct object_view *object = &offer->object.view;
-    const uint64_t now_ms = offer->reader.seen.context.now_ms;
+    const uint64_t now_ms = offer->sight.facts.context.now_ms;
     struct claim claim;
     claim_read(&claim, &object->item);
     if (!verdict_weigh(&offer->reader, object, &claim, offer->reasons))

@@ -34,6 +34,7 @@ struct offer {
     struct engine *engine;
     const struct misp_view *view;
     struct verdict_reader reader;
+    struct sight sight; /* of the objects that are offered, which may be fewer than those that decide verdicts */
     struct offer_object object;
     const struct misp_back *back; /* the original MISP attribute from which `object` was converted; null: none */
     /* for each value of `object`, the reason for the verdict that this object alone supports (enum verdict_reason) */

@@ -3,8 +3,6 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/page_record.h"
-#include "node/engine/blocking/egress.h"
-#include "node/engine/objects/object.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/query/turns.h"
@@ -23,14 +21,13 @@
 #define FRAME_BYTES (128 * 1024)
 #define LOOKED_MAX  200000 /* after this many items a reply ends even if it is not full */
 #define TURN_ITEMS  4096
-#define HITS_MAX    256
 
 /* --- replies --- */
 
 void fetch_end(struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
     selection_free(&take->selection);
-    buf_free(&take->out), buf_free(&take->copy);
+    buf_free(&take->out);
     *take = (struct fetch_state){0};
 }
 
@@ -156,42 +153,32 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
 
 /* --- objects --- */
 
-enum taking { TAKE_PASS, TAKE_NO_MATCH, TAKE_REFUSED, TAKE_GIVE };
+enum taking { TAKE_NO_MATCH, TAKE_REFUSED, TAKE_GIVE };
 
-static enum taking judge(struct engine *engine, struct fetch_state *take, const struct policy_facts *facts,
-                         const struct object_view *view) {
-    if (statement_is(view->item.type)) return TAKE_PASS;
-    bool scored = selection_asks_score(&take->selection); /* then the filters may invalidate the view, so they run last */
-    if (!scored && !selection_matches(engine, &take->selection, view, facts, &take->scope)) return TAKE_NO_MATCH;
-    const struct egress leaving = egress_of(view, &take->scope);
-    bool allowed = selection_label(&take->selection, view->item.tlp) && egress_allowed(engine, facts, &leaving);
-    if (scored && !selection_matches(engine, &take->selection, view, facts, &take->scope)) return TAKE_NO_MATCH;
-    return allowed ? TAKE_GIVE : TAKE_REFUSED;
+static enum taking judge(const struct fetch_state *take, const struct sight *sight, const struct object_view *view) {
+    if (!selection_matches(&take->selection, sight, view)) return TAKE_NO_MATCH;
+    return sight_allows(sight, view) ? TAKE_GIVE : TAKE_REFUSED;
 }
 
 /* The consumer may not have the newest version of an object. If it may hold an earlier version, send it a withdrawal of that
    version. */
-static void newer_tell(struct engine *engine, struct client *client, const struct policy_facts *facts,
-                       const struct object_view *newest) {
-    struct object_view other;
-    uint64_t cursors[HITS_MAX];
+static void newer_tell(const struct sight *sight, struct client *client, const struct object_view *newest) {
     struct fetch_state *take = &fetch_client_of(client)->take;
+    struct walk walk = {.engine = sight->engine, .depth = WALK_OBJECTS, .before = take->began + 1, .backwards = true};
+    struct object_view other;
     struct tombstone_row row = {.time_ms = newest->item.modified_ms, .cause = TOMBSTONE_NEWER, .tlp = newest->item.tlp};
     memcpy(row.author, newest->author, AGENCY_ID_BYTES);
     memcpy(row.id, newest->item.id.data, newest->item.id.size);
     memcpy(row.type, newest->item.type.data, newest->item.type.size);
-    size_t count = store_find_id(engine->store, bytes_of_text(row.id), cursors, HITS_MAX);
-    for (size_t i = count; i > 0; i--) {
-        uint64_t cursor = cursors[i - 1];
-        if (cursor > take->began || object_view_at(engine, &other, cursor) != OK || !bytes_equal_text(other.item.id, row.id))
-            continue;
-        if (memcmp(other.author, row.author, AGENCY_ID_BYTES) != 0) continue;
-        if (judge(engine, take, facts, &other) != TAKE_GIVE) continue;
-        row.cursor = cursor;
+    walk_find(&walk, found_id(newest->item.id));
+    while (row.cursor == 0 && walk_next(&walk, &other)) {
+        if (!bytes_equal(other.item.id, newest->item.id) || memcmp(other.author, row.author, AGENCY_ID_BYTES) != 0) continue;
+        if (judge(take, sight, &other) != TAKE_GIVE) continue;
+        row.cursor = other.cursor;
         row.tlp = other.item.tlp; /* the label under which the consumer received it */
-        tombstone_put(engine, client, &row, 0);
-        return;
     }
+    walk_leave(&walk);
+    if (row.cursor != 0 && server_missed(client) == OK) tombstone_put(sight->engine, client, &row, 0);
 }
 
 /* Is there a later version? Then this version is skipped: the consumer reaches the later version as it reads on. */
@@ -209,6 +196,7 @@ static void object_put(struct verdict_reader *reader, struct client *client, str
     else
         verdict_attach(reader, take->exit, view, NULL);
     const size_t reason_count = take->mirrors && view->verdict.own != VERDICT_UNREPORTED ? view->item.observable_count : 0;
+    if (server_missed(client) != OK) return; /* the walk stops in front of it */
     if (take->test || take->as_objects) {
         if (take->count >= take->limit) return;
         take->count++, take->bytes += view->encoded.size;
@@ -229,65 +217,53 @@ static void object_put(struct verdict_reader *reader, struct client *client, str
                                     .reasons = bytes_of(reasons, reason_count)});
 }
 
-/* False: the reply is full, and the item has to be scanned again. */
-static bool item_take(struct verdict_reader *reader, struct client *client, const struct policy_facts *facts,
-                      const struct page_head *head, uint64_t cursor, struct bytes encoded) {
-    struct engine *engine = reader->engine;
-    struct object_view view;
+static void item_take(struct verdict_reader *reader, struct client *client, const struct sight *sight, struct object_view *view) {
     struct fetch_state *take = &fetch_client_of(client)->take;
-    const char *why;
+    const enum taking taking = judge(take, sight, view);
     bool single;
-    if (!take->test && full(take)) return false;
-    take->looked++;
-    if (object_view_of(engine, &view, head, cursor, encoded, &why) != OK) return true;
-    enum taking taking = judge(engine, take, facts, &view);
-    if (taking == TAKE_PASS) return true;
-    if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view.item, take->selection.labels, &take->scope))
-        fetch_until_object(&take->until_ms, &view.item, facts->context.now_ms);
+    if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view->item, take->selection.labels, &take->scope))
+        fetch_until_object(&take->until_ms, &view->item, sight->facts.context.now_ms);
     if (taking != TAKE_GIVE && (take->test || take->began == 0)) {
         take->matched += taking == TAKE_REFUSED;
         take->refused += taking == TAKE_REFUSED;
-        return true;
+        return;
     }
-    if (item_later(engine, &view, &single)) return true;
+    if (item_later(reader->engine, view, &single)) return;
     take->matched += taking != TAKE_NO_MATCH;
     take->refused += taking == TAKE_REFUSED;
     if (taking == TAKE_GIVE)
-        object_put(reader, client, &view);
+        object_put(reader, client, view);
     else if (!single)
-        newer_tell(engine, client, facts, &view);
-    return true;
+        newer_tell(sight, client, view);
 }
 
-/* Processes the page's items after the position. Works on a copy, because looking up other versions evicts the page from the
-   cache. */
-static bool page_take(struct verdict_reader *reader, struct client *client, const struct policy_facts *facts,
-                      const struct page_head *head) {
+/* Sends the objects of one turn, of at most `items`. False: the reply goes on in a later turn. */
+static bool objects_take(struct verdict_reader *reader, struct client *client, uint64_t items) {
+    struct engine *engine = reader->engine;
     struct fetch_state *take = &fetch_client_of(client)->take;
-    struct cursor walk = cursor_of(bytes_of_buf(&take->copy));
-    struct bytes encoded;
-    for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor <= take->at.cursor) continue;
-        if (!item_take(reader, client, facts, head, cursor, encoded)) return false;
-        take->at.cursor = cursor;
+    const struct read_mark mark = store_read_mark(engine->store);
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = take->at.cursor, .items_max = items};
+    struct object_view view;
+    struct sight sight;
+    sight_open(&sight, engine, take->exit, take->selection.labels, &take->scope);
+    while (!take->more && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES && walk_next(&walk, &view)) {
+        take->more = !take->test && full(take);
+        if (take->more)
+            walk_back(&walk);
+        else
+            item_take(reader, client, &sight, &view);
     }
-    take->at.cursor = head->cursor + head->item_count - 1;
-    return true;
-}
-
-/* Copies the next page. ERR_BUSY: the page is damaged and was skipped. */
-static enum err page_next(struct engine *engine, struct fetch_state *take, struct page_head *head) {
-    struct page stored;
-    enum err err = store_page_from(engine->store, take->at.cursor + 1, &stored);
-    if (err == ERR_CORRUPT && stored.head.item_count > 0) {
-        take->at.cursor = stored.head.cursor + stored.head.item_count - 1;
-        return ERR_BUSY;
+    take->err = walk_end(&walk);
+    take->at.cursor = walk.after;
+    take->looked += walk.looked - take->more;
+    take->more |= !take->test && !walk.done && take->looked >= LOOKED_MAX;
+    /* What stands before damage is a good reply. The next request fails, so that the consumer's position stays. */
+    if (take->err != OK && take->count > 0 && !take->test) {
+        store_read_excuse(engine->store, mark);
+        take->err = OK;
+        take->more = true;
     }
-    if (err != OK) return err;
-    *head = stored.head;
-    buf_clear(&take->copy);
-    buf_put(&take->copy, stored.plain);
-    return buf_result(&take->copy);
+    return walk.done || take->more || take->err != OK;
 }
 
 /* --- terms and start position --- */
@@ -416,31 +392,21 @@ static void tombstone_go_on(struct engine *engine, struct client *client, uint64
 }
 
 void fetch_pump(struct engine *engine, struct client *client) {
-    struct policy_facts facts; /* of the exit: the same for all objects of a turn */
     struct fetch_state *take = &fetch_client_of(client)->take;
     struct verdict_reader reader;
     const struct verdict_turn verdicts = {take->exit, take->selection.labels, &take->scope, take->at.cursor, &take->claims_goal};
     uint64_t turn = take->looked + TURN_ITEMS;
-    bool more = true;
     if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
     if (!verdict_reader_turn(&reader, engine, &client->principal, &verdicts)) return;
     if (!take->placed && (!terms_stand(engine, take) || !place_take(engine, client))) return;
     if (take->at.gone < take->tombstone_last) tombstone_go_on(engine, client, turn);
-    policy_context_fill(&facts, engine, take->exit, NULL);
-    while (take->err == OK && !take->more && more) {
-        struct page_head head;
-        if (take->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* continues later */
-        enum err err = page_next(engine, take, &head);
-        if (err == ERR_BUSY) continue;
-        more = err == OK;
-        if (err != OK && err != ERR_NOT_FOUND) take->err = err;
-        if (err == OK && !page_take(&reader, client, &facts, &head)) take->more = true;
-    }
+    if (take->err == OK) take->err = server_missed(client);
+    if (take->err == OK && !take->more && (take->looked >= turn || !objects_take(&reader, client, turn - take->looked))) return;
     if (take->err == OK) {
         done(engine, client);
         return;
     }
-    server_error(client, client->tag, take->err, "stored objects cannot be read: the store is damaged on disk");
+    server_end(client, client->tag, take->err);
     fetch_end(client);
 }
 

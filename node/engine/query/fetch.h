@@ -60,7 +60,7 @@ struct fetch_state {
     uint64_t claims_goal;
     bool more;
     enum err err;
-    struct buf out, copy;
+    struct buf out;
 };
 
 /* The fetch state of one connection to the control socket. */

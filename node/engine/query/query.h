@@ -5,7 +5,7 @@
 #include "node/access/tokens.h"
 #include "node/control/scope.h"
 #include "node/engine/blocking/neverblock.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/state.h"
 #include "node/engine/blocking/verdicts.h"
@@ -13,6 +13,8 @@
 struct client;
 struct engine;
 struct frame;
+
+#define QUERY_CONSOLE_OBJECTS_MAX 200 /* in one reply to the console, which also tells how many there are, or where to go on */
 
 /* The state of an unfinished reply to an ASK_FEED. */
 struct feed_state {
@@ -38,7 +40,6 @@ struct feed_state {
 struct page_state {
     bool active;
     uint64_t after, count, limit, looked;
-    uint64_t from; /* this reply has scanned all objects whose cursors are greater than `from` and at most `after` */
     /* for TAXII: the cursor at which the reply began, and a key that identifies the client and its query; both serve to record
        which objects the client has been shown (node/engine/sharing/shown.h) */
     uint64_t began, shown_key;
@@ -50,10 +51,8 @@ struct page_state {
     char ids[PAGE_IDS_MAX][ITEM_ID_BYTES_MAX + 1];
     size_t id_count;
     struct scope scope;
-    uint64_t *hits; /* cursors of the objects with the requested `ids`, in ascending order */
-    size_t hit_count;
+    struct found hits; /* of `ids` */
     struct buf out;  /* the body of the next ANSWER_PAGE frame, which carries objects to the client, while it is being built */
-    struct buf copy; /* copy of the page being scanned: the cache may evict the original */
     uint64_t bytes;  /* bytes sent so far in this reply */
     /* this reply waits until the node has read the stored indicators up to this cursor, because they may cancel other reports and
        so change verdicts; set by verdict_reader_turn */
@@ -67,16 +66,16 @@ struct query_client {
 };
 CLIENT_STATE(query_client);
 
-/* Writes the body of FRAME_ANSWER_OBJECT. `counted`: include others' feedback on the object, which takes longer. */
-void query_object_body(struct engine *engine, struct buf *body, const struct object_view *view, bool counted);
-/* Writes the body of FRAME_ANSWER_OBJECT, including other agencies' feedback on the object, for a reader who may not see all
-   labels. The author's reliability in that body is estimated only from objects whose label is at most `level` (sources_level). */
-void query_object_counted(struct engine *engine, struct buf *body, const struct object_view *view, unsigned level);
+/* Writes the body of FRAME_ANSWER_OBJECT, including other agencies' feedback on the object. The author's reliability in that body is
+   estimated only from objects that the reader may see (sources_level). */
+void query_object_counted(const struct sight *sight, struct buf *body, const struct object_view *view);
 /* Does the item really contain the value that was searched for? A hit in the index needs this check, because the index contains
    only hashes. A network also matches the addresses in it. */
 bool query_item_has(const struct item *item, struct observable asked);
 
-/* Sends ANSWER_OBJECT in the format of a feed. */
+/* Sends ANSWER_OBJECT with that body, and returns its size. */
+size_t query_counted_answer(const struct sight *sight, struct client *client, uint64_t tag, const struct object_view *view);
+/* Sends ANSWER_OBJECT in the format of a feed, which has millions of objects and so no feedback. */
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view);
 void query_feed_pump(struct engine *engine, struct client *client);
 void query_feed_end(struct engine *engine, struct client *client); /* ends the client's feed, and records it in the ledger */
@@ -88,8 +87,7 @@ void query_left(struct engine *engine, struct client *client);
 void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out);
 /* Ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
    the possible interpretations of the text that was searched for. */
-enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
-                      const struct observable *values, size_t count) MUST_USE;
+void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values, size_t count);
 
 /* texts.c: runs one step of a full-text search (node/engine/ledger/ledger_scan.h). Sends the matching objects, then the step's
    counts. */

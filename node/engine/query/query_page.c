@@ -5,24 +5,19 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
-#include "node/engine/blocking/egress.h"
 #include "node/engine/ledger/text_index.h"
 #include "node/engine/sharing/shown.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/ownlog/owed.h"
 #include "node/engine/query/turns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/query/query.h"
-#include "node/engine/objects/recall_rows.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <inttypes.h>
 #include <string.h>
 
-#define HITS_MAX           4096 /* the most cursors that are examined for one id */
 #define FRAME_BYTES        (64 * 1024)
 #define LOOKED_MAX         200000 /* after this many items a page ends even if it is not full */
 #define TURN_ITEMS         4096
@@ -60,9 +55,8 @@ static void out_send(struct engine *engine, struct client *client) {
 }
 
 void query_page_end(struct client *client) {
-    free(query_client_of(client)->page.hits);
+    found_free(&query_client_of(client)->page.hits);
     buf_free(&query_client_of(client)->page.out);
-    buf_free(&query_client_of(client)->page.copy);
     query_client_of(client)->page = (struct page_state){0};
 }
 
@@ -81,33 +75,22 @@ static void page_done(struct engine *engine, struct client *client, bool more) {
 
 /* The inputs of decisions, which are the same for all objects of a turn. */
 struct deciding {
-    struct policy_facts facts;
+    struct sight sight;
     struct verdict_reader reader;
+    struct text_index_scan types;
 };
-
-/* Decodes an item as its publisher wrote it: a re-shared object stays in its wrapper, which no page shows. */
-static bool view_of(struct object_view *out, const struct page_head *head, uint64_t cursor, struct bytes encoded) {
-    out->head = *head;
-    out->cursor = cursor;
-    out->author = out->head.agency_id;
-    out->via = NULL;
-    out->encoded = encoded;
-    out->verdict = (struct object_verdict){0};
-    return item_decode(&out->item, encoded) == OK;
-}
 
 /* Adds one item to the reply, or skips it. False: the item does not fit, so more objects remain. */
 static bool item_take(struct engine *engine, struct client *client, struct deciding *deciding, struct object_view *view) {
     struct page_state *page = &query_client_of(client)->page;
     const struct item *item = &view->item;
     unsigned versions = 0;
-    if (((page->labels >> item->tlp) & 1) == 0 || !types_take(page, item->type) || !ids_take(page, item->id)) return true;
-    if (owed_is_copy(engine, view->cursor)) return true;
-    const struct egress leaving = egress_of(view, &page->scope);
-    if (item->tlp == TLP_RED || !egress_allowed(engine, &deciding->facts, &leaving)) return true;
+    if (!types_take(page, item->type) || !ids_take(page, item->id) || !sight_allows(&deciding->sight, view)) return true;
     if (page->versions != 0) {
-        versions = versions_of(engine, view->cursor, &view->head, item, page->labels, &page->scope) &
-                   (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
+        versions = versions_of(engine, view->cursor, &view->head, item, page->labels, &page->scope);
+        if ((versions & CONTROL_VERSION_LAST) && versions_superseded(engine, view)) /* among objects that were passed on */
+            versions ^= CONTROL_VERSION_LAST | (versions & CONTROL_VERSION_FIRST ? 0 : CONTROL_VERSION_BETWEEN);
+        versions &= page->versions | ~(unsigned)PAGE_RECORD_COPIED;
         if ((versions & page->versions & ~(unsigned)PAGE_RECORD_COPIED) == 0) return true;
     }
     if (page->count == page->limit || page->bytes > CONTROL_PAGE_BYTES_MAX) return false;
@@ -115,31 +98,11 @@ static bool item_take(struct engine *engine, struct client *client, struct decid
     const bool newest =
         page->versions != 0 ? (versions & CONTROL_VERSION_LAST) != 0 : claim_possible(item) && !versions_superseded(engine, view);
     if (newest || page->exit == POLICY_BLOCKING) verdict_attach(&deciding->reader, page->exit, view, NULL);
+    if (server_missed(client) != OK) return true; /* the walk stops in front of it */
     if (page->out.size + view->encoded.size + TRUST_NAME_BYTES_MAX + RECORD_BYTES_FIXED > FRAME_BYTES) out_send(engine, client);
     record_put(engine, page, view, versions);
     page->count++;
     page->bytes += view->encoded.size;
-    return true;
-}
-
-/* Processes the items of a stored page that come after `after`. False: more objects remain than fit. */
-static bool page_take(struct engine *engine, struct client *client, struct deciding *deciding, const struct page *stored) {
-    struct object_view view;
-    struct page_state *page = &query_client_of(client)->page;
-    struct page_head head = stored->head;
-    bool retracted = revocation_hides(engine, head.node_id, head.seq);
-    struct cursor walk = cursor_of(bytes_of_buf(&page->copy));
-    struct bytes encoded;
-    for (uint64_t cursor = head.cursor; block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor <= page->after) continue;
-        page->looked++;
-        bool good = view_of(&view, &head, cursor, encoded);
-        if (good) labelmap_note(&engine->labels, cursor, view.item.tlp);
-        if (good && !retracted && !item_take(engine, client, deciding, &view)) return false;
-        page->after = cursor;
-    }
-    page->after = head.cursor + head.item_count - 1;
-    labelmap_known(&engine->labels, page->from + 1, page->after + 1);
     return true;
 }
 
@@ -222,108 +185,49 @@ static uint64_t types_where(const void *wanted, text_key_places *places, void *c
     return slices;
 }
 
-/* Finds the next page that may contain matches. The page is copied, because looking up other versions may evict it from the
-   cache. */
-static enum err page_next(struct engine *engine, struct page_state *page, struct text_index_scan *types, struct page *stored) {
-    uint64_t end = store_cursor_end(engine->store);
-    uint64_t cursor = labelmap_skip(&engine->labels, page->after + 1, end, page->labels);
-    if (page->type_count > 0) cursor = text_index_skip(types, cursor);
-    if (cursor > page->after + 1) page->after = page->from = cursor - 1;
-    enum err err = store_page_from(engine->store, cursor, stored);
-    if (err == ERR_CORRUPT && stored->head.item_count > 0) {
-        page->after = page->from = stored->head.cursor + stored->head.item_count - 1; /* damaged: the other pages are still good */
-        return ERR_BUSY;
-    }
-    buf_clear(&page->copy);
-    if (err == OK) buf_put(&page->copy, stored->plain);
-    return err == OK ? buf_result(&page->copy) : err;
-}
-
-/* The next cursor to examine; 0 when there is none. */
-static uint64_t next_cursor(struct page_state *page) {
-    if (page->id_count == 0) return page->after + 1;
-    size_t at = 0;
-    while (at < page->hit_count && page->hits[at] <= page->after) at++;
-    return at < page->hit_count ? page->hits[at] : 0;
-}
-
-/* If the request names ids, only the items with these ids are examined. */
-static bool hit_take(struct engine *engine, struct client *client, struct deciding *deciding, uint64_t cursor) {
-    struct object_view view;
-    struct buf *copy = &query_client_of(client)->page.copy;
-    struct page_head head;
-    struct bytes encoded;
-    bool fits = true;
-    query_client_of(client)->page.looked++;
-    if (store_item(engine->store, cursor, &head, &view.item, &encoded) == OK && !revocation_hides(engine, head.node_id, head.seq)) {
-        buf_clear(copy);
-        buf_put(copy, encoded);
-        encoded = bytes_of_buf(copy);
-        if (!copy->failed && view_of(&view, &head, cursor, encoded)) fits = item_take(engine, client, deciding, &view);
-    }
-    if (fits) query_client_of(client)->page.after = cursor;
-    return fits;
+/* Passes over what has none of the labels or types that were asked for. */
+static uint64_t cursor_worth(void *context, uint64_t cursor) {
+    struct deciding *deciding = context;
+    const struct engine *engine = deciding->sight.engine;
+    const struct page_state *page = deciding->types.wanted;
+    cursor = labelmap_skip(&engine->labels, cursor, store_cursor_end(engine->store), page->labels);
+    return page->type_count > 0 ? text_index_skip(&deciding->types, cursor) : cursor;
 }
 
 /* Continues the reply for one turn; other requests run between turns. */
 void query_page_pump(struct engine *engine, struct client *client) {
-    struct deciding deciding;
     struct page_state *page = &query_client_of(client)->page;
-    struct text_index_scan types = {.store = engine->store, .where = types_where, .wanted = page};
-    uint64_t turn = page->looked + TURN_ITEMS;
+    struct deciding deciding;
+    struct object_view view;
     bool fits = true;
-    enum err err = OK;
     if (page->versions == CONTROL_VERSION_GONE) {
         tombstones_pump(engine, client);
         return;
     }
     const struct verdict_turn verdicts = {page->exit, page->labels, &page->scope, page->after, &page->claims_goal};
     if (!verdict_reader_turn(&deciding.reader, engine, &client->principal, &verdicts)) return;
-    policy_context_fill(&deciding.facts, engine, page->exit, NULL);
-    while (fits && page->looked < LOOKED_MAX) {
-        struct page stored;
-        if (page->looked >= turn || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return; /* continues later */
-        uint64_t cursor = next_cursor(page);
-        if (page->id_count > 0) {
-            if (cursor == 0) break;
-            fits = hit_take(engine, client, &deciding, cursor);
-            continue;
-        }
-        err = page_next(engine, page, &types, &stored);
-        if (err == ERR_BUSY) continue;
-        if (err != OK) break;
-        fits = page_take(engine, client, &deciding, &stored);
-    }
-    if (err == OK || err == ERR_NOT_FOUND) {
-        page_done(engine, client, !fits || page->looked >= LOOKED_MAX);
-        return;
-    }
-    server_error(client, client->tag, err, "a stored page cannot be read: it is damaged on disk");
-    query_page_end(client);
+    sight_open(&deciding.sight, engine, page->exit, page->labels, &page->scope);
+    deciding.types = (struct text_index_scan){.store = engine->store, .where = types_where, .wanted = page};
+    const struct read_mark mark = store_read_mark(engine->store);
+    struct walk walk = {.engine = engine,
+                        .depth = WALK_OBJECTS,
+                        .after = page->after,
+                        .among = page->id_count > 0 ? &page->hits : NULL,
+                        .items_max = TURN_ITEMS,
+                        .skip = cursor_worth,
+                        .context = &deciding};
+    while (fits && server_missed(client) == OK && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES && walk_next(&walk, &view))
+        fits = item_take(engine, client, &deciding, &view);
+    if (!fits) walk_back(&walk);
+    const enum err err = walk_end(&walk);
+    page->after = walk.after;
+    page->looked += walk.looked;
+    /* What stands before damage is a good page. The request for the next one fails, so that the client's position stays. */
+    if (err != OK && page->count > 0) store_read_excuse(engine->store, mark);
+    if (walk.done || !fits || err != OK || server_missed(client) != OK || page->looked >= LOOKED_MAX) page_done(engine, client, !walk.done);
 }
 
 /* --- the request --- */
-
-static int cursors_compare(const void *a, const void *b) {
-    uint64_t x, y;
-    memcpy(&x, a, sizeof x);
-    memcpy(&y, b, sizeof y);
-    return x < y ? -1 : x > y;
-}
-
-static enum err hits_find(struct engine *engine, struct page_state *page) {
-    static uint64_t cursors[HITS_MAX];
-    for (size_t i = 0; i < page->id_count; i++) {
-        size_t count = store_find_id(engine->store, bytes_of_text(page->ids[i]), cursors, HITS_MAX);
-        uint64_t *grown = realloc(page->hits, (page->hit_count + count + 1) * sizeof *grown);
-        if (!grown) return ERR_MEMORY;
-        page->hits = grown;
-        memcpy(page->hits + page->hit_count, cursors, count * sizeof *cursors);
-        page->hit_count += count;
-    }
-    if (page->hit_count > 0) qsort(page->hits, page->hit_count, sizeof *page->hits, cursors_compare);
-    return page->id_count > 0 ? store_find_result(engine->store) : OK;
-}
 
 /* Copies the texts of a list, each of which is known to fit. False: there are too many, or a text contains a zero byte. */
 static bool texts_take(char *out, size_t stride, size_t max, size_t *count, struct schema_list texts) {
@@ -377,18 +281,16 @@ enum err query_page(struct engine *engine, struct client *client, const struct f
     if (!page_read(page, ask)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
     if (!page_narrow(page, &client->principal)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
     enum err err = after_us > 0 ? store_cursor_at(engine->store, after_us, &cursor) : OK;
-    if (err == OK) err = hits_find(engine, page);
+    for (size_t i = 0; i < page->id_count && err == OK; i++) err = found_add(&page->hits, engine, found_id(bytes_of_text(page->ids[i])));
     if (err != OK) {
         query_page_end(client);
-        return server_refuse(client, err, "the index or the pages cannot be read (%s): stop the node and run `comity rebuild`",
-                             err_text(err));
+        return err;
     }
     server_later(client, frame->tag, NULL);
     page->shown_key = page->id_count == 0 || after_us > 0 ? shown_key(page) : 0; /* single-object look-ups need no position */
     if (page->shown_key && cursor > 0) cursor = shown_from(engine, page->shown_key, cursor);
     if (cursor > page->after) page->after = cursor;
     page->began = page->after;
-    page->from = page->after;
     page->active = true;
     if (page->exit == POLICY_BLOCKING) neverblock_fresh(engine);
     if (page->versions != CONTROL_VERSION_GONE) ledger_session_look(engine, client, page->exit, page->who);

@@ -1,9 +1,9 @@
 #include "node/engine/query/selection.h"
 
+#include "node/engine/blocking/sight.h"
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/policy/facts.h"
 
 unsigned selection_labels(enum tlp tlp_max) {
     unsigned labels = 0;
@@ -66,29 +66,18 @@ bool selection_asks_score(const struct selection *selection) {
     return (selection->own && filter_asks_score(selection->own)) || (selection->asked && filter_asks_score(selection->asked));
 }
 
-static unsigned on_score(void *context, struct observable value) { return value_score(context, value); }
+static unsigned on_score(void *sight, struct observable value) { return value_score(*(const struct sight **)sight, value); }
 
-bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
-                       const struct policy_facts *facts, const struct scope *scope) {
-    /* a copy of the item, because computing a score for the filter reads other pages, which may evict the item's page from the
-       cache */
-    static struct buf copy;
-    struct item item;
+bool selection_matches(const struct selection *selection, const struct sight *sight, const struct object_view *view) {
+    struct engine *engine = sight->engine;
     if (!selection->own && !selection->asked) return true;
-    struct value_reader reader = {engine, facts, scope, selection->labels};
     struct filter_subject subject = {.item = &view->item,
                                      .author = bytes_of_text(engine_agency_name(engine, view->author)),
                                      .author_id = view->author,
                                      .arrived_ms = view->head.arrived_ms,
-                                     .now_ms = facts->context.now_ms,
+                                     .now_ms = sight->facts.context.now_ms,
                                      .score = on_score,
-                                     .context = &reader};
-    if (selection_asks_score(selection)) {
-        buf_clear(&copy);
-        buf_put(&copy, view->encoded);
-        if (copy.failed || item_decode(&item, bytes_of_buf(&copy)) != OK) return false;
-        subject.item = &item;
-    }
+                                     .context = &sight};
     const struct group_known *known = group_of(engine, subject.item);
     return takes(engine, selection->own, &subject, selection->own_names, known) &&
            takes(engine, selection->asked, &subject, selection->asked_names, known);

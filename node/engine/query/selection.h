@@ -9,8 +9,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/query/subscriptions.h"
 
-struct policy_facts;
-struct scope;
+struct sight;
 
 struct selection {
     struct filter *own, *asked; /* the subscription's filter and the request's filter; null: matches everything */
@@ -28,10 +27,9 @@ enum err selection_read(struct selection *out, struct client *client, const stru
                         struct bytes text) MUST_USE;
 void selection_free(struct selection *selection);
 
-/* Do the filters match the object? The label is checked separately. `facts` and `scope` (null: all groups) are the client's. If a
-   filter tests a score, other pages are read, which invalidates views into the open page. */
-bool selection_matches(struct engine *engine, const struct selection *selection, const struct object_view *view,
-                       const struct policy_facts *facts, const struct scope *scope);
+/* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in `sight`,
+   and other pages are read: the view must not point into the store's cache. */
+bool selection_matches(const struct selection *selection, const struct sight *sight, const struct object_view *view);
 bool selection_asks_score(const struct selection *selection);
 static inline bool selection_label(const struct selection *selection, enum tlp tlp) { return (selection->labels >> tlp) & 1; }
 /* Could the filters have matched the withdrawn object? */

@@ -1,9 +1,9 @@
 #include "node/engine/query/text_index_make.h"
 
-#include "gossip/statements/share.h"
 #include "node/base/moment.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/text_index.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/particulars.h"
@@ -21,7 +21,7 @@
 
 struct text_index_draft {
     struct store *store;
-    uint64_t cursor; /* the next item to read */
+    uint64_t after; /* the last cursor that was read */
     unsigned slice;  /* the slice (small range of cursors) in which the current item lies */
     size_t slice_keys;
     struct text_index_head head;
@@ -82,18 +82,16 @@ static void on_particular(void *context, const struct particular *particular) {
 }
 
 /* Adds the keys of all that ledger_match reads, and of the item's type. */
-static void item_add(struct text_index_draft *draft, uint64_t cursor, const struct item *item) {
+static void item_add(struct text_index_draft *draft, const struct object_view *view) {
     uint8_t room[TEXT_INDEX_TYPE_BYTES];
-    struct share_facts facts;
-    struct item original;
-    const unsigned slice = (unsigned)(cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE);
+    const struct item *item = &view->item;
+    const unsigned slice = (unsigned)(view->cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE);
     if (slice != draft->slice) draft->slice_keys = 0;
     draft->slice = slice;
     key_add(draft, text_index_type_key(item->type, room));
-    struct bytes words = ledger_words(item, &draft->words);
+    struct bytes words = view->via ? item->text : ledger_words(item, &draft->words);
     uint8_t *texts = draft->head.texts + 2 * (size_t)slice;
     put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
-    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     const bool record = person_record_type(item->type);
     while (words.size > 0 && !slice_full(draft)) piece_add(draft, text_keys_piece(&words), record);
     /* An identity may have the parts of a name in separate properties. */
@@ -104,21 +102,13 @@ static void item_add(struct text_index_draft *draft, uint64_t cursor, const stru
 /* --- one stretch --- */
 
 /* Reads pages for one turn. ERR_BUSY: more are left. */
-static enum err pages_add(struct text_index_draft *draft, uint64_t end) {
-    struct item item;
-    for (size_t bytes = 0; draft->cursor < end;) {
-        struct page page;
-        struct bytes encoded;
-        if (bytes >= TURN_BYTES) return ERR_BUSY;
-        const enum err err = store_page_from(draft->store, draft->cursor, &page);
-        if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
-        struct cursor walk = cursor_of(page.plain);
-        for (uint64_t cursor = page.head.cursor; cursor < end && block_frame_next(&walk, &encoded); cursor++)
-            if (cursor >= draft->cursor && encoded.size > 0 && item_decode(&item, encoded) == OK) item_add(draft, cursor, &item);
-        draft->cursor = page.head.cursor + page.head.item_count;
-        bytes += page.plain.size + 1;
-    }
-    return OK;
+static enum err pages_add(struct engine *engine, struct text_index_draft *draft, uint64_t end) {
+    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = draft->after, .before = end, .bytes_max = TURN_BYTES};
+    struct object_view view;
+    while (walk_next(&walk, &view)) item_add(draft, &view);
+    const enum err err = walk_end(&walk);
+    draft->after = walk.after;
+    return err == OK && !walk.done ? ERR_BUSY : err;
 }
 
 static void draft_store(struct engine *engine, const struct text_index_draft *draft, uint64_t stretch) {
@@ -146,7 +136,7 @@ static void draft_begin(struct engine *engine, struct text_indexer *indexer, uin
         return;
     }
     indexer->draft->store = engine->store;
-    indexer->draft->cursor = indexer->stretch * STORE_STRETCH_CURSORS;
+    indexer->draft->after = indexer->stretch > 0 ? indexer->stretch * STORE_STRETCH_CURSORS - 1 : 0;
     indexer->draft->head.version = text_index_version();
 }
 
@@ -170,7 +160,7 @@ void text_indexer_work(struct engine *engine) {
     if (now_ms < indexer->due_ms) return;
     if (!indexer->draft) draft_begin(engine, indexer, end);
     if (!indexer->draft) return;
-    const enum err err = pages_add(indexer->draft, (indexer->stretch + 1) * STORE_STRETCH_CURSORS);
+    const enum err err = pages_add(engine, indexer->draft, (indexer->stretch + 1) * STORE_STRETCH_CURSORS);
     if (err == ERR_BUSY) return;
     /* A stretch with a damaged page gets no index, so that a scan meets the damage and reports it. */
     if (err == OK) draft_store(engine, indexer->draft, indexer->stretch);

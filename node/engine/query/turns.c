@@ -1,5 +1,6 @@
 #include "node/engine/query/turns.h"
 
+#include "node/engine/query/search.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/query/fetch.h"
@@ -7,7 +8,8 @@
 
 static bool asks_long(const struct client *client) {
     return client->used && (query_client_of(client)->feed.active || ledger_client_of(client)->walk.active ||
-                            query_client_of(client)->page.active || fetch_client_of(client)->take.active);
+                            query_client_of(client)->page.active || fetch_client_of(client)->take.active ||
+ search_reply_of(client)->active);
 }
 
 static void turn_take(struct engine *engine, struct client *client) {
@@ -16,6 +18,7 @@ static void turn_take(struct engine *engine, struct client *client) {
     if (ledger_client_of(client)->walk.active) ledger_ask_pump(engine, client);
     if (query_client_of(client)->page.active) query_page_pump(engine, client);
     if (fetch_client_of(client)->take.active) fetch_pump(engine, client);
+    if (search_reply_of(client)->active) search_pump(engine, client);
     server_turn_end(client);
 }
 
@@ -41,7 +44,7 @@ bool turns_busy(const struct engine *engine) {
         const struct client *client = &engine->clients[i];
         bool reads = channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES;
         busy = client->used && ((query_client_of(client)->feed.active && query_client_of(client)->feed.going) ||
-                                ((query_client_of(client)->page.active || fetch_client_of(client)->take.active) && reads));
+                                ((query_client_of(client)->page.active || fetch_client_of(client)->take.active || search_reply_of(client)->active) && reads));
     }
     return busy;
 }

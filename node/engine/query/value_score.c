@@ -1,43 +1,32 @@
 #include "node/engine/query/value_score.h"
 
 #include "node/control/answer_score.h"
-#include "node/engine/blocking/egress.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/query/query.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/versions.h"
-#include "node/engine/sources/sources.h"
 
-#define HITS_MAX 256 /* most objects read to compute one value's score; a score takes no more reports than this into account */
+#define REPORTS_MAX 256 /* a score is made of the newest so many objects that count for the reader */
 
-static bool may_read(const struct value_reader *reader, const struct object_view *view) {
-    const struct egress leaving = egress_of(view, reader->scope);
-    return ((reader->labels >> view->item.tlp) & 1) && egress_allowed(reader->engine, reader->facts, &leaving);
-}
-
-unsigned value_score(const struct value_reader *reader, struct observable value) {
-    struct object_view view;
+unsigned value_score(const struct sight *sight, struct observable value) {
     static struct answer_reader answers; /* `answers` and `sum` are initialised once and never freed */
     static struct answer_score sum;
     static struct buf body;
-    struct engine *engine = reader->engine;
-    uint64_t cursors[HITS_MAX];
+    struct engine *engine = sight->engine;
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .backwards = true};
+    struct object_view view;
     bool over;
     if (!answers.walk && answer_reader_init(&answers) != OK) return 0;
     if (!sum.walk && answer_score_init(&sum) != OK) return 0;
-    answer_score_begin(&sum, value.kind, &engine->policy.score, reader->facts->context.now_ms);
-    size_t count = store_find_value(engine->store, value, cursors, HITS_MAX);
-    for (size_t i = 0; i < count; i++) {
-        if (object_view_at(engine, &view, cursors[i]) != OK || !query_item_has(&view.item, value) || !may_read(reader, &view))
-            continue;
-        if (versions_superseded(engine, &view)) continue;
-        /* Read the object again, because looking up its other versions may have evicted its page from the cache. */
-        if (object_view_at(engine, &view, cursors[i]) != OK) continue;
+    answer_score_begin(&sum, value.kind, &engine->policy.score, sight->facts.context.now_ms);
+    walk_find(&walk, value);
+    for (size_t count = 0; count < REPORTS_MAX && walk_next(&walk, &view);) {
+        if (!query_item_has(&view.item, value) || !sight_shows(sight, &view)) continue;
+        count++;
         buf_clear(&body);
-        query_object_counted(engine, &body, &view,
-                             sources_level(engine, reader->facts->reader.exit, reader->labels, reader->scope));
+        query_object_counted(sight, &body, &view);
         if (!body.failed && answer_read(&answers, bytes_of_buf(&body)) == OK) (void)answer_score_add(&sum, &answers.answer, &over);
     }
+    walk_leave(&walk);
     score_end(&sum.score);
     return sum.score.points;
 }

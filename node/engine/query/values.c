@@ -1,19 +1,18 @@
 #include "node/engine/query/values.h"
 
 #include "node/control/requests_objects.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/formats/values/tlsprint.h"
 #include "node/engine/blocking/blocklists.h"
-#include "node/engine/objects/object.h"
 #include "node/formats/stix/particular_terms.h"
 
-#define TURN_ITEMS VALUES_CURSORS_MIN
 /* how many stored items one request for values scans if it wants only the values of indicators, which are quick to read from stored
    summaries */
-#define TURN_CLAIMS 8192
-/* the collected values are sent once they reach this size, which is well below the size limit of a frame */
+#define TURN_CLAIMS (2ull * VALUES_CURSORS_MIN)
+/* the collected values are sent in frames of this size, which is well below the limit */
 #define FRAME_BYTES (128 * 1024)
 
 static void value_put(struct buf *out, struct observable value) {
@@ -26,21 +25,17 @@ static void term_put(void *context, struct bytes term) { value_put(context, (str
 
 /* Appends the identifiers and persons of the objects after the cursor `after`, up to `last`. Unless `all`, only indicators and the
    records of persons count. */
-static enum err terms_put(struct engine *engine, bool all, uint64_t after, uint64_t last, struct buf *out) {
-    uint64_t cursors[PARTICULAR_SPAN];
+static void terms_put(struct engine *engine, bool all, uint64_t after, uint64_t last, struct buf *out) {
+    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = after, .before = last + 1, .past_damage = true};
     char room[PARTICULAR_SPAN_BYTES];
     struct object_view view;
-    for (uint64_t span = (after + 1) / PARTICULAR_SPAN; after < last && span <= last / PARTICULAR_SPAN; span++) {
-        const size_t count =
-            store_find_value(engine->store, particular_span_term(span * PARTICULAR_SPAN, room), cursors, PARTICULAR_SPAN);
-        if (store_find_result(engine->store) != OK) return store_find_result(engine->store);
-        for (size_t i = 0; i < count; i++) {
-            if (cursors[i] <= after || cursors[i] > last || object_view_at(engine, &view, cursors[i]) != OK) continue;
-            if (!all && !bytes_equal_text(view.item.type, "indicator") && !person_record_type(view.item.type)) continue;
-            if (!particular_terms(&view.item, term_put, out)) return ERR_MEMORY;
-        }
-    }
-    return OK;
+    if (after >= last) return;
+    for (uint64_t span = (after + 1) / PARTICULAR_SPAN; span <= last / PARTICULAR_SPAN; span++)
+        walk_find(&walk, particular_span_term(span * PARTICULAR_SPAN, room));
+    while (walk_next(&walk, &view))
+        if (all || claim_possible(&view.item) || person_record_type(view.item.type))
+            out->failed |= !particular_terms(&view.item, term_put, out);
+    walk_leave(&walk);
 }
 
 static void item_put(struct buf *out, const struct item *item) {
@@ -53,28 +48,25 @@ static void item_put(struct buf *out, const struct item *item) {
     }
 }
 
-static void page_put(const struct page *page, uint64_t after, struct buf *out) {
-    struct item item;
-    struct cursor walk = cursor_of(page->plain);
-    struct bytes encoded;
-    for (uint64_t cursor = page->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor <= after || encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-        item_put(out, &item);
-    }
+/* Both append the values of one turn from *after on, and advance it. False: no more are stored. */
+static bool objects_put(struct engine *engine, uint64_t *after, struct buf *out) {
+    struct walk walk = {
+        .engine = engine, .depth = WALK_UNVERIFIED, .after = *after, .past_damage = true};
+    struct object_view view;
+    const uint64_t end = *after + VALUES_CURSORS_MIN;
+    while (walk.after < end && walk_next(&walk, &view)) item_put(out, &view.item);
+    walk_leave(&walk);
+    *after = walk.after;
+    return !walk.done;
 }
 
-/* Appends the next stored values after the cursor *after, and advances *after. With `all`, these are the values of one page;
-   otherwise only the values of the indicators in the next range of cursors. ERR_NOT_FOUND: no values are left. */
-static enum err next_put(struct engine *engine, bool all, uint64_t *after, struct buf *out) {
-    struct page page;
+static bool indicators_put(struct engine *engine, uint64_t *after, struct buf *out) {
     struct claims *claims = &blocklists_of(engine)->claims;
-    if (*after >= claims_end(engine)) return ERR_NOT_FOUND;
-    const enum err err = all ? store_page_from(engine->store, *after + 1, &page) : claims_after(claims, engine, *after);
-    if (err != OK) return err;
-    if (all) page_put(&page, *after, out);
-    while (!all && claims_next(claims)) item_put(out, &claims->view.item);
-    *after = all ? page.head.cursor + page.head.item_count - 1 : claims->last;
-    return OK;
+    for (const uint64_t end = *after + TURN_CLAIMS; *after < end && *after < claims_end(engine); *after = claims->last) {
+        if (claims_after(claims, engine, *after) == ERR_MEMORY) out->failed = true;
+        while (claims_next(claims)) item_put(out, &claims->view.item);
+    }
+    return *after < claims_end(engine);
 }
 
 /* Sends the collected values in frames of limited size. A value may be split across two frames, because the client concatenates
@@ -88,18 +80,13 @@ static void values_send(struct client *client, uint64_t tag, struct buf *out) {
 
 enum err query_values(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_held *ask = frame->record;
-    enum err err = OK;
-    uint64_t after = ask->after, end = after + (ask->all ? TURN_ITEMS : TURN_CLAIMS);
+    uint64_t told[2] = {ask->after};
     struct buf *out = &engine->scratch;
     buf_clear(out);
-    if (after == 0) ledger_access(engine, client, "match");
-    while (after < end && (err = next_put(engine, ask->all, &after, out)) == OK) {
-        if (out->size >= FRAME_BYTES) values_send(client, frame->tag, out);
-    }
-    const enum err terms_err = terms_put(engine, ask->all, ask->after, after, out);
-    if (terms_err != OK) err = terms_err;
-    if (err != OK && err != ERR_NOT_FOUND) return server_refuse(client, err, "a stored page cannot be read: it is damaged on disk");
+    if (ask->after == 0) ledger_access(engine, client, "match");
+    told[1] = ask->after < claims_end(engine) && (ask->all ? objects_put : indicators_put)(engine, &told[0], out);
+    terms_put(engine, ask->all, ask->after, told[0], out);
+    if (out->failed) return ERR_MEMORY;
     values_send(client, frame->tag, out);
-    uint64_t told[2] = {after, err == OK};
     return server_counts(client, frame->tag, told, 2);
 }

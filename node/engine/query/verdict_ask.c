@@ -11,8 +11,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HOLDERS_MAX 256 /* objects examined for a network around an address */
-
 /* If the wider value is blocked, names it in the verdict's detail. */
 static void wider_note(struct verdict_reader *reader, struct observable wider, struct value_verdict *verdict) {
     struct value_verdict around = {0};
@@ -27,13 +25,11 @@ static void wider_note(struct verdict_reader *reader, struct observable wider, s
 
 static void networks_note(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
     struct object_view view;
-    struct buf copy = {0};
-    uint64_t cursors[HOLDERS_MAX];
+    struct walk walk = {.engine = reader->engine, .depth = WALK_CURRENT};
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
     struct claim claim;
-    const size_t count = store_find_value(reader->engine->store, value, cursors, HOLDERS_MAX);
-    for (size_t i = 0; i < count && !verdict->detail[0]; i++) {
-        if (object_copy_at(reader->engine, &view, &copy, cursors[i]) != OK) continue;
+    walk_find(&walk, value);
+    while (!verdict->detail[0] && walk_next(&walk, &view)) {
         claim_read(&claim, &view.item);
         if (!verdict_weigh(reader, &view, &claim, reasons)) continue;
         for (size_t j = 0; j < view.item.observable_count && !verdict->detail[0]; j++) {
@@ -41,7 +37,7 @@ static void networks_note(struct verdict_reader *reader, struct observable value
             if (reasons[j] == VERDICT_REPORTED && verdict_covers(held, value)) wider_note(reader, held, verdict);
         }
     }
-    buf_free(&copy);
+    walk_leave(&walk);
 }
 
 /* A value that was cleared is still hit by a blocked network around it, or by a blocked parent domain. The verdict says so. */
@@ -55,28 +51,16 @@ static void cleared_check(struct verdict_reader *reader, struct observable value
     }
 }
 
-/* Sends the verdict, or an error if the index could not be read: the client must not mistake a failed look-up for an unknown
-   value. */
-static enum err told_send(struct engine *engine, struct client *client, uint64_t tag, const struct told_verdict *told) {
-    const enum err err = store_find_result(engine->store);
-    if (err != OK)
-        return server_refuse(client, ERR_CORRUPT, "the index cannot be read (%s): stop the node and run `comity rebuild`",
-                             err_text(err));
-    server_record(client, FRAME_ANSWER_DONE, tag, told_verdict_schema(), told);
-    return OK;
-}
-
 void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out) {
-    for (size_t i = 0; i < count && store_find_result(reader->engine->store) == OK; i++)
+    for (size_t i = 0; i < count; i++)
         if (values[i].kind != 0) verdict_of_value(reader, values[i], out);
     for (size_t i = 0; i < count; i++) cleared_check(reader, values[i], out);
 }
 
-enum err verdict_done(struct verdict_reader *reader, struct client *client, uint64_t tag, uint64_t found,
-                      const struct observable *values, size_t count) {
+void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values, size_t count) {
     struct told_verdict told = {.count = found};
     if (found > 0) verdict_of_readings(reader, values, count, &told.verdict);
-    return told_send(reader->engine, client, tag, &told);
+    server_record(client, FRAME_ANSWER_DONE, client->tag, told_verdict_schema(), &told);
 }
 
 enum err verdict_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -90,7 +74,7 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
     neverblock_fresh(engine);
     verdict_reader_of(&reader, engine, &client->principal);
     ledger_access(engine, client, "verdict");
-    for (size_t i = 0; i < count && (i == 0 || store_find_result(engine->store) == OK); i++) {
+    for (size_t i = 0; i < count; i++) {
         struct value_verdict one = {0};
         if (values[i].kind == 0) continue;
         ledger_access_asked(engine, client, (uint8_t)values[i].kind, values[i].value);
@@ -100,8 +84,9 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
         told.verdict.reasons |= one.reasons;
         if (one.reason <= told.verdict.reason) continue;
         verdict_add(&told.verdict, one.reason, one.detail);
-        told.score = value_score(&(struct value_reader){engine, &reader.seen, reader.scope, reader.labels}, values[i]);
+        told.score = value_score(&reader.sight, values[i]);
     }
     ledger_client_of(client)->look.shown += told.count;
-    return told_send(engine, client, frame->tag, &told);
+    server_record(client, FRAME_ANSWER_DONE, frame->tag, told_verdict_schema(), &told);
+    return OK;
 }

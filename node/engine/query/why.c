@@ -1,15 +1,14 @@
 #include "node/engine/query/why.h"
 
 #include "node/control/requests_objects.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/newest.h"
 #include "node/base/moment.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/reading_facts.h"
-#include "node/engine/query/people.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/sharing/exchange.h"
@@ -206,23 +205,16 @@ static void readers_put(struct engine *engine, struct buf *out, const struct obj
    decisions. Null target: the decisions for all agencies. */
 static uint32_t decisions_put(struct engine *engine, const struct client *client, struct buf *out, const struct target *target,
                               struct bytes id) {
-    struct policy_facts own;
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .past_damage = true};
     struct object_view view;
-    struct query_newest newest;
-    uint64_t cursors[WHY_HITS_MAX];
-    uint32_t count = 0;
     struct verdict_reader reader;
+    struct sight sight;
+    uint32_t count = 0;
     verdict_reader_of(&reader, engine, &client->principal);
-    policy_context_fill(&own, engine, people_exit(client), NULL);
-    query_newest_begin(&newest);
-    size_t hits = store_find_id(engine->store, id, cursors, WHY_HITS_MAX);
-    for (size_t i = 0; i < hits; i++) {
-        if (object_view_at(engine, &view, cursors[i]) != OK || !bytes_equal(view.item.id, id) || statement_is(view.item.type))
-            continue;
-        if (client->principal.role != BY_LOGIN && !people_see(engine, client, &own, &view)) continue;
-        if (query_newest_other(&newest, engine, &view)) continue;
-        /* Read the object again, because looking up its other versions may have evicted its page from the cache. */
-        if (object_view_at(engine, &view, cursors[i]) != OK) continue;
+    sight_of_person(&sight, engine, &client->principal);
+    walk_find(&walk, found_id(id));
+    while (walk_next(&walk, &view)) {
+        if (!bytes_equal(view.item.id, id) || (client->principal.role != BY_LOGIN && !sight_allows(&sight, &view))) continue;
         count++;
         if (!target) {
             readers_put(engine, out, &view);
@@ -232,13 +224,10 @@ static uint32_t decisions_put(struct engine *engine, const struct client *client
         struct quarantine_verdict held = {0};
         if (target->exit == POLICY_BLOCKING) held = quarantine_verdict(engine, &object);
         const struct sent sent = target->exit ? (struct sent){.state = ""} : why_sent(engine, target->agency_id, id, &view);
-        /* read the object again: the calls above may have evicted its page from the cache */
-        if (verdict_view_at(&reader, &view, cursors[i]) != OK) {
-            count--;
-            continue;
-        }
+        verdict_attach(&reader, sight_exit(&sight), &view, NULL);
         decision_put(engine, out, target, &view, &held, &sent);
     }
+    walk_leave(&walk);
     return count;
 }
 

@@ -1,0 +1,38 @@
+#include "node/engine/blocking/sight.h"
+
+#include "node/engine/blocking/egress.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/runtime/principal.h"
+
+void sight_open(struct sight *out, struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope) {
+    out->engine = engine;
+    out->labels = labels;
+    out->group_labels = 0;
+    out->scope = scope;
+    policy_context_fill(&out->facts, engine, exit, NULL);
+}
+
+void sight_of_person(struct sight *out, struct engine *engine, const struct principal *principal) {
+    if (principal->role == BY_LOGIN) {
+        sight_open(out, engine, POLICY_LOCAL, SIGHT_ALL_LABELS, NULL);
+        return;
+    }
+    sight_open(out, engine, POLICY_CONSOLE, principal->labels, &principal->scope);
+    out->group_labels = principal->group_labels;
+}
+
+static bool label_allowed(const struct sight *sight, const struct item *item) {
+    struct marks marks;
+    if (sight->labels >> item->tlp & 1) return true;
+    return (sight->group_labels >> item->tlp & 1) && item->marks.size > 0 && marks_decode(&marks, item->marks) == OK &&
+           marks.group.size > 0;
+}
+
+bool sight_allows(const struct sight *sight, const struct object_view *view) {
+    const struct egress leaving = egress_of(view, sight->scope);
+    return label_allowed(sight, &view->item) && egress_allowed(sight->engine, &sight->facts, &leaving);
+}
+
+bool sight_shows(const struct sight *sight, const struct object_view *view) {
+    return sight_allows(sight, view) && !versions_superseded(sight->engine, view);
+}

@@ -1,0 +1,33 @@
+/* sight: the one judgement of which stored objects a reader may see: by its labels and groups, by the policy for its exit, and for a
+   blocking export by the quarantine. */
+#ifndef NODE_SIGHT_H
+#define NODE_SIGHT_H
+
+#include "node/control/scope.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/policy/facts.h"
+
+struct principal;
+
+#define SIGHT_ALL_LABELS (~0u)
+
+/* Valid for one round of the engine's loop. */
+struct sight {
+    struct engine *engine;
+    unsigned labels;           /* bits of enum tlp */
+    unsigned group_labels;     /* further ones, for the objects of a group */
+    const struct scope *scope; /* the groups; borrowed; null: all */
+    struct policy_facts facts; /* of the exit */
+};
+
+void sight_open(struct sight *out, struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope);
+/* Of a login at the command line, or a user of the console. The principal must outlive `out`. */
+void sight_of_person(struct sight *out, struct engine *engine, const struct principal *principal);
+static inline enum policy_exit sight_exit(const struct sight *sight) { return sight->facts.reader.exit; }
+
+/* May the reader see this version, whether or not a later one has replaced it? */
+bool sight_allows(const struct sight *sight, const struct object_view *view);
+/* May the reader see it, and is it the version that counts? Reads other pages. */
+bool sight_shows(const struct sight *sight, const struct object_view *view);
+
+#endif

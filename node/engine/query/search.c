@@ -1,0 +1,133 @@
+#include "node/engine/query/search.h"
+
+#include "node/control/requests_console.h"
+#include "node/control/requests_objects.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/query/query.h"
+#include "node/engine/query/turns.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <string.h>
+
+#define TURN_ITEMS 1024
+
+struct terms {
+    struct observable list[LEDGER_MEANINGS_MAX];
+    size_t count;
+};
+
+void search_left(struct engine *engine, struct client *client) {
+    struct search_reply *reply = search_reply_of(client);
+    (void)engine;
+    buf_free(&reply->terms);
+    found_free(&reply->found);
+    *reply = (struct search_reply){0};
+}
+
+static bool wanted(const struct search_reply *reply, const struct terms *terms, const struct object_view *view) {
+    if (reply->author_named && memcmp(view->author, reply->author, AGENCY_ID_BYTES) != 0) return false;
+    for (const struct observable *term = terms->list; term < terms->list + terms->count; term++)
+        if (term->kind == 0 ? bytes_equal(view->item.id, term->value) : query_item_has(&view->item, *term)) return true;
+    return false;
+}
+
+static void ledger_tell(struct engine *engine, struct client *client, const struct terms *terms, uint64_t shown) {
+    ledger_access(engine, client, search_reply_of(client)->kind == SEARCH_ID ? "get" : "search");
+    for (size_t i = 0; i < terms->count; i++) ledger_access_asked(engine, client, (uint8_t)terms->list[i].kind, terms->list[i].value);
+    ledger_client_of(client)->look.shown += shown;
+}
+
+/* Returns how many objects it sent. The reply is no longer active if that was its last turn. */
+static uint64_t turn_take(struct engine *engine, struct client *client, const struct terms *terms) {
+    struct search_reply *reply = search_reply_of(client);
+    struct walk walk = {.engine = engine,
+                        .depth = WALK_OBJECTS,
+                        .after = reply->after,
+                        .before = reply->before,
+                        .backwards = reply->kind == SEARCH_CONSOLE,
+                        .among = &reply->found,
+                        .past_damage = true,
+                        .items_max = TURN_ITEMS};
+    struct object_view view;
+    struct verdict_reader reader;
+    struct sight sight;
+    uint64_t shown = 0;
+    verdict_reader_of(&reader, engine, &client->principal);
+    if (reply->found.count > 0) sight_of_person(&sight, engine, &client->principal);
+    while (walk_next(&walk, &view)) {
+        if (!wanted(reply, terms, &view) || !sight_shows(&sight, &view)) continue;
+        if (reply->count++ >= QUERY_CONSOLE_OBJECTS_MAX && reply->kind == SEARCH_CONSOLE) continue;
+        verdict_attach(&reader, sight_exit(&sight), &view, NULL);
+        query_counted_answer(&sight, client, client->tag, &view);
+        shown++;
+    }
+    walk_leave(&walk);
+    reply->after = walk.after;
+    reply->before = walk.before;
+    reply->active = !walk.done;
+    if (walk.done && reply->kind == SEARCH_ID) (void)server_counts(client, client->tag, &reply->count, 1);
+    if (walk.done && reply->kind != SEARCH_ID) verdict_done(&reader, client, reply->count, terms->list, terms->count);
+    return shown;
+}
+
+void search_pump(struct engine *engine, struct client *client) {
+    const struct search_reply *reply = search_reply_of(client);
+    struct pack_reader kept = pack_reader_of(bytes_of_buf(&reply->terms));
+    struct terms terms = {0};
+    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
+    while (terms.count < reply->term_count && ledger_asked_read(&terms.list[terms.count], &kept)) terms.count++;
+    const uint64_t shown = turn_take(engine, client, &terms);
+    if (shown > 0) {
+        ledger_tell(engine, client, &terms, shown);
+        ledger_access_end(engine, client);
+    }
+    if (!reply->active) search_left(engine, client);
+}
+
+static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, const struct terms *terms) {
+    struct search_reply *reply = search_reply_of(client);
+    enum err err = OK;
+    for (size_t i = 0; i < terms->count && err != ERR_MEMORY; i++) err = found_add(&reply->found, engine, terms->list[i]);
+    server_later(client, frame->tag, NULL);
+    ledger_tell(engine, client, terms, turn_take(engine, client, terms));
+    if (reply->active) reply->term_count = observables_list(&reply->terms, terms->list, terms->count).count;
+    err = buf_result(&reply->terms);
+    if (!reply->active || err != OK) search_left(engine, client);
+    return err;
+}
+
+enum err query_search(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_values *ask = frame->record;
+    struct terms terms;
+    struct bytes question;
+    size_t count;
+    if (ledger_scan_asked(&question, &ask->values)) return query_texts(engine, client, frame, question);
+    const enum err err = ledger_asked_take(terms.list, &count, client, &ask->values);
+    if (err != OK) return err;
+    terms.count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (terms.list[i].kind != 0) terms.list[terms.count++] = terms.list[i];
+    search_reply_of(client)->kind = SEARCH_VALUES;
+    return begin(engine, client, frame, &terms);
+}
+
+enum err query_get(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_get *ask = frame->record;
+    struct search_reply *reply = search_reply_of(client);
+    if (ask->author.data && !engine_agency_of_name(engine, ask->author, reply->author))
+        return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
+    reply->author_named = ask->author.data != NULL;
+    reply->kind = SEARCH_ID;
+    return begin(engine, client, frame, &(struct terms){{found_id(ask->id)}, 1});
+}
+
+enum err people_ask_value(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_look *ask = frame->record;
+    struct terms terms;
+    const enum err err = ledger_asked_take(terms.list, &terms.count, client, &ask->values);
+    if (err != OK) return err;
+    search_reply_of(client)->kind = SEARCH_CONSOLE;
+    return begin(engine, client, frame, &terms);
+}
