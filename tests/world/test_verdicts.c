@@ -1,5 +1,6 @@
 /* The table of seams: every reader of values against every state of an object, also after a restart and at the agency's second
-   node. A new reader is one row of `readers`, and a new state one row of `states`. Agency a reads; b and c are its partners. */
+   node. A new reader is one row of `readers`, and a new state one row of `states`. Agency a reads; b and c are its partners,
+   and d is a partner of c alone. */
 #include "node/control/answer.h"
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_console.h"
@@ -20,7 +21,7 @@
 /* --- the states --- */
 
 /* What happens to the value after b has reported it. */
-enum deed { NOTHING, AGAIN, RECALL, ERASE, CORRECT };
+enum deed { NOTHING, AGAIN, RECALL, ERASE, CORRECT, PASS_ON, BY_ADMIN /* of a hidden group, which passes it on by itself */ };
 
 static const struct state {
     const char *value;
@@ -32,6 +33,7 @@ static const struct state {
     struct said second; /* of the same value */
     enum { NO_RECORD, ALSO_RECORD, ONLY_RECORD } record; /* a keeps the value under a case; ONLY_RECORD: and b does not report it */
     bool also_c;                                         /* c reports the value as well, before the deed */
+    bool of_d;                                           /* d reports it in place of b */
 } states[] = {
     {"live.example", "reported", .deed = NOTHING},
     {"early.example", "not-yet-valid", .first.starts_ms = 20 * DAY},
@@ -48,6 +50,10 @@ static const struct state {
     {"amber.example", "reported", "unreported", .first.how = "--tlp amber --to a"},
     {"red.example", "policy", "unreported", .first.how = "--tlp red --to a"},
     {"grouped.example", "reported", "unreported", .first.how = "--tlp green --to group:nightfall"},
+    /* Others bring it, with their authors' proofs. */
+    {"handed.example", "reported", .first.how = "--tlp green --to c", .deed = PASS_ON},
+    {"hidden.example", "reported", "unreported", .first.how = "--tlp green --to group:lantern", .deed = BY_ADMIN},
+    {"hearsay.example", "unreported", .first.how = "--tlp green --to c", .deed = PASS_ON, .of_d = true},
     /* An own record is no report, and changes none. */
     {"suspected.example", "unreported", .record = ONLY_RECORD},
     {"confirmed.example", "reported", .record = ALSO_RECORD},
@@ -71,7 +77,7 @@ static void state_report(struct world *world, size_t index) {
         world_must(world, A, "case open K-1 --tlp clear");
         world_must(world, A, "case add K-1 --value %s", said.value);
     }
-    if (states[index].record != ONLY_RECORD) said_publish(world, B, said);
+    if (states[index].record != ONLY_RECORD) said_publish(world, states[index].of_d ? D : B, said);
     if (states[index].also_c) said_publish(world, C, (struct said){200 + (unsigned)index, .value = said.value});
 }
 
@@ -83,6 +89,7 @@ static void state_deed(struct world *world, size_t index) {
     said.value = state->deed == CORRECT ? "meant.example" : state->value;
     if (state->deed == AGAIN || state->deed == CORRECT) said_publish(world, state->deed == AGAIN ? state->by : B, said);
     if (state->deed == RECALL) world_must(world, B, "recall %s --reason wrong", said_id(id));
+    if (state->deed == PASS_ON) world_must(world, C, "share %s --to a", said_id(id));
     if (state->deed == ERASE) world_must(world, A, "ledger erase %s --reason 'court order'", state->value);
 }
 
@@ -297,10 +304,12 @@ static void name_flag(struct world *world) {
     world_must(world, A, "never-block reload");
 }
 
+static bool pins(size_t by, size_t whom) { return (by != D && whom != D) || by == C || whom == C; }
+
 static void seams(void **unused) {
     static struct blocker follower;
     (void)unused;
-    struct world *world = world_open(3, 1);
+    struct world *world = world_open_where(4, 1, pins);
     name_flag(world);
     const size_t second = world_join(world, "--from %s", world_dir(world, A));
     world_start(world, second);
@@ -309,12 +318,15 @@ static void seams(void **unused) {
     world_must(world, A, "token add firewall --max-label green --collections all");
     world_must(world, A, "group create nightfall");
     world_must(world, A, "group add nightfall b");
+    world_must(world, C, "group create lantern --hidden");
+    world_must(world, C, "group add lantern a b");
     world_run(world, 30 * SECOND);
     for (size_t i = 0; i < COUNT(states); i++) state_report(world, i);
     follow(world, A, &follower);
     assert_true(blocker_has(&follower, "expired.example") && blocker_has(&follower, "cleared.example"));
     for (size_t i = 0; i < COUNT(states); i++) state_deed(world, i);
     world_run(world, 2 * MINUTE);
+    assert_true(world_holds(world, A, "hearsay.example"));
     follow(world, A, &follower);
     assert_false(follower.told.reset);
     table_check(world, A, &follower, "at first");

@@ -105,8 +105,8 @@ static bool cancel_stands(void *context, uint64_t cursor) {
 /* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */
 static bool cancelled(struct verdict_reader *reader, struct observable value, const uint8_t *author, enum verdict_reason kind,
                       uint64_t since_ms) {
-    const struct cancel_question question = {value,         author, kind, reader->sight.facts.context.now_ms, reader->sight.facts.serial,
-                                             cancel_stands, reader};
+    const struct cancel_question question = {
+        value, author, kind, reader->sight.facts.context.now_ms, reader->sight.facts.serial, cancel_stands, reader};
     const struct cancel *newest = cancels_newest(&overrules_of(reader->engine)->table, reader->engine, &question);
     return newest && newest->modified_ms >= since_ms;
 }

@@ -107,7 +107,7 @@ void timeline_scores(const struct timeline *timeline, struct reading *reading, s
     for (unsigned i = past_ms >= OBSERVED_DAY_MS ? 0 : SCORES_PAST; i <= SCORES_PAST + SCORES_AHEAD; i++) {
         /* The score falls fastest at first, so the earlier samples are closer together. */
         then.facts.context.now_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
-                                               : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);
+                                                    : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);
         document_row(out, KEY("at_ms", then.facts.context.now_ms), KEY("points", value_score(&then, value)));
     }
 }

@@ -52,8 +52,8 @@ struct page_state {
     size_t id_count;
     struct scope scope;
     struct found hits; /* of `ids` */
-    struct buf out;  /* the body of the next ANSWER_PAGE frame, which carries objects to the client, while it is being built */
-    uint64_t bytes;  /* bytes sent so far in this reply */
+    struct buf out;    /* the body of the next ANSWER_PAGE frame, which carries objects to the client, while it is being built */
+    uint64_t bytes;    /* bytes sent so far in this reply */
     /* this reply waits until the node has read the stored indicators up to this cursor, because they may cancel other reports and
        so change verdicts; set by verdict_reader_turn */
     uint64_t claims_goal;
@@ -87,7 +87,8 @@ void query_left(struct engine *engine, struct client *client);
 void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out);
 /* Ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
    the possible interpretations of the text that was searched for. */
-void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values, size_t count);
+void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values,
+                  size_t count);
 
 /* texts.c: runs one step of a full-text search (node/engine/ledger/ledger_scan.h). Sends the matching objects, then the step's
    counts. */

@@ -2,6 +2,7 @@
    If `versions` is CONTROL_VERSION_GONE alone, the reply lists the withdrawals of the last month, and the cursor is a number of the
    withdrawal list. */
 #include "node/base/clock.h"
+#include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
@@ -216,7 +217,8 @@ void query_page_pump(struct engine *engine, struct client *client) {
                         .items_max = TURN_ITEMS,
                         .skip = cursor_worth,
                         .context = &deciding};
-    while (fits && server_missed(client) == OK && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES && walk_next(&walk, &view))
+    while (fits && server_missed(client) == OK && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES &&
+           walk_next(&walk, &view))
         fits = item_take(engine, client, &deciding, &view);
     if (!fits) walk_back(&walk);
     const enum err err = walk_end(&walk);
@@ -224,7 +226,8 @@ void query_page_pump(struct engine *engine, struct client *client) {
     page->looked += walk.looked;
     /* What stands before damage is a good page. The request for the next one fails, so that the client's position stays. */
     if (err != OK && page->count > 0) store_read_excuse(engine->store, mark);
-    if (walk.done || !fits || err != OK || server_missed(client) != OK || page->looked >= LOOKED_MAX) page_done(engine, client, !walk.done);
+    if (walk.done || !fits || err != OK || server_missed(client) != OK || page->looked >= LOOKED_MAX)
+        page_done(engine, client, !walk.done);
 }
 
 /* --- the request --- */
@@ -281,7 +284,8 @@ enum err query_page(struct engine *engine, struct client *client, const struct f
     if (!page_read(page, ask)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
     if (!page_narrow(page, &client->principal)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
     enum err err = after_us > 0 ? store_cursor_at(engine->store, after_us, &cursor) : OK;
-    for (size_t i = 0; i < page->id_count && err == OK; i++) err = found_add(&page->hits, engine, found_id(bytes_of_text(page->ids[i])));
+    for (size_t i = 0; i < page->id_count && err == OK; i++)
+        err = found_add(&page->hits, engine, found_id(bytes_of_text(page->ids[i])));
     if (err != OK) {
         query_page_end(client);
         return err;

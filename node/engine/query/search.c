@@ -35,7 +35,8 @@ static bool wanted(const struct search_reply *reply, const struct terms *terms, 
 
 static void ledger_tell(struct engine *engine, struct client *client, const struct terms *terms, uint64_t shown) {
     ledger_access(engine, client, search_reply_of(client)->kind == SEARCH_ID ? "get" : "search");
-    for (size_t i = 0; i < terms->count; i++) ledger_access_asked(engine, client, (uint8_t)terms->list[i].kind, terms->list[i].value);
+    for (size_t i = 0; i < terms->count; i++)
+        ledger_access_asked(engine, client, (uint8_t)terms->list[i].kind, terms->list[i].value);
     ledger_client_of(client)->look.shown += shown;
 }
 

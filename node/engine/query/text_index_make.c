@@ -22,7 +22,7 @@
 struct text_index_draft {
     struct store *store;
     uint64_t after; /* the last cursor that was read */
-    unsigned slice;  /* the slice (small range of cursors) in which the current item lies */
+    unsigned slice; /* the slice (small range of cursors) in which the current item lies */
     size_t slice_keys;
     struct text_index_head head;
     struct buf shelves[TEXT_INDEX_SHELVES], words;

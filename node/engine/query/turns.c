@@ -7,9 +7,9 @@
 #include "node/engine/query/query.h"
 
 static bool asks_long(const struct client *client) {
-    return client->used && (query_client_of(client)->feed.active || ledger_client_of(client)->walk.active ||
-                            query_client_of(client)->page.active || fetch_client_of(client)->take.active ||
- search_reply_of(client)->active);
+    return client->used &&
+           (query_client_of(client)->feed.active || ledger_client_of(client)->walk.active || query_client_of(client)->page.active ||
+            fetch_client_of(client)->take.active || search_reply_of(client)->active);
 }
 
 static void turn_take(struct engine *engine, struct client *client) {
@@ -43,8 +43,11 @@ bool turns_busy(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX && !busy; i++) {
         const struct client *client = &engine->clients[i];
         bool reads = channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES;
-        busy = client->used && ((query_client_of(client)->feed.active && query_client_of(client)->feed.going) ||
-                                ((query_client_of(client)->page.active || fetch_client_of(client)->take.active || search_reply_of(client)->active) && reads));
+        busy =
+            client->used &&
+            ((query_client_of(client)->feed.active && query_client_of(client)->feed.going) ||
+             ((query_client_of(client)->page.active || fetch_client_of(client)->take.active || search_reply_of(client)->active) &&
+              reads));
     }
     return busy;
 }

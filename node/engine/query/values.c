@@ -50,8 +50,7 @@ static void item_put(struct buf *out, const struct item *item) {
 
 /* Both append the values of one turn from *after on, and advance it. False: no more are stored. */
 static bool objects_put(struct engine *engine, uint64_t *after, struct buf *out) {
-    struct walk walk = {
-        .engine = engine, .depth = WALK_UNVERIFIED, .after = *after, .past_damage = true};
+    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = *after, .past_damage = true};
     struct object_view view;
     const uint64_t end = *after + VALUES_CURSORS_MIN;
     while (walk.after < end && walk_next(&walk, &view)) item_put(out, &view.item);

@@ -57,7 +57,8 @@ void verdict_of_readings(struct verdict_reader *reader, const struct observable 
     for (size_t i = 0; i < count; i++) cleared_check(reader, values[i], out);
 }
 
-void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values, size_t count) {
+void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values,
+                  size_t count) {
     struct told_verdict told = {.count = found};
     if (found > 0) verdict_of_readings(reader, values, count, &told.verdict);
     server_record(client, FRAME_ANSWER_DONE, client->tag, told_verdict_schema(), &told);
