@@ -55,7 +55,6 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
     if (draft->type == ENTRY_BLOCK) narrow_keep(engine, batch, draft->seq, bytes_of_buf(&draft->narrowed));
     if (draft->type != ENTRY_RECALL) return;
-    owed_recalled(engine, batch, &entry);
     recall_entry(engine, batch, &entry, draft->ticket);
 }
 

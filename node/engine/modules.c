@@ -75,6 +75,7 @@
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/sharing/group_errands.h"
+#include "node/engine/sharing/makeup.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/ownlog/slots.h"
@@ -138,7 +139,7 @@ static const struct module list[] = {
      .work = groups_pump,
      .arrived = groups_arrived,
      .matters = group_matters},
-    {.name = "group history", STATE(group_errands), .free = group_history_free, .matters = group_history_matters},
+    {.name = "ends of groups", STATE(group_errands), .free = group_errands_free},
     {.name = "post status",
      STATE(post_store),
      .load = post_store_load,
@@ -147,7 +148,7 @@ static const struct module list[] = {
      CLIENT(post_waiting)},
     {.name = "agreements", STATE(agreements), .load = agreements_load, .free = agreements_free, .matters = agreement_matters},
     {.name = "common records", .load = common_records_load, .free = common_records_free},
-    {.name = "owed", STATE(owed), .work = owed_pump, .matters = delivery_matters},
+    {.name = "owed", STATE(owed), .matters = delivery_matters},
     {.name = "revocation", .work = revocation_pump},
     {.name = "revoked nodes", STATE(node_cuts)},
     {.name = "visibility", STATE(tombstones), .work = visibility_pump, .free = tombstones_free},
@@ -325,6 +326,14 @@ static const struct module list[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "make-up",
+     STATE(makeup),
+     .load = makeup_load,
+     .free = makeup_free,
+     .work = makeup_work,
+     .arrived = makeup_arrived,
+     .recalled = makeup_recalled,
+     .matters = makeup_matters},
     {.name = "history", STATE(history), .arrived = history_arrived},
     {.name = "ids of values", STATE(valueids)},
     {.name = "publisher", STATE(publisher), .prepare = publisher_init, .free = publisher_free},

@@ -86,7 +86,7 @@ static enum err genesis_take(struct engine *engine, const struct card *own) {
     return OK;
 }
 
-static bool audience_drop(void *context, const char *key, struct bytes value) {
+static bool meta_drop(void *context, const char *key, struct bytes value) {
     struct store_batch *batch = store_batch_new(context);
     (void)value;
     if (!batch) return false;
@@ -101,7 +101,7 @@ static bool position_unmarked(const struct engine *engine) {
     return !tombstones_marked(tombstones_of(engine)) && memcmp(own->nodes[0].id, engine->node_id, NODE_ID_BYTES) != 0;
 }
 
-/* A directory with a new key has a new log. The readers stored for the old log's epochs do not apply to the new log. */
+/* A directory with a new key has a new log. What is stored under the numbers of the old log's entries does not apply to it. */
 static enum err own_node_check(struct engine *engine) {
     struct buf before = {0};
     enum err err = store_meta(engine->store, META_OWN_NODE, &before);
@@ -110,7 +110,9 @@ static enum err own_node_check(struct engine *engine) {
     bool another = err == OK && !bytes_equal(bytes_of_buf(&before), bytes_of(engine->node_id, NODE_ID_BYTES));
     if (another && before.size == NODE_ID_BYTES) err = forked_keep(engine, before.data);
     if (another && err != OK) goto out;
-    if (another) err = store_meta_each(engine->store, META_AUDIENCE, audience_drop, engine->store);
+    if (another) err = store_meta_each(engine->store, META_AUDIENCE, meta_drop, engine->store);
+    if (another && err == OK) err = store_meta_each(engine->store, META_WITHHELD, meta_drop, engine->store);
+    if (another && err == OK) err = store_meta_each(engine->store, META_RECALL_CARRIER, meta_drop, engine->store);
     if (err != OK && err != ERR_NOT_FOUND) goto out;
     struct store_batch *batch = store_batch_new(engine->store);
     err = batch ? OK : ERR_MEMORY;

@@ -267,9 +267,9 @@ def after_a_policy_maximum(place):
     every_file_is_clean((b,), before, [amber_values[7], green_values[7]])
     must(lambda: set(b.feed_ids()) == {each["id"] for each in own}, 20, "its own objects stay")
     def ended(asked, other, key):
-        """How many of A's payloads B took out by itself, as `asked` says; None while it calls both the same."""
+        """How many of A's payloads B took out by itself, as `asked` says; None while it finds a difference."""
         said = asked("verify", "--with", other.name, "--json")
-        rows = said.value["logs"] if said.code == NOT_FOUND and said.out else []
+        rows = said.value["logs"] if said.code == OK else []
         return next((row[key]["ended"] for row in rows if row["agency"] == a.name), None)
     must(lambda: ended(a, b, "lacks_there") == 2, 45, "A hears that B lacks both blocks, and why", lambda: a("verify", "--with", b.name))
     check_equal(ended(b, a, "lacks"), 2, "so does B")

@@ -45,11 +45,12 @@ const struct command cmd_verify = {
     .details =
         "The peer signs the end of its copy of each common log, and this node compares that with its own logs: equal, ahead\n"
         "(the peer lacks entries), behind (this node lacks entries) or different (two entries with the same number). The\n"
-        "command then lists other differences: payloads that are in transit, refused because a quota is full, removed\n"
-        "before their author's expiry date, or unreadable. A peer with an older version cannot report all of these, and the\n"
-        "output says so. Objects that were recalled, or are past their author's expiry date, do not count as missing.\n"
+        "command then lists other differences: payloads that are in transit, refused because a quota is full, or unreadable.\n"
+        "A peer with an older version cannot report all of these, and the output says so. Payloads that a node has removed\n"
+        "itself, by retention, erasure or the end of a group, are listed but make no difference. Objects that were recalled,\n"
+        "or are past their author's expiry date, do not count as missing.\n"
         "\n"
-        "With --json, 'missing' counts the payloads that this node should have but lacks or cannot read, and\n"
+        "With --json, 'missing' counts the payloads that this node lacks, has removed or cannot read, and\n"
         "'missing_there' counts the same for the peer. Exit 0 only when all logs are equal and nothing is known to be\n"
         "missing, 1 when they are not or NAME is not pinned, 3 when the peer cannot be asked, 4 when no node is running.",
     .prints_json = true,

@@ -54,9 +54,9 @@ static void put_row(struct engine *engine, struct buf *out, const struct verifie
 
 struct reasons {
     struct buf texts;
-    /* count: number of messages in `texts`. against: how many of them show that the two nodes' data differ; the others only
-       inform. */
-    uint32_t count, against;
+    /* count: number of messages in `texts`. notes: how many of them only inform; the others show that the two nodes' data
+       differ. */
+    uint32_t count, notes;
 };
 
 static void reason(struct reasons *reasons, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -79,6 +79,7 @@ static void lacks_reasons(struct reasons *reasons, const char *who, const char *
         [LACK_KINDS] = "are missing there, for a reason that this version does not know"};
     for (unsigned why = LACK_REFUSED; why <= (there ? LACK_KINDS : LACK_KINDS - 1); why++)
         if (lacks[why] > 0) reason(reasons, "%s: %llu payloads of %s %s", who, (unsigned long long)lacks[why], author, texts[why]);
+    reasons->notes += lacks[LACK_ENDED] > 0; /* that node's own decision, and nothing is missing */
 }
 
 static void log_reasons(struct engine *engine, struct reasons *reasons, const char *peer, const struct verified_row *row) {
@@ -114,7 +115,7 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
     if (llabs(ahead_ms) > (long long)CLOCKS_APART_MS)
         reason(reasons, "the clocks are %lld minutes apart: an object can be expired at one node and not at the other",
                (long long)(llabs(ahead_ms) / 60000));
-    reasons->against = reasons->count;
+    reasons->notes += !action->verified.all_told;
     if (!action->verified.all_told)
         reason(reasons,
                "the payloads that %s refuses, has removed or cannot read are not known: its version does not report them. Run "
@@ -143,7 +144,7 @@ static void document(struct engine *engine, struct buf *out, const struct action
     document_keys(out, KEY("looking", looking), KEY("missing", missing), KEY("missing_there", action->verified.missing),
                   KEY_HEX("node", action->verified.node_id, NODE_ID_BYTES));
     document_put_list(out, "reasons", reasons.count, bytes_of_buf(&reasons.texts));
-    document_keys(out, KEY("same", (bool)(reasons.against == 0 && !reasons.texts.failed)), KEY("unreadable", unreadable));
+    document_keys(out, KEY("same", (bool)(reasons.count == reasons.notes && !reasons.texts.failed)), KEY("unreadable", unreadable));
     buf_free(&reasons.texts);
 }
 

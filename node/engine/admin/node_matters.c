@@ -194,10 +194,8 @@ static uint64_t owed_count(struct engine *engine, const struct matter_visitor *v
 
 static void away(struct engine *engine, const struct matter_visitor *visitor, const struct owed_list *list) {
     struct matter matter = {0};
-    const char *why = recipients_unreachable(engine, list->agency_id), *name = engine_agency_name(engine, list->agency_id);
+    const char *why = owed_hindrance(engine, list), *name = engine_agency_name(engine, list->agency_id);
     char hex[17];
-    if (!why && list->held != 0 && sealing_awaits_kem(engine, list->agency_id, list->held))
-        why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
     if (!why) return; /* the agency is reachable, so the objects that it lacks are being sent and no matter is needed */
     const uint64_t count = owed_count(engine, visitor, &list->spans, &matter);
     if (count == 0) return;
@@ -213,7 +211,8 @@ static void away(struct engine *engine, const struct matter_visitor *visitor, co
 void delivery_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct owed *owed = owed_of(engine);
     for (size_t i = 0; i < owed->count; i++)
-        if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0) away(engine, visitor, &owed->lists[i]);
+        if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0 && owed->lists[i].other)
+            away(engine, visitor, &owed->lists[i]);
     orders_matters(engine, visitor);
     history(engine, visitor);
     struct matter matter = {.source = secrecy_of_agency()};

@@ -136,6 +136,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
+    publisher_readers_forget(engine);
     return true;
 }
 

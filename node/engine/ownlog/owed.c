@@ -55,9 +55,17 @@ static struct owed_list *list_make(struct engine *engine, const uint8_t *agency_
     return list;
 }
 
-bool owed_is_set(const struct owed_list *list) {
+static bool is_reserved(const struct owed_list *list) {
     return memcmp(list->agency_id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0 ||
            memcmp(list->agency_id, OWED_COPIES, AGENCY_ID_BYTES) == 0;
+}
+
+bool owed_is_set(const struct owed_list *list) { return list->set || is_reserved(list); }
+
+static void row_count(struct owed_list *list, unsigned flags) {
+    if (list->rows++ == 0) list->history = list->other = false;
+    list->set = flags & OWED_SET;
+    *(flags & OWED_HISTORY ? &list->history : &list->other) = true;
 }
 
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor) {
@@ -133,7 +141,7 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
     }
     uint64_t number = owed->next++;
     row_keep(engine, batch, list, number, flags, word, runs, count);
-    list->rows++;
+    row_count(list, flags);
     if (word.size > 0 || count > OWED_RUNS_MAX) return;
     list->number = number;
     list->flags = flags;
@@ -178,7 +186,7 @@ static bool row_load(void *context, const char *key, struct bytes value) {
         held = spans_add(&list->spans, from, until) == OK;
     }
     if (held)
-        list->rows++;
+        row_count(list, row.flags);
     else
         engine_fail(engine, "out of memory for the objects owed to agencies");
     return held;
@@ -217,7 +225,7 @@ static void moved(struct engine *engine, struct store_batch *batch, const struct
         for (size_t k = 0; k < owed->count; k++) {
             const struct owed_list *list = &owed->lists[k];
             bool set = owed_is_set(list);
-            if (!spans_has(&list->spans, before)) continue;
+            if (list->set || !spans_has(&list->spans, before)) continue; /* a group's objects are filed as they arrive */
             owed_add(engine, batch, list->agency_id, named && !set ? OWED_NAMED : 0, set ? none : bytes_of_buf(&draft->withheld),
                      &run, 1);
         }

@@ -1,11 +1,11 @@
-/* owed: objects of this node that must still be sent separately to one agency. There are three reasons:
-     - The agency was "away" when they were published: nothing could be sealed to it (no usable prekey, expired certificates, or
+/* owed: the queue of this agency's objects that one agency may still lack. An object enters it because:
+     - The agency was "away" when it was published: nothing could be sealed to it (no usable prekey, expired certificates, or
        frozen).
-     - A file was published again for one more agency.
-     - The agency is to get the objects that were published for everybody before it joined.
+     - A user asked for it: by publishing a file again for one more agency, or with --again-to.
+     - A comparison found that the agency should have it (sharing/makeup.h).
 
-   owed.c records which objects are owed to which agency. owed_send.c seals them to the agency as soon as possible, under the policy
-   in force at that time, in the order of publication. owed_recall.c handles the remaining items of recalled blocks. owed_ask.c
+   owed.c records which objects are owed to which agency. owed_send.c compares each with what the agency's nodes were sent, and seals
+   it to those that lack it as soon as possible, under the policy in force at that time, in the order of publication. owed_ask.c
    answers clients, and reports the agencies that are away.
 
    Owed objects are recorded as cursors into this node's own pages. An object that is recalled or expires meanwhile is no longer
@@ -13,8 +13,8 @@
    original.
 
    Meta key "secret/owed/AGENCY/NUMBER": a struct owed_row; AGENCY is 32 hex digits of the agency's id. A row is deleted when all
-   its objects are sealed to the agency and on this node's disk. Two reserved ids name other sets of cursors: the objects published
-   for everybody, and the copies. */
+   its objects are sealed to the agency and on this node's disk. Other ids name *sets* of cursors, whose rows stay: the objects
+   published for everybody, the copies, and under a group's id its history. */
 #ifndef NODE_OWED_H
 #define NODE_OWED_H
 
@@ -31,6 +31,10 @@
 /* flag on objects that an agency must still get: a user has published them again for it, and their later versions were
    considered then */
 #define OWED_ASKED 4
+/* flag on objects that an agency must still get: they are the history of a group that it has joined */
+#define OWED_HISTORY 8
+/* flag on the rows of a group's history */
+#define OWED_SET 16
 /* a stored row of objects to send is extended with further ranges of store positions only until it has this many */
 #define OWED_RUNS_MAX    32
 #define OWED_FIGURES_MAX 256 /* most agencies with objects waiting to be sent that the metrics list by name */
@@ -54,6 +58,8 @@ struct owed_list {
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct spans spans;
     size_t rows;
+    bool set;
+    bool history, other; /* it has rows with OWED_HISTORY, and without */
     /* labels (bits of enum tlp) of the objects that the last attempt could not send to the agency, because they wait for its ML-KEM
        key */
     unsigned held;
@@ -121,9 +127,7 @@ void owed_free(struct engine *engine);
 void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
               struct bytes word, const struct span *runs, size_t count);
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
-/* True if this is not an agency's list of objects still to be sent, but one of two special lists of store positions: the objects
-   published for everybody (OWED_EVERYBODY), or the duplicates that were sealed for agencies that lacked the originals
-   (OWED_COPIES). */
+/* True if this is not an agency's list of objects still to be sent, but a set of store positions. */
 bool owed_is_set(const struct owed_list *list);
 /* Is the item at this store position a copy, made for an agency that lacked it? Local readers see only the original. */
 bool owed_is_copy(const struct engine *engine, uint64_t cursor);
@@ -156,14 +160,12 @@ void owed_note(struct publication *publication, const uint8_t agency_id[static A
    publication's records in the outbox (outbox_durable). */
 enum err owed_keep(struct engine *engine, struct publication *publication) MUST_USE;
 
-/* Called when `batch` stores a RECALL entry of this node. The items of the block that were not recalled are republished in a new
-   block; this function queues those items for later delivery to the recipients for which this node cannot encrypt at present. */
-void owed_recalled(struct engine *engine, struct store_batch *batch, const struct entry *entry);
-
 /* --- owed_ask.c: client requests, status and metrics --- */
 /* Writes "waiting_for" of the status document: the agencies that cannot be encrypted for now, and those for which objects are
    waiting. */
 void owed_status(const struct engine *engine, struct buf *out);
+/* Returns why the objects of this agency's list cannot be sent now; null: they are being sent. */
+const char *owed_hindrance(struct engine *engine, const struct owed_list *list);
 void owed_figures(const struct engine *engine, struct metrics *out);
 
 /* --- owed_send.c: sending agencies the objects that they lack --- */

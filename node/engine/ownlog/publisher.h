@@ -212,7 +212,7 @@ struct publisher {
     uint64_t before;      /* store position of this node's item that the new item updates; 0: none */
     bool unmarked_change; /* the new item differs from our stored version, but has the same `modified` time */
     struct block_readers {
-        uint64_t block, epoch;
+        uint64_t block;
         struct buf node_ids;
     } readers[PUBLISHER_READERS_MAX]; /* cache of the recipient nodes of this node's blocks, replaced round-robin */
     size_t readers_next;
@@ -285,7 +285,9 @@ void publisher_known_free(struct engine *engine);
    object. */
 void publisher_same(struct engine *engine, const struct item *item);
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies);
-/* The same for any node of the agency. */
+/* Call when stored blocks have gained readers. */
+void publisher_readers_forget(struct engine *engine);
+/* The same as publisher_reads for any node of the agency. */
 bool publisher_agency_reads(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* --- own_row.c: ledger rows for this node's blocks --- */

@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -16,32 +17,44 @@ void publisher_known_free(struct engine *engine) {
     for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++) buf_free(&publisher->readers[i].node_ids);
 }
 
-static enum err epoch_find(struct engine *engine, uint64_t block, uint64_t *epoch) {
+/* Appends the ids of the nodes that a block of this node was sealed to. */
+static enum err readers_put(struct engine *engine, uint64_t block, struct buf *out) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
     struct entry entry;
     struct block_body body;
+    struct buf readers = {0};
     bool verified;
     buf_clear(&engine->scratch_entry);
     enum err err = store_entry(engine->store, engine->node_id, block, &engine->scratch_entry, &verified);
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&engine->scratch_entry));
     if (err == OK) err = block_body_read(&body, entry.body);
-    if (err == OK) *epoch = body.epoch_seq;
-    return err;
+    if (err != OK) return err;
+    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)body.epoch_seq);
+    err = store_meta(engine->store, name, &readers);
+    buf_put(out, bytes_of_buf(&readers));
+    buf_free(&readers);
+    return err == OK ? buf_result(out) : err;
 }
 
-/* Returns the cache slot with the readers of one of this node's blocks; SIZE_MAX: they cannot be read. The cache helps because
-   consecutive objects are usually in the same few blocks. */
+void publisher_readers_forget(struct engine *engine) {
+    for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++) publisher_of(engine)->readers[i].block = 0;
+}
+
+/* Returns the cache slot with the readers of one of this node's blocks and of its replacement; SIZE_MAX: they cannot be read. The
+   cache helps because consecutive objects are usually in the same few blocks. */
 static size_t readers_of(struct engine *engine, uint64_t block) {
     struct publisher *publisher = publisher_of(engine);
     char name[STORE_META_KEY_BYTES_MAX + 1];
+    uint64_t carrier;
     for (size_t i = 0; i < PUBLISHER_READERS_MAX; i++)
         if (publisher->readers[i].block == block) return i;
     size_t place = publisher->readers_next++ % PUBLISHER_READERS_MAX;
     struct block_readers *readers = &publisher->readers[place];
     readers->block = 0;
-    if (epoch_find(engine, block, &readers->epoch) != OK) return SIZE_MAX;
-    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)readers->epoch);
     buf_clear(&readers->node_ids);
-    if (store_meta(engine->store, name, &readers->node_ids) != OK) return SIZE_MAX;
+    if (readers_put(engine, block, &readers->node_ids) != OK) return SIZE_MAX;
+    snprintf(name, sizeof name, META_RECALL_CARRIER "%016llx", (unsigned long long)block);
+    if (meta_numbers(engine->store, name, &carrier, 1) == OK) (void)readers_put(engine, carrier, &readers->node_ids);
     readers->block = block;
     return place;
 }

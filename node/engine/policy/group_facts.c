@@ -73,7 +73,7 @@ struct bytes groups_mark(const struct engine *engine, const uint8_t *group_id, s
 
 bool groups_passes(const struct engine *engine, struct bytes group_id, const uint8_t via[static AGENCY_ID_BYTES]) {
     const struct group_known *known = group_id.size == HASH_BYTES ? groups_find(engine, group_id.data) : NULL;
-    if (!known || group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER) return false;
+    if (!known || group_standing(engine, known, engine->agency_id) == ROSTER_NEVER) return false;
     if (known->group) return known->group->roster.hidden && roster_admin(&known->group->roster, via) >= 0;
     return standing_admin(&known->membership.standing, via);
 }

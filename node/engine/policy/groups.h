@@ -58,22 +58,6 @@ struct group_known {
     /* used while this agency, as admin of a hidden group, forwards the group's earlier objects to new members: objects before this
        store position go only to the members who joined after the object arrived here */
     uint64_t pass_old_until;
-    bool history_begun, history_over;
-    uint64_t history_cursor, history_until; /* current and final store position of the scan that sends new members old objects */
-    /* some of the group's old objects are withheld from some new members, so besides the common scan that sends old objects, each
-       new member needs a scan of its own */
-    bool history_apart;
-    /* the new member to which the current scan sends the group's old objects, as a 1-based index into `newcomers`; 0: all new
-       members */
-    size_t history_alone;
-    /* for each new member: the current scan could not send it all of the group's old objects, because it lacks a required key */
-    bool history_lacks[GROUPS_NEWCOMERS_MAX];
-    /* the labels (bits of enum tlp) of the group's old objects that could not be sent to new members because a required key was
-       missing */
-    unsigned history_labels;
-    /* if all new members that still need the group's old objects lack a required key: monotonic time at which to check them again;
-       otherwise 0 */
-    uint64_t history_look_ms;
 };
 
 /* A group's data besides its member list. Stored under "secret/group-more/" and 16 bytes of the id, unless it is all empty. */
@@ -169,19 +153,14 @@ void groups_pump(struct engine *engine);
 /* Call while a received item is being stored. If the item belongs to a group that has ended, its removal is scheduled. */
 void groups_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 
-/* Queues a new member of the group to be sent the group's earlier objects (group_history.c). */
-void group_history_add(struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-void group_history_free(struct engine *engine);
-/* restarts the sending of a group's earlier objects to its new members; `known` null: whichever group is being sent */
-void group_history_again(struct engine *engine, const struct group_known *known);
-/* sends the next of a group's earlier objects to its new members; false: nothing to do */
-bool group_history_pump(struct engine *engine);
-
 /* group_pass.c: in hidden groups, the admins forward members' contributions to the other members */
 /* at an admin of a hidden group: forwards the next objects that members contributed to the other members; false: nothing to do
    now */
 bool group_pass_pump(struct engine *engine);
-/* May agency `via` pass objects of the group on to this node's agency without a further permission? */
+/* Has the objects that were forwarded before go to the members who have joined since. */
+void group_pass_again(const struct engine *engine, struct group_known *known);
+/* May agency `via` pass objects of the group on to this node's agency without a further permission? A removed member keeps
+   what it was passed. */
 bool groups_passes(const struct engine *engine, struct bytes group_id, const uint8_t via[static AGENCY_ID_BYTES]);
 /* Selects in `marked` the page's items that belong to the group, including re-shared ones. False: there are none. */
 bool group_page_marks(const struct page *page, const uint8_t group_id[static HASH_BYTES], struct recall *marked);

@@ -6,6 +6,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/control/metrics.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/sealing.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 
@@ -54,6 +55,15 @@ enum err owed_ask(struct engine *engine, struct client *client, const struct fra
 }
 
 /* --- status and metrics --- */
+
+const char *owed_hindrance(struct engine *engine, const struct owed_list *list) {
+    const char *why = recipients_unreachable(engine, list->agency_id);
+    if (!why && list->held != 0 && sealing_awaits_kem(engine, list->agency_id, list->held))
+        why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
+    if (!why && list->history && sealing_awaits_key(engine, list->agency_id))
+        why = "a key that the policy file requires is missing";
+    return why;
+}
 
 static uint64_t waiting_for(const struct engine *engine, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, agency_id);

@@ -176,12 +176,14 @@ static bool row_open(struct engine *engine) {
 
 /* --- the recipient nodes --- */
 
-/* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. */
+/* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. A
+   group's history goes to the agency's other nodes too, which recall it if this node is lost. */
 static void self_add(struct engine *engine, struct audience *audience) {
+    const bool all = owed_of(engine)->sending.flags & OWED_HISTORY;
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
-    for (size_t i = 0; i < own.count; i++)
-        if (memcmp(own.readers[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
+    for (size_t i = 0; i < own.count && audience->count < audience->capacity; i++)
+        if (all || memcmp(own.readers[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
             audience->readers[audience->count++] = own.readers[i];
     audience_free(&own);
 }
@@ -208,7 +210,7 @@ static enum err readers_choose(struct engine *engine) {
     if (same) return OK;
     enum err err = publisher_flush(engine, &sending->publication);
     if (err != OK) return err;
-    chosen.capacity = count + 1;
+    chosen.capacity = count + gossip_agency(engine->gossip, 0)->node_count;
     chosen.readers = calloc(chosen.capacity, sizeof *chosen.readers);
     if (!chosen.readers) return ERR_MEMORY;
     for (size_t i = 0; i < sending->all.count; i++) {
@@ -265,6 +267,25 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     return err;
 }
 
+/* Is the stored version at `cursor` for the item's group too? Then the node that published it sends it as history. */
+static bool same_group(struct engine *engine, const struct item *item, uint64_t cursor) {
+    struct page_head head;
+    struct item other;
+    struct bytes encoded;
+    struct marks ours, theirs;
+    return store_item(engine->store, cursor, &head, &other, &encoded) == OK && marks_decode(&ours, item->marks) == OK &&
+           marks_decode(&theirs, other.marks) == OK && bytes_equal(ours.group, theirs.group);
+}
+
+static void held_back_count(struct engine *engine, const struct item *item, uint64_t newest) {
+    struct owed_sending *sending = &owed_of(engine)->sending;
+    if (!(sending->flags & OWED_HISTORY))
+        refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
+    else if (!same_group(engine, item, newest))
+        refusal_count(sending, "new members do not get objects whose later versions, outside the group, are revoked, have other "
+                               "values, or have stricter markings");
+}
+
 /* Sends one owed item. If a later version restricts it, it goes to no new agency, unless a user has just published it for that
    agency. If the agency already has a later version, all its nodes get that version too. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
@@ -280,7 +301,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (!later.restricts || due)
         err = copy_send(engine, &item, encoded, cursor);
     else if (later.read == 0 && !owed_has(engine, sending->agency_id, later.newest))
-        refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
+        held_back_count(engine, &item, later.newest);
     return err == OK && later.read != 0 ? successor_send(engine, later.read) : err;
 }
 

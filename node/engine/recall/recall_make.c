@@ -371,31 +371,6 @@ static void ids_keep(struct making *making) {
     buf_free(&value);
 }
 
-/* A node that was added after the block gets the remaining items with the replacement. If later versions have replaced some of
-   them, that node is sent those too, as far as its agency has them. */
-static void successors_queue(struct making *making, const struct audience *audience, struct bytes stays) {
-    struct engine *engine = making->engine;
-    struct buf readers = {0};
-    struct store_batch *batch = NULL;
-    if (recall_block_readers(engine, making->block, &readers) != OK) buf_clear(&readers);
-    for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
-        const struct agency *agency = gossip_agency(engine->gossip, index);
-        struct pack_reader walk = pack_reader_of(stays);
-        struct recall_stay stay;
-        struct item item;
-        if (!successors_needed(audience, agency, bytes_of_buf(&readers))) continue;
-        while (!engine->stopping && schema_next(&stay, recall_stay_schema(), &walk) && item_decode(&item, stay.encoded) == OK) {
-            const uint64_t cursor = successors_of(engine, &item, agency).read;
-            if (cursor == 0) continue;
-            if (!batch) batch = store_batch_new(engine->store);
-            if (batch) successors_owe(engine, batch, agency->id, cursor);
-            if (!batch) engine_fail(engine, "out of memory for a recall");
-        }
-    }
-    if (batch) store_commit(engine->store, batch, 0);
-    buf_free(&readers);
-}
-
 /* The remaining objects are now in two epochs, and are as well protected as the weaker one. */
 static void strength_keep(struct making *making, const struct publication *publication) {
     struct engine *engine = making->engine;
@@ -421,7 +396,6 @@ static enum err entries_draft(struct making *making) {
     uint64_t first = (publisher_of(engine)->count ? publisher_of(engine)->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
     struct builder *builder = &publication.builders[making->body.carriage];
     audience_again(making, &publication.audience);
-    successors_queue(making, &publication.audience, bytes_of_buf(&making->stays));
     exclusion_of(engine->store, making->place.holder, &publication.withheld);
     builder->block = replacement_make(making, &rest, &err);
     ledger_basis_add(&making->cause, NULL, "recall");

@@ -114,20 +114,3 @@ bool successors_overrule(struct engine *engine, const struct item *item, uint64_
     }
     return true;
 }
-
-void successors_owe(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                    uint64_t cursor) {
-    const unsigned flags = owed_has(engine, OWED_EVERYBODY, cursor) ? 0 : OWED_NAMED;
-    owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
-    owed_of(engine)->look_ms = 0;
-}
-
-bool successors_needed(const struct audience *audience, const struct agency *agency, struct bytes node_ids) {
-    for (const struct epoch_reader *reader = audience->readers; reader < audience->readers + audience->count; reader++) {
-        size_t at = 0;
-        if (memcmp(reader->agency_id, agency->id, AGENCY_ID_BYTES) != 0) continue;
-        while (at < node_ids.size && memcmp(node_ids.data + at, reader->node_id, NODE_ID_BYTES) != 0) at += NODE_ID_BYTES;
-        if (at >= node_ids.size) return true;
-    }
-    return false;
-}

@@ -21,11 +21,4 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
    then only undo those terms. */
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
 
-/* Queues the version at `cursor` for those nodes of the agency that lack it. */
-void successors_owe(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
-                    uint64_t cursor);
-
-/* Has the audience a node of this agency that is not among `node_ids`, the readers of an earlier block? */
-bool successors_needed(const struct audience *audience, const struct agency *agency, struct bytes node_ids);
-
 #endif

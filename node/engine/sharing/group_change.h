@@ -50,6 +50,13 @@ void group_listener_add(const struct engine *engine, struct group_listeners *lis
    set. */
 void group_members(const struct engine *engine, const struct group_known *known, bool all, struct group_listeners *out);
 
+/* group_tell.c: sends one agency again all that this agency has told it of the group, or would have told it. */
+enum err group_tell_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                          const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+/* group_reply.c: tells an admin again that this agency has left, unless the admins have removed it. */
+enum err group_leave_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                           const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+
 /* group_reply.c: handles a member's statement that it joins or leaves. */
 void group_reply_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 /* Reports an open matter if this agency was added to the group and has not yet agreed to join it. */

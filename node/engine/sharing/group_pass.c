@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/runtime/records.h"
@@ -53,6 +54,17 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
     return count;
 }
 
+/* A removed member does not get this version, so it loses the earlier ones. */
+static void older_take_back(struct passing *passing) {
+    const struct sharing *sharing = &passing->sharing;
+    const struct group *group = passing->known->group;
+    for (size_t i = 0; i < group->roster.member_count; i++) {
+        const uint8_t *id = group->roster.members[i].agency_id;
+        if (group_place(group, id) == ROSTER_REMOVED)
+            reshare_take_back(passing->engine, passing->batch, sharing->author, sharing->item.id, sharing->item.modified_ms, id);
+    }
+}
+
 /* Passes on one object of the group. ERR_FULL: retry later. */
 static enum err object_pass(struct passing *passing, uint64_t cursor) {
     struct object_view view;
@@ -71,6 +83,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     size_t count = err == OK ? readers_find(passing, &view, cursor < passing->known->pass_old_until, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
+    if (err == OK && !versions_single(engine, &sharing->item)) older_take_back(passing);
     sharing_free(sharing);
     if (err == ERR_FULL || err == ERR_MEMORY) return err;
     if (err != OK)
@@ -114,6 +127,12 @@ static void walk(struct passing *passing) {
     if (kept != OK) engine_fail(engine, "a group cannot be stored: %s", err_text(kept));
     store_commit(engine->store, passing->batch, 0);
     passing->batch = NULL;
+}
+
+void group_pass_again(const struct engine *engine, struct group_known *known) {
+    if (!passes(engine, known)) return;
+    if (known->pass_cursor > known->pass_old_until) known->pass_old_until = known->pass_cursor;
+    known->pass_cursor = 1;
 }
 
 bool group_pass_pump(struct engine *engine) {

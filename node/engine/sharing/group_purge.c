@@ -172,6 +172,8 @@ static void over(struct engine *engine, struct group_known *known) {
     group_keep_now(engine, known);
 }
 
+void group_errands_free(struct engine *engine) { recall_task_free(&group_errands_of(engine)->purge); }
+
 void groups_pump(struct engine *engine) {
     struct groups *groups = groups_of(engine);
     uint64_t monotonic_ms = engine_monotonic_ms(engine);
@@ -190,7 +192,6 @@ void groups_pump(struct engine *engine) {
         busy = true;
         purge(engine, groups->list[i]);
     }
-    busy = group_history_pump(engine) || busy;
     busy = group_pass_pump(engine) || busy;
     uint64_t due_ms = busy ? monotonic_ms + 50 : groups->look_due_ms;
     if (groups->count > 0) engine_wake_at(engine, due_ms);

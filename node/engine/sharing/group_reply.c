@@ -43,6 +43,17 @@ static enum err say(struct engine *engine, struct store_batch *batch, const stru
     return recipients_tell(engine, batch, GROUP_REPLY_TYPE, group_reply_schema(), reply, listeners.ids[0], listeners.count);
 }
 
+enum err group_leave_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                           const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct group_reply reply = {.answer = GROUP_LEAVES, .at_ms = known->left_ms};
+    const bool listed =
+        known->group ? group_place(known->group, engine->agency_id) == ROSTER_MEMBER : !known->membership.standing.removed;
+    const bool left = known->left_ms != 0 && group_standing(engine, known, engine->agency_id) == ROSTER_REMOVED;
+    if (!left || !listed || known->over || !group_admin(known, agency_id)) return OK;
+    memcpy(reply.group_id, known->id, HASH_BYTES);
+    return recipients_tell(engine, batch, GROUP_REPLY_TYPE, group_reply_schema(), &reply, agency_id, 1);
+}
+
 /* Signs the removal of a member that left. */
 static enum err removal_sign(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agency_id,
                              uint64_t at_ms) {

@@ -63,11 +63,11 @@ static enum err version_say(struct engine *engine, struct store_batch *batch, co
     return say(engine, batch, &(struct group_said){SAID_VERSION, first, version}, listeners);
 }
 
-static enum err standing_say(struct engine *engine, struct store_batch *batch, const struct group_known *known, bool removed,
-                             const struct group_listeners *listeners) {
+static enum err standing_say(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                             const struct roster *roster, bool removed, const struct group_listeners *listeners) {
     struct standing standing;
     struct buf part = {0};
-    standing_of_roster(&standing, &known->group->roster, known->id, removed);
+    standing_of_roster(&standing, roster, known->id, removed);
     enum err err = standing_encode(&part, &standing);
     const struct group_said said = {SAID_STANDING, bytes_of_buf(&known->group->first), bytes_of_buf(&part)};
     if (err == OK) err = say(engine, batch, &said, listeners);
@@ -93,8 +93,8 @@ static enum err hidden_tell(struct engine *engine, struct store_batch *batch, co
             group_listener_add(engine, &removed, id);
     }
     enum err err = signer ? version_say(engine, batch, known, bytes_of_buf(&known->group->bytes), &admins) : OK;
-    if (err == OK) err = standing_say(engine, batch, known, false, &members);
-    return err == OK ? standing_say(engine, batch, known, true, &removed) : err;
+    if (err == OK) err = standing_say(engine, batch, known, roster, false, &members);
+    return err == OK ? standing_say(engine, batch, known, roster, true, &removed) : err;
 }
 
 static enum err open_tell(struct engine *engine, struct store_batch *batch, const struct group_known *known,
@@ -111,14 +111,20 @@ static enum err open_tell(struct engine *engine, struct store_batch *batch, cons
     enum err err = version_say(engine, batch, known, bytes_of_buf(&known->group->bytes), &listeners);
     /* Former members delete their remaining objects of the group. They learn that it has ended, but not who joined after they
        left. */
-    return err == OK && former.count > 0 ? standing_say(engine, batch, known, true, &former) : err;
+    return err == OK && former.count > 0 ? standing_say(engine, batch, known, roster, true, &former) : err;
 }
 
-static bool signed_by_us(const struct engine *engine, const struct group *group, const uint8_t *hash) {
+/* Has this agency signed the version in force? */
+static bool signed_by_us(const struct engine *engine, const struct group *group) {
     for (size_t i = 0; i < group->version_count; i++)
-        if (memcmp(group->versions[i]->hash, hash, HASH_BYTES) == 0)
+        if (memcmp(group->versions[i]->hash, group->hash, HASH_BYTES) == 0)
             return group_version_signed(group->versions[i], engine->agency_id);
-    return false;
+    return group->roster.version == 1 && memcmp(group->roster.originator, engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+/* Does the roster itself go to this agency? */
+static bool reads_roster(const struct roster *roster, const uint8_t *agency_id) {
+    return roster->hidden ? roster_admin(roster, agency_id) >= 0 : roster_place(roster, agency_id) == ROSTER_MEMBER;
 }
 
 enum err group_tell(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before,
@@ -134,8 +140,7 @@ enum err group_tell(struct engine *engine, struct store_batch *batch, struct gro
             return version_say(engine, batch, known, version, &admins);
         }
     }
-    bool ours = signed_by_us(engine, group, group->hash) ||
-                (group->roster.version == 1 && memcmp(group->roster.originator, engine->agency_id, AGENCY_ID_BYTES) == 0);
+    bool ours = signed_by_us(engine, group);
     bool hidden = group->roster.hidden, tells = ours || (hidden && roster_admin(&group->roster, engine->agency_id) >= 0);
     if (!tells || memcmp(known->told, group->hash, HASH_BYTES) == 0) return OK;
     memcpy(known->told, group->hash, HASH_BYTES);
@@ -152,14 +157,87 @@ static enum err past_tell(struct engine *engine, struct store_batch *batch, cons
     enum err err = OK;
     for (size_t i = 0; i < roster->member_count; i++) {
         const uint8_t *id = roster->members[i].agency_id;
-        bool reads = roster->hidden ? roster_admin(roster, id) >= 0 : roster_place(roster, id) == ROSTER_MEMBER;
-        bool read = roster->hidden ? roster_admin(before, id) >= 0 : roster_place(before, id) == ROSTER_MEMBER;
-        if (reads && !read) group_listener_add(engine, &newcomers, id);
+        if (reads_roster(roster, id) && !reads_roster(before, id)) group_listener_add(engine, &newcomers, id);
     }
     size_t count = newcomers.count > 0 ? group_signed(known->group, engine->agency_id, versions) : 0;
     for (size_t i = 0; err == OK && i < count; i++)
         err = version_say(engine, batch, known, bytes_of_buf(&versions[i]->bytes), &newcomers);
     return err;
+}
+
+/* --- telling one agency again --- */
+
+/* Finds the last version in force before which the agency had a right that it lacks in that version. */
+static const struct group_version *last_loss(const struct group *group, const uint8_t *agency_id,
+                                             bool (*has)(const struct roster *, const uint8_t *), struct roster *out) {
+    const struct group_version *last = NULL;
+    struct roster roster, before;
+    for (size_t i = 0; i < group->version_count; i++) {
+        const struct group_version *version = group->versions[i];
+        if (!version->in_force || (last && last->version > version->version)) continue;
+        if (roster_decode(&roster, bytes_of_buf(&version->bytes)) != OK || has(&roster, agency_id)) continue;
+        if (!group_before(group, &roster, &before) || !has(&before, agency_id)) continue;
+        last = version;
+        *out = roster;
+    }
+    return last;
+}
+
+static bool is_listed(const struct roster *roster, const uint8_t *agency_id) {
+    return roster_place(roster, agency_id) == ROSTER_MEMBER;
+}
+
+/* Sends the versions that this agency has signed, from the oldest that is not final up to the number `last`. */
+static enum err versions_again(struct engine *engine, struct store_batch *batch, const struct group_known *known, uint64_t last,
+                               const struct group_listeners *reader) {
+    const struct group *group = known->group;
+    const struct group_version *versions[LIMIT_GROUP_VERSIONS];
+    const size_t count = group_signed(group, engine->agency_id, versions);
+    const bool reads = reads_roster(&group->roster, reader->ids[0]);
+    enum err err = OK;
+    for (uint64_t number = last > LIMIT_GROUP_SETTLED ? last - LIMIT_GROUP_SETTLED : 1; number <= last; number++)
+        for (size_t i = 0; err == OK && i < count; i++)
+            if (versions[i]->version == number && (reads || versions[i]->in_force))
+                err = version_say(engine, batch, known, bytes_of_buf(&versions[i]->bytes), reader);
+    return err;
+}
+
+/* A former reader of the roster gets the version that has shut it out, and no later one. */
+static enum err rosters_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                              const struct group_listeners *reader) {
+    const struct group *group = known->group;
+    struct roster roster;
+    const bool reads = reads_roster(&group->roster, reader->ids[0]), admin = roster_admin(&group->roster, reader->ids[0]) >= 0;
+    const struct group_version *loss = reads ? NULL : last_loss(group, reader->ids[0], reads_roster, &roster);
+    if (!reads && !loss) return OK;
+    const bool current = (reads || loss->version == group->roster.version) && signed_by_us(engine, group);
+    const enum err err = current ? version_say(engine, batch, known, bytes_of_buf(&group->bytes), reader) : OK;
+    /* Admins also get the versions that wait for their signatures. */
+    return err == OK ? versions_again(engine, batch, known, reads ? group->roster.version + admin : loss->version, reader) : err;
+}
+
+/* A removed member of a hidden group gets the standing that has removed it; of later ones, only the end. */
+static enum err standing_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                               const struct group_listeners *reader) {
+    const struct group *group = known->group;
+    const enum roster_place place = group_place(group, reader->ids[0]);
+    struct roster roster = group->roster;
+    if (place == ROSTER_NEVER || reads_roster(&roster, reader->ids[0]) || (!roster.hidden && !roster.closed)) return OK;
+    if (!roster.closed && !is_listed(&roster, reader->ids[0]) && !last_loss(group, reader->ids[0], is_listed, &roster)) return OK;
+    if (roster_admin(&roster, engine->agency_id) < 0) return OK;
+    return standing_say(engine, batch, known, &roster, place == ROSTER_REMOVED, reader);
+}
+
+enum err group_tell_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                          const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct group_listeners reader = {0};
+    group_listener_add(engine, &reader, agency_id);
+    enum err err = group_leave_again(engine, batch, known, agency_id);
+    if (!known->group) return err;
+    if (err == OK) err = rosters_again(engine, batch, known, &reader);
+    if (err == OK) err = standing_again(engine, batch, known, &reader);
+    const bool links = group_led(engine, known) && !known->over && group_place(known->group, agency_id) == ROSTER_MEMBER;
+    return err == OK && links ? group_link_say(engine, batch, known, agency_id, 1) : err;
 }
 
 /* --- effects of a new roster --- */
@@ -181,20 +259,16 @@ static void notice_changes(struct engine *engine, const struct group_known *know
     if (roster->closed && !before->closed) engine_notice(engine, "group %s was closed", roster->name);
 }
 
-static void history_owe(struct engine *engine, struct group_known *known, const struct roster *before) {
+/* Notes the new members that are to get the group's history (makeup.h). */
+static void newcomers_note(const struct engine *engine, struct group_known *known, const struct roster *before) {
     const struct roster *roster = &known->group->roster;
-    size_t before_count = known->newcomer_count;
-    group_history_again(engine, known);
     for (size_t i = 0; i < roster->member_count && roster->history == ROSTER_HISTORY_ALL; i++) {
         const uint8_t *id = roster->members[i].agency_id;
-        bool own = memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-        if (!own && roster_place(roster, id) == ROSTER_MEMBER && roster_place(before, id) != ROSTER_MEMBER)
-            group_history_add(known, id);
+        if (roster_place(roster, id) != ROSTER_MEMBER || roster_place(before, id) == ROSTER_MEMBER) continue;
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || exchange_among(known->newcomers, known->newcomer_count, id))
+            continue;
+        if (known->newcomer_count < GROUPS_NEWCOMERS_MAX) memcpy(known->newcomers[known->newcomer_count++], id, AGENCY_ID_BYTES);
     }
-    /* Objects that were passed on before are passed on again, to the newcomers. */
-    if (known->newcomer_count == before_count || !roster->hidden || roster_admin(roster, engine->agency_id) < 0) return;
-    if (known->pass_cursor > known->pass_old_until) known->pass_old_until = known->pass_cursor;
-    known->pass_cursor = 1;
 }
 
 void group_again(struct engine *engine, struct group_known *known) {
@@ -205,7 +279,7 @@ void group_again(struct engine *engine, struct group_known *known) {
 
 void group_changed(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before) {
     notice_changes(engine, known, before);
-    history_owe(engine, known, before);
+    newcomers_note(engine, known, before);
     group_again(engine, known);
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK)
         engine_notice(engine, "group %s: its members cannot be notified of a change: the queue is full", group_name(known));
@@ -264,7 +338,6 @@ static enum err standing_replace(struct engine *engine, struct store_batch *batc
     struct group_known *known;
     enum err err = group_begin(engine, batch, seen, first, version, &known);
     if (err != OK) return err;
-    group_history_again(engine, told);
     if (group_errands_of(engine)->purging == told) group_errands_of(engine)->purging = NULL;
     for (size_t i = 0; i < groups->count; i++) {
         if (groups->list[i] != told) continue;

@@ -131,7 +131,6 @@ enum err own_chain_ask(struct engine *engine, struct client *client, const struc
     outbox_again(engine);
     ledger_act(engine, NULL, client, "chain", "");
     statement_again(engine);
-    group_history_again(engine, NULL);
     engine->recipients_changes++;
     engine->recipients_changed = "the agency's chain changed while publishing: publish the rest again";
     return server_counts(client, frame->tag, (uint64_t[]){engine->own_records}, 1);

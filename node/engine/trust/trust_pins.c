@@ -154,7 +154,6 @@ void trust_changed(struct engine *engine, const char *name) {
     grants_of(engine)->heirs = true;
     outbox_again(engine);
     statement_again(engine);
-    group_history_again(engine, NULL);
     /* Publications in progress chose their recipients under the old pins, so their clients have to start again. */
     engine->recipients_changes++;
     engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";

@@ -1,0 +1,136 @@
+#include "node/engine/sharing/makeup.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/group_change.h"
+#include "node/store/keys.h"
+
+#include <string.h>
+
+#define LOOK_MS 5000
+
+SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms));
+
+enum err makeup_load(struct engine *engine) {
+    const enum err err = records_load(&makeup_of(engine)->readers, engine->store, META_MADE_UP, engine->agency_id);
+    makeup_of(engine)->changes = UINT64_MAX;
+    return err == OK ? makeup_review_load(engine) : err;
+}
+
+void makeup_free(struct engine *engine) {
+    records_free(&makeup_of(engine)->readers);
+    spans_free(&makeup_of(engine)->unreviewed);
+}
+
+/* --- readers --- */
+
+/* The agency's revoked nodes count too: whatever one of them still had to tell a reader is left to the others. */
+static uint64_t terms_of(struct engine *engine, size_t index) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct audience audience = {0};
+    uint64_t terms = 0;
+    if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
+    for (size_t i = 0; i < audience.count; i++) terms += get_be64(audience.readers[i].node_id);
+    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) terms += own->nodes[i].revoked;
+    audience_free(&audience);
+    return terms;
+}
+
+/* Returns the index of the agency's row; SIZE_MAX: it has none. */
+static size_t reader_find(const struct records *readers, const uint8_t *agency_id, struct makeup_reader *out) {
+    for (size_t i = 0; i < readers->count; i++)
+        if (memcmp(readers->rows[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) {
+            if (!makeup_reader_read(out, records_at(readers, i))) *out = (struct makeup_reader){0};
+            return i;
+        }
+    *out = (struct makeup_reader){0};
+    return SIZE_MAX;
+}
+
+static enum err reader_make_up(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                               const struct makeup_reader *before) {
+    /* Leaves room in the queue for the statements that users cause. */
+    enum err err = statements_of(engine)->bytes < STATEMENT_BYTES_MAX / 2 ? OK : ERR_FULL;
+    for (size_t i = 0; err == OK && i < groups_of(engine)->count; i++)
+        err = group_tell_again(engine, batch, groups_of(engine)->list[i], agency->id);
+    return err == OK && before->unpinned_ms != 0 ? makeup_repinned(engine, batch, agency, before->unpinned_ms) : err;
+}
+
+static enum err reader_compare(struct engine *engine, struct store_batch *batch, size_t index) {
+    struct records *readers = &makeup_of(engine)->readers;
+    const struct agency *agency = gossip_agency(engine->gossip, index);
+    const uint64_t terms = terms_of(engine, index);
+    struct makeup_reader reader;
+    const size_t at = reader_find(readers, agency->id, &reader);
+    if (at != SIZE_MAX && reader.terms == terms) return OK;
+    const enum err err = terms != 0 ? reader_make_up(engine, batch, agency, &reader) : OK;
+    if (err != OK) return err;
+    memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
+    reader.terms = terms;
+    if (terms != 0) reader.unpinned_ms = 0;
+    return records_keep(readers, batch, at, makeup_reader_schema(), &reader, &(struct records_cause){.agency_id = agency->id});
+}
+
+static enum err unpinned_note(struct engine *engine, struct store_batch *batch) {
+    struct records *readers = &makeup_of(engine)->readers;
+    struct makeup_reader reader;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < readers->count; i++) {
+        if (!makeup_reader_read(&reader, records_at(readers, i)) || reader.unpinned_ms != 0) continue;
+        if (engine_agency(engine, reader.agency_id)) continue;
+        reader.terms = 0;
+        reader.unpinned_ms = engine_wall_ms(engine);
+        err = records_keep(readers, batch, i, makeup_reader_schema(), &reader, NULL);
+    }
+    return err;
+}
+
+/* After an error, the readers that are left differ at the next comparison too. */
+static void readers_compare(struct engine *engine) {
+    struct makeup *makeup = makeup_of(engine);
+    const size_t count = gossip_agency_count(engine->gossip);
+    uint64_t terms = 1;
+    for (size_t i = 1; i < count; i++) terms += terms_of(engine, i) + get_be64(gossip_agency(engine->gossip, i)->id);
+    if (terms == makeup->terms) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return;
+    enum err err = unpinned_note(engine, batch);
+    for (size_t i = 1; err == OK && i < count; i++) err = reader_compare(engine, batch, i);
+    makeup->terms = err == OK ? terms : 0;
+    if (err != OK && err != ERR_FULL)
+        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "what partners have missed cannot be made up: %s; will retry", err_text(err));
+    if (store_batch_bytes(batch) > 0)
+        store_commit(engine->store, batch, 0);
+    else
+        store_batch_free(batch);
+}
+
+/* --- the round --- */
+
+static void changes_look(struct engine *engine) {
+    struct makeup *makeup = makeup_of(engine);
+    const struct publisher *publisher = publisher_of(engine);
+    const uint64_t changes = engine->facts_changes + engine->recipients_changes, now_ms = engine_monotonic_ms(engine);
+    if (changes == makeup->changes && now_ms < makeup->look_ms) return;
+    if (changes != makeup->changes) {
+        makeup->outbox_end = outbox_of(engine)->next;
+        makeup->log_end = publisher->count > 0 ? publisher->head : 0;
+    }
+    makeup->changes = changes;
+    makeup->look_ms = now_ms + LOOK_MS;
+    readers_compare(engine);
+}
+
+void makeup_work(struct engine *engine) {
+    const struct makeup *makeup = makeup_of(engine);
+    if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
+    changes_look(engine);
+    if (!makeup_review(engine)) return;
+    if (outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end)
+        makeup_newcomers(engine);
+    owed_pump(engine);
+}

@@ -1,0 +1,57 @@
+/* makeup: compares what each reader should have with what it was sent, and works off the difference. node/README.md explains it.
+
+   Each round does the first of these that has work, so that what takes something away goes before what gives:
+     1. rosters: a reader whose pin, keys or nodes have changed is told again what it may know of each group (makeup.c);
+     2. review: the agency's new objects are filed under their group (makeup_review.c);
+     3. objects: what a reader may lack is queued for it (makeup_objects.c), compared node by node and sent (ownlog/owed.h).
+
+   Meta keys: "secret/made-up/NUMBER", a struct makeup_reader. "reviewed", the cursor from which the review resumes at a start. */
+#ifndef NODE_MAKEUP_H
+#define NODE_MAKEUP_H
+
+#include "node/base/spans.h"
+#include "node/engine/runtime/module.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/state.h"
+
+/* The state in which a reader was last made up for. */
+struct makeup_reader {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    uint64_t terms;       /* a hash of its nodes that could be sealed to; 0: there were none */
+    uint64_t unpinned_ms; /* since when it is not pinned; 0: it is, and has been made up for */
+};
+SCHEMA_FOR(makeup_reader);
+
+struct makeup {
+    struct records readers;
+    uint64_t changes; /* the engine's counters of changed facts and recipients at the last comparison, added up */
+    uint64_t terms;   /* a hash of all readers' terms at the last complete comparison */
+    uint64_t look_ms; /* monotonic time of the next comparison; keys lapse and return without an event */
+    /* Publications up to this outbox record and this log entry chose their recipients before the last change. */
+    uint64_t outbox_end, log_end;
+    struct spans unreviewed; /* cursors */
+    uint64_t reviewed;       /* as stored */
+};
+MODULE_STATE(makeup);
+
+enum err makeup_load(struct engine *engine) MUST_USE;
+void makeup_free(struct engine *engine);
+void makeup_work(struct engine *engine);
+
+/* --- makeup_review.c --- */
+enum err makeup_review_load(struct engine *engine) MUST_USE;
+void makeup_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+/* Reviews some pages. True: all that are on disk have been reviewed. */
+bool makeup_review(struct engine *engine);
+
+/* --- makeup_objects.c --- */
+/* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. */
+void makeup_newcomers(struct engine *engine);
+/* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
+void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
+/* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`. */
+enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                         uint64_t unpinned_ms) MUST_USE;
+void makeup_matters(struct engine *engine, const struct matter_visitor *visitor);
+
+#endif

@@ -1,0 +1,225 @@
+/* Finds the objects that a reader may lack, and queues them for it. The queue may hold too much: ownlog/owed.h compares each object
+   with what each node was sent, and asks the policy. */
+#include "node/engine/sharing/makeup.h"
+
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange.h"
+#include "node/store/keys.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* --- a group's history. PROTOCOL.md 5.7 --- */
+
+struct history_queue {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *agency_id;
+};
+
+static enum err history_row(void *context, const char *key, struct bytes value) {
+    const struct history_queue *queue = context;
+    struct owed_row row;
+    (void)key;
+    if (!owed_row_read(&row, value)) return OK; /* reported at the start */
+    while (row.runs.left > 0 && exclusion_lets(row.word, queue->agency_id)) {
+        struct span run = {.from = cursor_u64(&row.runs)};
+        run.until = cursor_u64(&row.runs);
+        owed_add(queue->engine, queue->batch, queue->agency_id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
+    }
+    return OK;
+}
+
+static bool is_member(struct engine *engine, const struct group_known *known, const uint8_t *agency_id) {
+    return group_standing(engine, known, agency_id) == ROSTER_MEMBER && group_phase(known, engine_wall_ms(engine)) != ROSTER_OVER;
+}
+
+static bool can_be_served(struct engine *engine, const struct group_known *known, const uint8_t *agency_id) {
+    return engine_agency(engine, agency_id) && !partner_suspended(engine, agency_id) &&
+           group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
+}
+
+static void newcomer_serve(struct engine *engine, struct group_known *known, size_t at) {
+    struct history_queue queue = {engine, store_batch_new(engine->store), known->newcomers[at]};
+    char prefix[STORE_META_KEY_BYTES_MAX + 1];
+    enum err err = queue.batch ? OK : ERR_MEMORY;
+    if (err == OK && is_member(engine, known, queue.agency_id)) {
+        store_wait(engine->store); /* for the rows that were filed last */
+        owed_prefix(prefix, known->id);
+        err = meta_load(engine->store, prefix, history_row, &queue);
+        group_pass_again(engine, known);
+        owed_of(engine)->look_ms = 0;
+    }
+    if (err != OK)
+        engine_notice(engine, "group %s: a new member gets only part of its history: %s", group_name(known), err_text(err));
+    if (!queue.batch) return;
+    memmove(known->newcomers[at], known->newcomers[--known->newcomer_count], AGENCY_ID_BYTES);
+    if (group_keep(queue.batch, known) != OK) engine_fail(engine, "out of memory for a group");
+    store_commit(engine->store, queue.batch, 0);
+}
+
+void makeup_newcomers(struct engine *engine) {
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        struct group_known *known = groups_of(engine)->list[i];
+        for (size_t at = known->newcomer_count; at-- > 0;)
+            if (!is_member(engine, known, known->newcomers[at]) || can_be_served(engine, known, known->newcomers[at]))
+                newcomer_serve(engine, known, at);
+    }
+}
+
+static bool overlap(const struct spans *one, const struct spans *other) {
+    for (size_t i = 0, k = 0; i < one->count && k < other->count;) {
+        if (one->list[i].until <= other->list[k].from)
+            i++;
+        else if (other->list[k].until <= one->list[i].from)
+            k++;
+        else
+            return true;
+    }
+    return false;
+}
+
+void makeup_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct owed *owed = owed_of(engine);
+    for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++) {
+        const char *why = list->rows > 0 && list->history ? owed_hindrance(engine, list) : NULL;
+        for (size_t i = 0; why && i < groups_of(engine)->count; i++) {
+            const struct group_known *known = groups_of(engine)->list[i];
+            const struct owed_list *history = owed_list_of(engine, known->id);
+            struct matter matter = {.source = secrecy_unknown()}; /* the objects that wait may have any label */
+            char group[9], agency[9];
+            if (!history || !is_member(engine, known, list->agency_id) || !overlap(&history->spans, &list->spans)) continue;
+            hex_encode(group, bytes_of(known->id, 4));
+            hex_encode(agency, bytes_of(list->agency_id, 4));
+            memcpy(matter.agency_id, list->agency_id, AGENCY_ID_BYTES);
+            matter_id(&matter, MATTER_DELIVERY, "group-%s-%s", group, agency);
+            matter_cause(&matter, "earlier objects of the group %s wait for its new member %s: %s", group_name(known),
+                         engine_agency_name(engine, list->agency_id), why);
+            matter_command(&matter, "comity peers");
+            visitor->visit(visitor->context, &matter);
+        }
+    }
+}
+
+/* --- what remains of a recalled block ---
+
+   Its replacement is sealed to the nodes that its readers have now. A reader that is left out can no longer fetch the block, and
+   loses what remains unless it has it already. A node that was added gets the remaining objects without their later versions. */
+
+struct replaced {
+    struct recall_place place;
+    const struct recall *recall; /* the items of `place` that do not remain */
+    struct buf before, after;    /* the node ids of the readers of the block and of its replacement */
+    uint64_t published_ms;
+};
+
+static bool has_node(struct bytes node_ids, const uint8_t *node_id) {
+    for (size_t at = 0; at + NODE_ID_BYTES <= node_ids.size; at += NODE_ID_BYTES)
+        if (memcmp(node_ids.data + at, node_id, NODE_ID_BYTES) == 0) return true;
+    return false;
+}
+
+static void remains_owe(struct engine *engine, struct store_batch *batch, const struct replaced *replaced, const uint8_t *agency_id,
+                        unsigned flags) {
+    const struct recall_place *place = &replaced->place;
+    const uint32_t items = place->own ? place->items : place->map_count + 1;
+    struct spans remains = {0};
+    uint32_t held;
+    for (uint32_t i = 0; i < items && i < BLOCK_ITEMS_MAX; i++)
+        if (!recall_marked(replaced->recall, i) && recall_place_of(place, i, &held) &&
+            spans_add(&remains, place->cursor + held, place->cursor + held + 1) != OK)
+            engine_fail(engine, "out of memory for the objects owed to an agency");
+    if (remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from)) flags |= OWED_NAMED;
+    owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), remains.list, remains.count);
+    owed_of(engine)->look_ms = 0;
+    spans_free(&remains);
+}
+
+/* Was the agency left out, and may it lack the block? It has fetched all that was published before `fetched_ms`. */
+static bool missed(const struct replaced *replaced, const struct agency *agency, uint64_t fetched_ms) {
+    return replaced->published_ms >= fetched_ms && exchange_is_reader(agency, bytes_of_buf(&replaced->before)) &&
+           !exchange_is_reader(agency, bytes_of_buf(&replaced->after));
+}
+
+static bool gained_node(const struct replaced *replaced, const struct agency *agency) {
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (has_node(bytes_of_buf(&replaced->after), agency->nodes[i].id) &&
+            !has_node(bytes_of_buf(&replaced->before), agency->nodes[i].id))
+            return true;
+    return false;
+}
+
+/* `place` is set. False: nothing of the block is left here. */
+static bool replaced_read(struct engine *engine, struct replaced *replaced, uint64_t block, uint64_t replacement) {
+    struct page_head head;
+    buf_clear(&replaced->before);
+    buf_clear(&replaced->after);
+    if (store_page_head(engine->store, replaced->place.cursor, &head) != OK || head.seq != replaced->place.holder) return false;
+    replaced->published_ms = head.arrived_ms;
+    return recall_block_readers(engine, block, &replaced->before) == OK &&
+           recall_block_readers(engine, replacement, &replaced->after) == OK;
+}
+
+/* When the agency was last online, judging by its newest prekey; UINT64_MAX: it has none. */
+static uint64_t online_ms(const struct engine *engine, const struct agency *agency) {
+    uint64_t newest = 0;
+    for (size_t i = 0; i < agency->node_count; i++) {
+        const struct prekey *prekey = gossip_prekey(engine->gossip, agency->nodes[i].id);
+        if (prekey && prekey->created_ms > newest) newest = prekey->created_ms;
+    }
+    return newest > 0 ? newest : UINT64_MAX;
+}
+
+void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
+    struct replaced replaced = {.recall = recall};
+    if (recall->replacement == 0 || memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
+    publisher_readers_forget(engine);
+    const bool here = recall_place_find(engine, node_id, recall->block, &replaced.place) &&
+                      replaced_read(engine, &replaced, recall->block, recall->replacement);
+    for (size_t i = 0; here && i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        if (gained_node(&replaced, agency))
+            remains_owe(engine, batch, &replaced, agency->id, 0);
+        else if (missed(&replaced, agency, online_ms(engine, agency)) && recipients_unreachable(engine, agency->id))
+            remains_owe(engine, batch, &replaced, agency->id, OWED_ANEW);
+    }
+    buf_free(&replaced.before);
+    buf_free(&replaced.after);
+}
+
+struct repinned {
+    struct engine *engine;
+    struct store_batch *batch;
+    const struct agency *agency;
+    uint64_t fetched_ms;
+    struct replaced replaced;
+};
+
+static enum err carrier_compare(void *context, const char *key, struct bytes value) {
+    struct repinned *repinned = context;
+    struct engine *engine = repinned->engine;
+    struct replaced *replaced = &repinned->replaced;
+    const uint64_t holder = strtoull(key + strlen(META_RECALL_CARRIER), NULL, 16),
+                   carrier = value.size == 8 ? get_be64(value.data) : 0;
+    if (recall_place_find(engine, engine->node_id, carrier, &replaced->place) && replaced->place.holder == holder &&
+        replaced_read(engine, replaced, holder, carrier) && missed(replaced, repinned->agency, repinned->fetched_ms))
+        remains_owe(engine, repinned->batch, replaced, repinned->agency->id, OWED_ANEW);
+    return OK;
+}
+
+enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
+    static const struct recall none;
+    /* A reader that had not fetched a block for this long counted as away. */
+    const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
+    struct repinned repinned = {engine, batch, agency, fetched_ms, {.recall = &none}};
+    const enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    buf_free(&repinned.replaced.before);
+    buf_free(&repinned.replaced.after);
+    return err;
+}
