@@ -222,10 +222,12 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 # Agencies' nodes in one process: what leads out of them is the test's (tests/world/wraps.c).
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
 WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c)))
-WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait rocksdb_write rocksdb_open_column_families)
+WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
+                rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
 $(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
+$(B)/tests/world/test_histories: $(call objects,$(wildcard tests/world/histories/*.c))
 $(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 # What a node keeps for keys and epochs after a year in virtual time.
 year: $(B)/tests/world/year/year
 	@$<

@@ -96,7 +96,21 @@ void net_links_end(struct world *world, size_t one, size_t other) {
     }
 }
 
+bool net_linked(const struct world *world, size_t one, size_t other) {
+    for (const struct world_link *link = world->links; link < world->links + world->link_count; link++) {
+        bool meant = (link->node[0] == one && link->node[1] == other) || (link->node[0] == other && link->node[1] == one);
+        if (meant && link->up[0] && link->up[1]) return true;
+    }
+    return false;
+}
+
 /* --- messages --- */
+
+/* The bytes are left out: a ledger's hash, which nodes tell each other, depends on process ids and paths. */
+static void digest_add(struct world *world, size_t from, size_t size) {
+    const uint64_t words[] = {world->now_ms, from, size, world->link_next};
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) world->digest = (world->digest ^ words[i]) * 0x100000001b3u;
+}
 
 static void send(struct world *world, size_t from, const struct frame *frame) {
     int end;
@@ -106,7 +120,10 @@ static void send(struct world *world, size_t from, const struct frame *frame) {
     assert_null(memmem(frame->body.data, frame->body.size, "comity-", strlen("comity-")));
     struct world_message *message = calloc(1, sizeof *message), **at = &world->messages;
     assert_non_null(message);
-    *message = (struct world_message){.link = link, .to = !end, .due_ms = world->now_ms + WAY_MS};
+    uint64_t due_ms = world->now_ms + WAY_MS + world->nodes[from].slow_ms + world->nodes[link->node[!end]].slow_ms;
+    if (due_ms > link->due_ms[!end]) link->due_ms[!end] = due_ms;
+    *message = (struct world_message){.link = link, .to = !end, .due_ms = link->due_ms[!end]};
+    digest_add(world, from, frame->body.size);
     buf_put(&message->body, frame->body);
     while (*at && (*at)->due_ms <= message->due_ms) at = &(*at)->next;
     message->next = *at;

@@ -1,7 +1,9 @@
 /* One node: its engine and its key service, and the test as their parent process. */
 #define _GNU_SOURCE /* memmem */
 #include "node/base/dir.h"
+#include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sources/sources.h"
 #include "node/process/keyd.h"
 #include "node/process/proc_spawn.h"
 #include "tests/world/parts.h"
@@ -157,6 +159,7 @@ bool node_round(struct world_node *node) {
     node->awake = engine_round(node->engine, 0);
     if (store_pending(node->engine->store) > 0) node->awake = true;
     store_wait(node->engine->store); /* commits complete in order, while virtual time stands still */
+    while (node->world->exact && (retro_busy(node->engine) || sources_busy(node->engine))) usleep(100);
     leave(node);
     if (keyd_round(node->keyd, 0)) node->awake = true;
     if (parent_frames(node)) node->awake = true;
@@ -176,6 +179,7 @@ void node_end(struct world_node *node) {
     enter(node);
     (void)engine_free(node->engine);
     leave(node);
+    if (node->crashed && node->world->exact) stores_lose_unsynced(node);
     keyd_free(node->keyd);
     node->engine = NULL;
     node->keyd = NULL;

@@ -31,8 +31,11 @@ struct world_node {
     uint64_t writes, crash_at;   /* number of commits so far, and of the commit at which the node crashes (0: never) */
     uint64_t thread_ns, work_ns; /* the node's simulated processor time, and how much it grows each time it is read */
     bool crashed, stops;
-    int log_fd; /* where the engine's log goes */
-    bool awake; /* the node has received something since the last round of its loop */
+    int log_fd;            /* where the engine's log goes */
+    bool awake;            /* the node has received something since the last round of its loop */
+    uint64_t slow_ms;      /* added to the latency of messages to and from this node */
+    char synced_log[32];   /* the store's write-ahead log at its last sync, */
+    uint64_t synced_bytes; /* and its length then */
 };
 
 /* A simulated connection between two nodes. `number` is its id at each end, odd at the end that dialled. An end that is not up has
@@ -41,6 +44,7 @@ struct world_link {
     size_t node[2];
     uint32_t number[2];
     bool up[2];
+    uint64_t due_ms[2]; /* of the last message to each end: a link keeps its order */
 };
 
 struct world_message {
@@ -69,6 +73,11 @@ struct world {
     uint64_t start_ms; /* the wall clock's time when now_ms was 0 */
     char file[2 * WORLD_DIR_BYTES];
     uint32_t user; /* the logged-in user on all machines; 0: the user running the test */
+    /* In an exact world the stores' threads work at fixed moments, so that a run can be repeated, and a crash loses what was not
+       synced. */
+    bool exact;
+    uint64_t digest;     /* of the time, sender and size of all messages so far */
+    uint64_t give_up_ms; /* monotonic time at which a waiting command is interrupted; 0: never */
 };
 
 /* The simulation that is running. The product's clocks, random numbers and waits are redirected to it (wraps.c). */
@@ -97,6 +106,11 @@ bool net_frames(struct world_node *node);                          /* handles th
 bool net_deliver(struct world *world);                             /* delivers the messages that are due */
 void net_node_ended(struct world *world, size_t node);             /* closes all links of a node that has stopped */
 void net_links_end(struct world *world, size_t one, size_t other); /* closes the links between the two nodes */
+bool net_linked(const struct world *world, size_t one, size_t other);
 void net_free(struct world *world);
+
+/* --- stores.c: what a power cut leaves of a store --- */
+void stores_synced(struct world_node *node);
+void stores_lose_unsynced(struct world_node *node);
 
 #endif

@@ -1,8 +1,9 @@
 /* Cheap new stores. RocksDB writes and parses its options again for each column family that it creates, and fills 40 MB for its
    log: together a third of a short story. So only a program's first database is created; later ones start as copies of it, and no
-   room is set aside. */
+   room is set aside. Also: what a power cut leaves of a store. */
 #define _GNU_SOURCE /* fallocate64 */
 #include "node/base/dir.h"
+#include "tests/world/parts.h"
 
 #include <assert.h>
 #include <dirent.h>
@@ -10,6 +11,8 @@
 #include <rocksdb/c.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #define FILES_MAX      16
 #define FILE_BYTES_MAX (1 << 20)
@@ -71,11 +74,45 @@ rocksdb_t *__wrap_rocksdb_open_column_families(const rocksdb_options_t *options,
     return db;
 }
 
-/* Overrides the C library's function for RocksDB, so that no space is preallocated. */
+/* Overrides the C library's function for RocksDB, under both its names, so that no space is preallocated. */
+int fallocate(int fd, int mode, off_t offset, off_t size) { return fallocate64(fd, mode, offset, size); }
+
 int fallocate64(int fd, int mode, off64_t offset, off64_t size) {
     (void)fd;
     (void)mode;
     (void)offset;
     (void)size;
     return 0;
+}
+
+/* --- power cuts --- */
+
+/* Finds the newest write-ahead log of the node's store. Returns its length. */
+static uint64_t newest_log(const struct world_node *node, char name[static sizeof node->synced_log],
+                           char path[static DIR_PATH_MAX]) {
+    struct stat about;
+    (void)snprintf(path, DIR_PATH_MAX, "%s/" DIR_STORE, node->dir);
+    DIR *folder = opendir(path);
+    assert(folder);
+    name[0] = '\0';
+    for (const struct dirent *entry; (entry = readdir(folder));)
+        if (strstr(entry->d_name, ".log") && strcmp(entry->d_name, name) > 0)
+            (void)snprintf(name, sizeof node->synced_log, "%.20s", entry->d_name);
+    closedir(folder);
+    (void)snprintf(path, DIR_PATH_MAX, "%s/" DIR_STORE "/%s", node->dir, name);
+    return name[0] && stat(path, &about) == 0 ? (uint64_t)about.st_size : 0;
+}
+
+void stores_synced(struct world_node *node) {
+    char path[DIR_PATH_MAX];
+    node->synced_bytes = newest_log(node, node->synced_log, path);
+}
+
+/* Cuts the log anywhere behind its last sync; one time in four it stays whole. */
+void stores_lose_unsynced(struct world_node *node) {
+    char name[sizeof node->synced_log], path[DIR_PATH_MAX];
+    uint64_t bytes = newest_log(node, name, path), synced = strcmp(name, node->synced_log) == 0 ? node->synced_bytes : 0;
+    if (bytes <= synced || random_below(&node->world->random, 4) == 0) return;
+    int failed = truncate(path, (off_t)(synced + random_below(&node->world->random, bytes - synced)));
+    assert(!failed);
 }

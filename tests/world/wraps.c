@@ -1,12 +1,15 @@
 /* Linker wrappers (ld --wrap) for the calls that would leave the test: time, random seeds, waits for a reply, and writes to the
    store. */
 #include "node/process/keyd.h"
+#include "node/store/committer.h"
+#include "node/store/eraser.h"
 #include "tests/world/parts.h"
 
 #include <pthread.h>
 #include <rocksdb/c.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 uint64_t __wrap_clock_wall_ms(void);
 uint64_t __wrap_clock_monotonic_ms(void);
@@ -16,6 +19,14 @@ void __wrap_random_init_kernel(struct random *random);
 enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int timeout_ms);
 void __real_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error);
 void __wrap_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error);
+void __real_rocksdb_flush_wal(rocksdb_t *db, unsigned char sync, char **error);
+void __wrap_rocksdb_flush_wal(rocksdb_t *db, unsigned char sync, char **error);
+void __real_committer_gather(struct committer *committer, bool gather);
+void __wrap_committer_gather(struct committer *committer, bool gather);
+void __real_committer_add(struct committer *committer, struct commit *commit);
+void __wrap_committer_add(struct committer *committer, struct commit *commit);
+void __real_eraser_start(struct eraser *eraser, struct erasure *erasure, uint64_t free_bytes);
+void __wrap_eraser_start(struct eraser *eraser, struct erasure *erasure, uint64_t free_bytes);
 
 uint64_t __wrap_clock_monotonic_ms(void) { return world_here ? world_here->now_ms : 0; }
 
@@ -56,11 +67,12 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
         if (err != OK) break;
         if (channel->in.size - channel->in_used != before || (nested ? keyd_round(world->running->keyd, 0) : world_round(world)))
             continue;
-        if (world->now_ms >= end_ms) {
-            err = ERR_TIMEOUT;
+        bool given_up = world->give_up_ms && world->now_ms >= world->give_up_ms;
+        if (given_up || world->now_ms >= end_ms) {
+            err = given_up ? ERR_IO : ERR_TIMEOUT;
             break;
         }
-        world_pass(world, end_ms);
+        world_pass(world, world->give_up_ms && world->give_up_ms < end_ms ? world->give_up_ms : end_ms);
     }
     if (!nested) pthread_mutex_unlock(&lock);
     return err;
@@ -71,9 +83,30 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
 void __wrap_rocksdb_write(rocksdb_t *db, const rocksdb_writeoptions_t *options, rocksdb_writebatch_t *batch, char **error) {
     struct world_node *node = world_here->running;
     if (node && (node->crashed || ++node->writes == node->crash_at)) {
+        if (!node->crashed && world_here->exact) __real_rocksdb_write(db, options, batch, error); /* but it is not synced */
         node->crashed = true;
-        *error = strdup("IO error: the machine stands still");
+        if (!*error) *error = strdup("IO error: the machine stands still");
         return;
     }
     __real_rocksdb_write(db, options, batch, error);
+}
+
+void __wrap_rocksdb_flush_wal(rocksdb_t *db, unsigned char sync, char **error) {
+    __real_rocksdb_flush_wal(db, sync, error);
+    if (sync && world_here->exact && world_here->running) stores_synced(world_here->running);
+}
+
+/* In an exact world the committer writes only while its engine waits for it: at the end of a round, at the latest. */
+void __wrap_committer_gather(struct committer *committer, bool gather) {
+    if (!world_here->exact) __real_committer_gather(committer, gather);
+}
+
+void __wrap_committer_add(struct committer *committer, struct commit *commit) {
+    if (world_here->exact) __real_committer_gather(committer, true);
+    __real_committer_add(committer, commit);
+}
+
+void __wrap_eraser_start(struct eraser *eraser, struct erasure *erasure, uint64_t free_bytes) {
+    __real_eraser_start(eraser, erasure, free_bytes);
+    while (world_here->exact && eraser_busy(eraser)) usleep(500);
 }

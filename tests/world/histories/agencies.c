@@ -1,0 +1,232 @@
+/* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
+#include "tests/world/histories/run.h"
+
+#include <string.h>
+
+/* --- the group --- */
+
+/* A command that was repeated after a crash may find its work done. */
+static bool done(const struct run *run, int code) { return code == 0 || run->repeated; }
+
+bool step_group(struct run *run, const struct step *step) {
+    struct model *model = &run->model;
+    bool hidden = step->how == HOW_HIDDEN || step->how == HOW_HIDDEN_HISTORY;
+    bool history = step->how == HOW_HISTORY || step->how == HOW_HIDDEN_HISTORY;
+    if (model->group.made || !HAS(mesh_running(run), step->slot)) return false;
+    if (!mesh_ready(run, step->slot)) return true;
+    mesh_must(run, step->slot, "group create ring --history %s %s", history ? "all" : "none", hidden ? "--hidden" : "");
+    model->group.made = true;
+    model->group.hidden = hidden;
+    model->group.history = history;
+    model->group.admin = agency_of(step->slot);
+    model_member(model, step->slot, model->group.admin, true);
+    return true;
+}
+
+/* The roster is changed at a node that knows all of it. */
+static bool knows_roster(const struct run *run, unsigned slot) {
+    if (!run->model.group.made || model_is(&run->model, TOPIC_CLOSED) || !HAS(mesh_running(run), slot)) return false;
+    for (unsigned agency = 0; agency < AGENCIES; agency++)
+        for (unsigned by = 0; by < AGENCIES; by++)
+            if (!model_informed(&run->model, BIT(slot), TOPIC_MEMBER(agency), by)) return false;
+    return true;
+}
+
+bool step_member(struct run *run, const struct step *step) {
+    bool on = step->kind == STEP_ADMIT, leaves = step->kind == STEP_LEAVE;
+    unsigned whom = leaves ? agency_of(step->slot) : step->whom, admin = run->model.group.admin;
+    if (!knows_roster(run, step->slot) || whom == admin || (!leaves && agency_of(step->slot) != admin)) return false;
+    if (model_is(&run->model, TOPIC_MEMBER(whom)) == on) return false;
+    if (!mesh_ready(run, step->slot)) return true;
+    int code = leaves ? mesh_ask(run, step->slot, "group leave ring")
+                      : mesh_ask(run, step->slot, "group %s ring %c", on ? "add" : "remove", 'a' + whom);
+    if (done(run, code)) model_member(&run->model, step->slot, whom, on);
+    return true;
+}
+
+bool step_close(struct run *run, const struct step *step) {
+    if (!knows_roster(run, step->slot) || agency_of(step->slot) != run->model.group.admin) return false;
+    if (mesh_ready(run, step->slot) && done(run, mesh_ask(run, step->slot, "group close ring")))
+        model_close(&run->model, step->slot);
+    return true;
+}
+
+/* --- pins --- */
+
+/* A running node that knows its agency's whole chain, which is where the chain may be changed; SLOTS if there is none. */
+static unsigned chain_keeper(const struct run *run, unsigned agency, unsigned except) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(mesh_running(run) & slots_of(agency), slot) && slot != except &&
+            model_informed(&run->model, BIT(slot), TOPIC_CHAIN(agency), agency))
+            return slot;
+    return SLOTS;
+}
+
+static void pin(struct run *run, unsigned slot, unsigned whom) {
+    unsigned keeper = chain_keeper(run, whom, SLOTS);
+    if (keeper < SLOTS) mesh_save_card(run, keeper);
+    mesh_must(run, slot, "trust add %s/%c.card --as %c --yes", run->world->dir, 'a' + whom, 'a' + whom);
+}
+
+bool step_pin(struct run *run, const struct step *step) {
+    unsigned by = agency_of(step->slot), topic = TOPIC_PIN(by, step->whom);
+    bool on = step->kind == STEP_PIN;
+    if (!HAS(mesh_running(run), step->slot) || by == step->whom) return false;
+    if (model_belief(&run->model, step->slot, topic) != (on ? SURELY_OFF : SURELY_ON)) return false;
+    if (on) pin(run, step->slot, step->whom);
+    if (!on) mesh_must(run, step->slot, "trust remove %c", 'a' + step->whom);
+    (void)model_fact(&run->model, step->slot, topic, on);
+    /* An unpinned agency's objects are hidden, and come back. */
+    for (unsigned slot = 0; slot < SLOTS; slot++) memset(run->places[slot].withdrew, 0, sizeof run->places[slot].withdrew);
+    return true;
+}
+
+static void lines_heal(struct run *run) {
+    memset(run->world->cut, 0, sizeof run->world->cut);
+    for (size_t node = 0; node < run->world->node_count; node++) run->world->nodes[node].slow_ms = 0;
+}
+
+static void start_all(struct run *run, unsigned slots) {
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(slots & run->model.living, slot)) continue;
+        if (mesh_node(run, slot)->crashed) world_crash(run->world, run->places[slot].node);
+        mesh_start(run, slot);
+    }
+}
+
+void run_calm(struct run *run) {
+    bool pinned = false;
+    lines_heal(run);
+    start_all(run, run->model.living);
+    mesh_settle(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        for (unsigned whom = 0; whom < AGENCIES; whom++)
+            pinned |= step_pin(run, &(struct step){.kind = STEP_PIN, .slot = slot, .whom = whom});
+    if (pinned) mesh_settle(run);
+}
+
+/* --- nodes --- */
+
+static bool has_lost(const struct run *run, unsigned slots) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(slots, slot) && run->places[slot].lost) return true;
+    return false;
+}
+
+static void chain_changed(struct run *run, unsigned slot) {
+    (void)model_fact(&run->model, slot, TOPIC_CHAIN(agency_of(slot)), true);
+    mesh_save_card(run, slot);
+}
+
+static void id_read(struct run *run, unsigned slot) {
+    static const char key[] = "\"node\":\"";
+    const char *id = ""; /* the logs come first, and name their nodes too */
+    for (const char *at = mesh_must(run, slot, "status --json"); (at = strstr(at, key));) id = at += strlen(key);
+    (void)snprintf(run->places[slot].id, sizeof run->places[slot].id, "%.32s", id);
+}
+
+/* KEYS.md, "Restoring", steps 1 to 3. */
+static void from_backup(struct run *run, unsigned slot, const char *name) {
+    unsigned agency = agency_of(slot), keeper = chain_keeper(run, agency, slot), running = mesh_running(run);
+    const char *dir = run->world->dir;
+    if (keeper < SLOTS) mesh_save_card(run, keeper);
+    mesh_place(run, slot);
+    size_t host = run->places[slot].node + 1;
+    mesh_must(run, slot,
+              "restore %s/%s.%s --card %s/%c.card --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --advertise "
+              "tcp://192.0.2.%zu:7000",
+              dir, slot_names[slot], name, dir, 'a' + agency, dir, 'a' + agency, host, host);
+    mesh_save_card(run, slot);
+    for (unsigned other = 0; other < SLOTS; other++)
+        if (HAS(keeper < SLOTS ? BIT(keeper) : running, other))
+            (void)mesh_ask(run, other, "trust update %s/%c.card", dir, 'a' + agency);
+}
+
+bool step_add(struct run *run, const struct step *step) {
+    unsigned slot = step->slot, agency = agency_of(slot), from = chain_keeper(run, agency, SLOTS);
+    if (run->places[slot].used || from == SLOTS || has_lost(run, slots_of(agency))) return false;
+    mesh_start(run, from); /* cancels a crash */
+    if (!mesh_ready(run, from)) return true;
+    if (step->how == HOW_COPY) {
+        mesh_must(run, from, "backup %s/%s.copy", run->world->dir, slot_names[slot]);
+        from_backup(run, slot, "copy");
+    } else {
+        mesh_place(run, slot);
+        mesh_must(run, slot, "node add --from %s --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --no-passphrase",
+                  mesh_node(run, from)->dir, run->world->dir, 'a' + agency, run->places[slot].node + 1);
+    }
+    model_add(&run->model, slot, from, step->how == HOW_COPY);
+    chain_changed(run, slot);
+    run->model.facts[run->model.fact_count - 1].seen |= BIT(from);
+    mesh_start(run, slot);
+    return true;
+}
+
+/* A node ends only after all others have had what it wrote. */
+static void node_lose(struct run *run, unsigned slot) {
+    run_calm(run);
+    mesh_settle(run);
+    id_read(run, slot);
+    mesh_save_card(run, slot);
+    world_crash(run->world, run->places[slot].node);
+    run->model.living &= ~BIT(slot);
+}
+
+static void node_revoke(struct run *run, unsigned slot, const char *id) {
+    mesh_must(run, slot, "node revoke %s --key %s/%c.root.key", id, run->world->dir, slot_names[slot][0]);
+    chain_changed(run, slot);
+}
+
+/* One of the agency's first nodes stays, for an added one lacks the earlier objects. */
+bool step_revoke(struct run *run, const struct step *step) {
+    unsigned others = run->model.living & slots_of(agency_of(step->slot)) & ~BIT(step->slot) & ~BIT(A3) & ~BIT(B2);
+    if (!HAS(run->model.living, step->slot) || !others || has_lost(run, BIT(SLOTS) - 1)) return false;
+    node_lose(run, step->slot);
+    node_revoke(run, first_of(others), run->places[step->slot].id);
+    return true;
+}
+
+bool step_backup(struct run *run, const struct step *step) {
+    struct place *place = &run->places[step->slot];
+    if (!HAS(mesh_running(run), step->slot) || place->backed_up) return false;
+    place->backed_up = true;
+    mesh_start(run, step->slot);
+    mesh_must(run, step->slot, "backup %s/%s.kept", run->world->dir, slot_names[step->slot]);
+    model_backup(&run->model, step->slot);
+    return true;
+}
+
+bool step_lose(struct run *run, const struct step *step) {
+    if (!HAS(run->model.living, step->slot) || !run->places[step->slot].backed_up || has_lost(run, BIT(SLOTS) - 1)) return false;
+    node_lose(run, step->slot);
+    run->places[step->slot].lost = true;
+    return true;
+}
+
+/* KEYS.md, "Restoring". An only node has its pins as they were at the backup, so its operator pins the others again. */
+bool step_restore(struct run *run, const struct step *step) {
+    unsigned slot = step->slot, agency = agency_of(slot);
+    struct place *place = &run->places[slot];
+    if (!place->lost) return false;
+    bool apart = !(mesh_running(run) & ~slots_of(agency)), only = !(run->model.living & slots_of(agency));
+    for (unsigned other = 0; other < AGENCIES; other++) apart |= model_apart(&run->model, agency, other);
+    if (apart) run_calm(run);
+    lines_heal(run);
+    start_all(run, slots_of(agency) | mesh_running(run));
+    mesh_settle(run);
+    from_backup(run, slot, "kept");
+    model_restore(&run->model, slot);
+    place->lost = false;
+    mesh_start(run, slot);
+    for (unsigned whom = 0; whom < AGENCIES && only; whom++)
+        if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
+    mesh_settle(run);
+    for (int i = 0; !mesh_ready(run, slot); i++)
+        if (i == 20) {
+            run_fault(run, FAULT_STUCK, "%s shows or publishes nothing, minutes after its restore", slot_names[slot]);
+            return true;
+        }
+    mesh_settle(run);
+    node_revoke(run, slot, place->id);
+    return true;
+}

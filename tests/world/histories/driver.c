@@ -1,0 +1,123 @@
+/* Carries out a history. */
+#include "tests/world/histories/run.h"
+
+#include <stdarg.h>
+#include <string.h>
+
+void run_fault(struct run *run, enum fault fault, const char *format, ...) {
+    char text[sizeof *run->outcome->texts];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    for (char *at = text; (at = strchr(at, '\n'));) *at = ' ';
+    if (run->trace) printf("   !! %s: %s\n", fault_names[fault], text);
+    if (!HAS(run->outcome->faults, fault)) memcpy(run->outcome->texts[fault], text, sizeof text);
+    run->outcome->faults |= BIT(fault);
+}
+
+/* --- machines, lines and time --- */
+
+static bool step_reload(struct run *run, const struct step *step) {
+    if (!HAS(mesh_running(run), step->slot)) return false;
+    mesh_must(run, step->slot, "reload");
+    return true;
+}
+
+static bool step_down(struct run *run, const struct step *step) {
+    size_t node = run->places[step->slot].node;
+    if (!HAS(mesh_running(run), step->slot)) return false;
+    if (step->kind == STEP_STOP)
+        world_stop(run->world, node);
+    else if (step->number == 0)
+        world_crash(run->world, node);
+    else
+        world_crash_at(run->world, node, step->number - 1);
+    return true;
+}
+
+static bool step_start(struct run *run, const struct step *step) {
+    if (!HAS(run->model.living, step->slot)) return false;
+    if (HAS(mesh_running(run), step->slot) && !mesh_node(run, step->slot)->crash_at) return false;
+    mesh_start(run, step->slot);
+    return true;
+}
+
+static bool step_line(struct run *run, const struct step *step) {
+    size_t one = run->places[step->slot].node, other = run->places[step->other].node;
+    if (!HAS(run->model.living, step->slot) || !HAS(run->model.living, step->other)) return false;
+    if (run->world->cut[one][other] == (step->kind == STEP_CUT)) return false;
+    (step->kind == STEP_CUT ? world_cut : world_heal)(run->world, one, other);
+    return true;
+}
+
+static bool step_slow(struct run *run, const struct step *step) {
+    if (!HAS(run->model.living, step->slot) || mesh_node(run, step->slot)->slow_ms == step->number) return false;
+    mesh_node(run, step->slot)->slow_ms = step->number;
+    return true;
+}
+
+static bool step_time(struct run *run, const struct step *step) {
+    if (step->kind == STEP_WAIT) world_run(run->world, step->number);
+    if (step->kind == STEP_DAYS) world_sleep(run->world, step->number * DAY);
+    if (step->kind == STEP_SETTLE) mesh_settle(run);
+    return true;
+}
+
+static bool step_poll(struct run *run, const struct step *step) {
+    (void)step;
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(mesh_running(run), slot)) followers_poll(run, slot);
+    return true;
+}
+
+static step_function *const functions[STEP_KIND_COUNT] = {
+    [STEP_PUBLISH] = step_publish, [STEP_RESEND] = step_resend, [STEP_CORRECT] = step_correct, [STEP_RECALL] = step_recall,
+    [STEP_ERASE] = step_erase,     [STEP_SHARE] = step_share,   [STEP_HOLD] = step_hold,       [STEP_AGAIN_TO] = step_again_to,
+    [STEP_GROUP] = step_group,     [STEP_ADMIT] = step_member,  [STEP_REMOVE] = step_member,   [STEP_LEAVE] = step_member,
+    [STEP_CLOSE] = step_close,     [STEP_UNPIN] = step_pin,     [STEP_PIN] = step_pin,         [STEP_ADD] = step_add,
+    [STEP_REVOKE] = step_revoke,   [STEP_BACKUP] = step_backup, [STEP_LOSE] = step_lose,       [STEP_RESTORE] = step_restore,
+    [STEP_RELOAD] = step_reload,   [STEP_STOP] = step_down,     [STEP_CRASH] = step_down,      [STEP_START] = step_start,
+    [STEP_CUT] = step_line,        [STEP_HEAL] = step_line,     [STEP_SLOW] = step_slow,       [STEP_WAIT] = step_time,
+    [STEP_DAYS] = step_time,       [STEP_SETTLE] = step_time,   [STEP_POLL] = step_poll,
+};
+
+static void announce(const struct run *run, const struct step *step) {
+    if (!run->trace) return;
+    printf("%7.3f s  ", (double)run->world->now_ms / 1000);
+    if (step) step_print(stdout, step);
+    printf("%s\n", step ? "" : "(the end: all nodes run, all are pinned)");
+}
+
+/* What is wrong after some minutes gets two more hours to mend. */
+static void judge(struct run *run) {
+    struct outcome before = *run->outcome;
+    for (int round = 0; round < 3; round++) {
+        world_run(run->world, 0);
+        run->world->now_ms += round == 0 ? 3 * MINUTE : HOUR;
+        world_run(run->world, round == 0 ? 10 * SECOND : MINUTE);
+        mesh_settle(run);
+        check_changed(run);
+        before.faults = run->outcome->faults & (round == 0 ? ~0u : before.faults | BIT(FAULT_GOES_BACK));
+        run->outcome->faults = before.faults;
+        announce(run, NULL);
+        check_at_rest(run);
+        if (run->outcome->faults == before.faults) return;
+    }
+}
+
+void run_history(struct run *run, const struct history *history) {
+    mesh_open(run);
+    for (size_t i = 0; i < history->count; i++) {
+        const struct step *step = &history->steps[i];
+        announce(run, step);
+        run->outcome->skipped[i] = !functions[step->kind](run, step);
+        if (run->outcome->skipped[i] && run->trace) printf("      skipped\n");
+        if (!run->outcome->skipped[i]) check_changed(run);
+    }
+    run_calm(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (step_restore(run, &(struct step){.slot = slot})) run_calm(run);
+    judge(run);
+    run->outcome->digest = run->world->digest;
+}

@@ -1,0 +1,230 @@
+/* Makes a history from a seed, before it runs. Each seed mixes about half of the themes, over few objects, so that steps collide. */
+#include "crypto/bytes.h"
+#include "crypto/random.h"
+#include "tests/world/histories/steps.h"
+
+#define LATER_MAX 64
+
+struct generator {
+    struct random random;
+    struct history *history;
+    unsigned authors[OBJECTS], made; /* objects below `made` have been published */
+    unsigned slots;                  /* those that have a node */
+    unsigned admin;
+    bool grouped;
+    unsigned turn;
+    struct {
+        unsigned turn;
+        struct step step;
+    } later[LATER_MAX]; /* the second halves of themes: start, pin, restore */
+    size_t later_count;
+};
+
+static unsigned below(struct generator *g, unsigned bound) { return (unsigned)random_below(&g->random, bound); }
+static bool chance(struct generator *g, unsigned percent) { return below(g, 100) < percent; }
+#define ONE_OF(g, ...) ((const unsigned[]){__VA_ARGS__}[below(g, sizeof((const unsigned[]){__VA_ARGS__}) / sizeof(unsigned))])
+
+static unsigned member_of(struct generator *g, unsigned set) {
+    for (unsigned skip = below(g, (unsigned)__builtin_popcount(set)); skip > 0; skip--) set &= set - 1;
+    return first_of(set);
+}
+
+static unsigned node_of(struct generator *g, unsigned agency) { return member_of(g, g->slots & slots_of(agency)); }
+static unsigned other_than(struct generator *g, unsigned agencies) { return member_of(g, (TO_ALL - 1) & ~agencies); }
+
+/* Appends a step, and returns it. Its fields are filled one by one, because C leaves the order of initialisers open. */
+static struct step *now(struct generator *g, enum step_kind kind, unsigned slot) {
+    if (g->history->count < STEPS_MAX) g->history->count++;
+    struct step *step = &g->history->steps[g->history->count - 1];
+    *step = (struct step){.kind = kind, .slot = slot};
+    return step;
+}
+
+static struct step *later(struct generator *g, unsigned turns, enum step_kind kind, unsigned slot) {
+    if (g->later_count < LATER_MAX) g->later_count++;
+    g->later[g->later_count - 1].turn = g->turn + turns;
+    g->later[g->later_count - 1].step = (struct step){.kind = kind, .slot = slot};
+    return &g->later[g->later_count - 1].step;
+}
+
+static unsigned soon(struct generator *g) { return 2 + below(g, 6); }
+
+/* A step of its author about one of the published objects. */
+static struct step *by_author(struct generator *g, enum step_kind kind) {
+    unsigned object = below(g, g->made);
+    struct step *step = now(g, kind, node_of(g, g->authors[object]));
+    step->objects = BIT(object);
+    return step;
+}
+
+static void address(struct generator *g, struct step *step) {
+    unsigned dice = below(g, 100);
+    step->to = g->grouped && dice < 45 ? TO_GROUP : dice >= 80 ? TO_ALL : 0;
+    while (step->to == 0) step->to = below(g, TO_ALL) & ~BIT(agency_of(step->slot));
+    step->label = step->to == TO_ALL ? ONE_OF(g, GREEN, GREEN, AMBER) : ONE_OF(g, GREEN, GREEN, AMBER, AMBER, STRICT, RED);
+}
+
+/* --- themes --- */
+
+static void fresh(struct generator *g, enum how how) {
+    if (g->made == OBJECTS) return;
+    unsigned author = ONE_OF(g, 0, 0, 0, 1, 1, 2);
+    struct step *step = now(g, STEP_PUBLISH, node_of(g, author));
+    for (unsigned count = ONE_OF(g, 1, 1, 2, 3); count > 0 && g->made < OBJECTS; count--) {
+        step->objects |= BIT(g->made);
+        g->authors[g->made++] = author;
+    }
+    step->how = how;
+    address(g, step);
+}
+
+static void next(struct generator *g, unsigned how) {
+    struct step *step = by_author(g, STEP_PUBLISH);
+    step->how = how;
+    address(g, step);
+}
+
+static void publish(struct generator *g) { fresh(g, HOW_PLAIN); }
+static void list(struct generator *g) { fresh(g, HOW_LIST); }
+static void version(struct generator *g) { next(g, ONE_OF(g, HOW_PLAIN, HOW_VALUE)); }
+static void ending(struct generator *g) { next(g, ONE_OF(g, HOW_EXPIRING, HOW_EXPIRING, HOW_RETAINED, HOW_REVOKED, HOW_ENDED)); }
+static void tie(struct generator *g) { next(g, HOW_TIED); }
+static void correct(struct generator *g) { (void)by_author(g, STEP_CORRECT); }
+
+static void resend(struct generator *g) {
+    struct step *step = by_author(g, STEP_RESEND);
+    step->how = ONE_OF(g, HOW_NEWEST, HOW_NEWEST, HOW_FIRST);
+    address(g, step);
+}
+
+static void recall(struct generator *g) {
+    struct step *step = by_author(g, STEP_RECALL);
+    step->how = ONE_OF(g, HOW_ID, HOW_ID, HOW_VALUE, HOW_FILTER);
+    if (!chance(g, 30)) return;
+    unsigned slot = node_of(g, agency_of(step->slot));
+    struct step *back = later(g, soon(g), STEP_RESEND, slot);
+    back->objects = step->objects;
+    back->how = ONE_OF(g, HOW_NEWEST, HOW_AGAIN);
+    address(g, back);
+}
+
+static void erase(struct generator *g) {
+    struct step *step = by_author(g, STEP_ERASE);
+    if (chance(g, 60)) step->slot = member_of(g, g->slots);
+    step->how = ONE_OF(g, HOW_NEWEST, HOW_NEWEST, HOW_FIRST);
+}
+
+static void hold(struct generator *g) {
+    struct step *step = by_author(g, STEP_HOLD);
+    step->slot = member_of(g, g->slots);
+}
+
+static void share(struct generator *g) {
+    struct step *step = by_author(g, STEP_SHARE);
+    unsigned author = agency_of(step->slot);
+    step->slot = node_of(g, other_than(g, BIT(author)));
+    step->whom = other_than(g, BIT(author) | BIT(agency_of(step->slot)));
+}
+
+static void roster(struct generator *g) {
+    unsigned kind = chance(g, 8) ? STEP_CLOSE : ONE_OF(g, STEP_ADMIT, STEP_ADMIT, STEP_ADMIT, STEP_REMOVE, STEP_REMOVE, STEP_LEAVE);
+    unsigned whom = other_than(g, BIT(g->admin));
+    now(g, (enum step_kind)kind, node_of(g, kind == STEP_LEAVE ? whom : g->admin))->whom = whom;
+}
+
+static void pins(struct generator *g) {
+    unsigned by = chance(g, 60) ? 0 : below(g, AGENCIES), whom = other_than(g, BIT(by)), turns = soon(g);
+    now(g, STEP_UNPIN, node_of(g, by))->whom = whom;
+    later(g, turns, STEP_PIN, node_of(g, by))->whom = whom;
+    if (chance(g, 60)) later(g, turns + 1, STEP_AGAIN_TO, node_of(g, by))->whom = whom;
+}
+
+static void add(struct generator *g) {
+    struct step *step = now(g, STEP_ADD, ONE_OF(g, A3, B2));
+    step->how = ONE_OF(g, HOW_EMPTY, HOW_EMPTY, HOW_COPY);
+    g->slots |= BIT(step->slot);
+}
+
+static void revoke(struct generator *g) { (void)now(g, STEP_REVOKE, node_of(g, ONE_OF(g, 0, 0, 1))); }
+static void reload(struct generator *g) { (void)now(g, STEP_RELOAD, member_of(g, g->slots)); }
+
+static void restore(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), turns = soon(g);
+    (void)now(g, STEP_BACKUP, slot);
+    (void)later(g, turns, STEP_LOSE, slot);
+    (void)later(g, turns + below(g, 4), STEP_RESTORE, slot);
+}
+
+static void down(struct generator *g) {
+    unsigned slot = member_of(g, g->slots);
+    struct step *step = now(g, chance(g, 40) ? STEP_STOP : STEP_CRASH, slot);
+    if (step->kind == STEP_CRASH && chance(g, 60)) step->number = 1 + below(g, 12);
+    (void)later(g, soon(g), STEP_START, slot);
+}
+
+static void cut(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), other = member_of(g, g->slots & ~BIT(slot));
+    now(g, STEP_CUT, slot)->other = other;
+    later(g, soon(g), STEP_HEAL, slot)->other = other;
+}
+
+static void slow(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), ms = ONE_OF(g, 40, 300, 1500);
+    now(g, STEP_SLOW, slot)->number = ms;
+    (void)later(g, soon(g), STEP_SLOW, slot);
+}
+
+static void absence(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), turns = soon(g), days = ONE_OF(g, 1, 1, 31);
+    (void)now(g, STEP_STOP, slot);
+    later(g, turns - 1, STEP_DAYS, slot)->number = days;
+    (void)later(g, turns, STEP_START, slot);
+}
+
+static void poll(struct generator *g) { (void)now(g, STEP_POLL, 0); }
+
+static const struct theme {
+    void (*make)(struct generator *g);
+    unsigned weight, percent; /* how often it comes in a history that has it; the share of histories that have it */
+} themes[] = {
+    {publish, 6, 100}, {poll, 3, 100},   {version, 10, 75}, {ending, 3, 50},  {tie, 2, 30},   {correct, 4, 60},
+    {resend, 4, 60},   {recall, 6, 60},  {erase, 3, 50},    {hold, 1, 30},    {share, 5, 50}, {roster, 6, 50},
+    {pins, 4, 50},     {add, 2, 40},     {revoke, 1, 40},   {restore, 3, 40}, {down, 7, 60},  {cut, 4, 40},
+    {slow, 2, 30},     {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},
+};
+#define THEMES (sizeof themes / sizeof *themes)
+
+static void group_begin(struct generator *g) {
+    unsigned how = ONE_OF(g, HOW_PLAIN, HOW_HISTORY, HOW_HISTORY, HOW_HISTORY, HOW_HIDDEN, HOW_HIDDEN_HISTORY);
+    unsigned slot = first_of(slots_of(g->admin));
+    g->grouped = true;
+    now(g, STEP_GROUP, slot)->how = how;
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        if (whom != g->admin && chance(g, 65)) now(g, STEP_ADMIT, slot)->whom = whom;
+    (void)now(g, STEP_SETTLE, 0);
+}
+
+void history_generate(struct history *history, uint64_t seed) {
+    struct generator generator = {.history = history, .slots = (BIT(SLOTS) - 1) & ~BIT(A3) & ~BIT(B2)}, *g = &generator;
+    uint8_t bytes[RANDOM_SEED_BYTES] = {2};
+    unsigned weights[THEMES], sum = 0;
+    put_be64(bytes + 8, seed);
+    random_init_seed(&g->random, bytes);
+    history->count = 0;
+    g->admin = ONE_OF(g, 0, 0, 1);
+    for (size_t i = 0; i < THEMES; i++) {
+        weights[i] = chance(g, themes[i].percent) ? themes[i].weight : 0;
+        sum += weights[i];
+        if (weights[i] > 0 && themes[i].make == roster) group_begin(g);
+    }
+    for (unsigned turns = 14 + below(g, 14); g->turn < turns; g->turn++) {
+        size_t theme = 0;
+        for (size_t i = 0; i < g->later_count; i++)
+            if (g->later[i].turn == g->turn) *now(g, STEP_WAIT, 0) = g->later[i].step;
+        for (unsigned dice = below(g, sum); g->made > 0 && dice >= weights[theme]; theme++) dice -= weights[theme];
+        themes[theme].make(g);
+        unsigned pause = below(g, 100), ms = ONE_OF(g, 15, 35, 250, 1500);
+        if (pause < 45) (void)now(g, STEP_SETTLE, 0);
+        if (pause >= 80) now(g, STEP_WAIT, 0)->number = ms;
+    }
+}

@@ -1,0 +1,231 @@
+/* What is compared with the model, and what the exits of a node must have in common. */
+#define _GNU_SOURCE /* memmem, strchrnul */
+#include "tests/world/histories/run.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+static const unsigned ceilings[FOLLOWERS] = {GREEN, STRICT};
+
+/* --- reading feeds --- */
+
+static const char *behind(const char *line, const char *end, const char *text) {
+    const char *at = memmem(line, (size_t)(end - line), text, strlen(text));
+    return at ? at + strlen(text) : NULL;
+}
+
+/* Applies a line of `comity feed --json` to what its reader has. */
+static void line_apply(struct run *run, unsigned slot, struct view *view, const char *line, const char *end) {
+    const char *gone = behind(line, end, "\"withdrawn\":\""), *value = behind(line, end, "'o"),
+               *name = behind(line, end, "\"name\":\"o");
+    const char *id = behind(line, end, "\"id\":\"indicator--"), *label = behind(line, end, "\"tlp\":\"TLP:");
+    if (behind(line, end, "\"reset\":true")) *view = (struct view){0};
+    for (unsigned object = 0; gone && object < OBJECTS; object++)
+        if (run->ids[object][0] && strncmp(gone, run->ids[object], ID_TEXT - 1) == 0) view->versions[object] = 0;
+    if (gone || !value || !id || !label) return;
+    unsigned object = (unsigned)(*value - '0'), index = name && name[1] == 'v' ? (unsigned)strtoul(name + 2, NULL, 10) : 0;
+    if (index >= run->model.objects[object].count) {
+        run_fault(run, FAULT_UNSENT, "%s has o%uv%u, which was refused", slot_names[slot], object, index);
+        return;
+    }
+    const struct version *version = &run->model.objects[object].versions[index];
+    const char *wanted = tlp_names[version->label];
+    (void)snprintf(run->ids[object], ID_TEXT, "indicator--%.36s", id);
+    view->versions[object] |= BIT(index);
+    if (!version->claims[agency_of(slot)].ways) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
+    if (strncasecmp(label, wanted, strlen(wanted)) != 0 || label[strlen(wanted)] != '"')
+        run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
+}
+
+static void feed_apply(struct run *run, unsigned slot, struct view *view) {
+    for (const char *line = world_said(run->world), *end; *line; line = end + (*end != '\0'))
+        line_apply(run, slot, view, line, end = strchrnul(line, '\n'));
+}
+
+static void view_print(unsigned slot, const struct view *view) {
+    printf("      %s shows", slot_names[slot]);
+    for (unsigned object = 0; object < OBJECTS; object++)
+        for (unsigned index = 0; index < VERSIONS_MAX; index++)
+            if (HAS(view->versions[object], index)) printf(" o%uv%u", object, index);
+    printf("\n");
+}
+
+/* Only crashes of the engine's own work are of interest, so a scheduled crash does not count a reader's commits. */
+static int look(struct run *run, unsigned slot, const char *line) {
+    struct world_node *node = mesh_node(run, slot);
+    uint64_t left = node->crash_at > node->writes ? node->crash_at - node->writes : 0;
+    node->crash_at = 0;
+    int code = mesh_ask(run, slot, "%s", line);
+    if (left) node->crash_at = node->writes + left;
+    return code;
+}
+
+/* --- at any time --- */
+
+/* Rule 3. What is hidden because its author is not pinned, or a version published `--again`, may come back. */
+static void check_forward(struct run *run, unsigned slot, unsigned number) {
+    struct place *place = &run->places[slot];
+    const struct object *object = &run->model.objects[number];
+    int now = newest_in(&place->shown, number), highest = place->highest[number];
+    bool pinned = true;
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        pinned &= model_belief(&run->model, slot, TOPIC_PIN(agency_of(slot), whom)) == SURELY_ON;
+    if (now == NOTHING) {
+        place->withdrew[number] = highest != NOTHING && pinned;
+        return;
+    }
+    const struct claim *claim = &object->versions[now].claims[agency_of(slot)];
+    bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end;
+    if ((now < highest && pinned) || returns)
+        run_fault(run, FAULT_GOES_BACK, "%s shows o%uv%d after %s v%d", slot_names[slot], number, now,
+                  place->withdrew[number] ? "withdrawing" : "showing", highest);
+    if (now > highest) place->highest[number] = now;
+    place->withdrew[number] = false;
+}
+
+bool check_node(struct run *run, unsigned slot) {
+    struct place *place = &run->places[slot];
+    struct view view = {0};
+    if (look(run, slot, "feed --type indicator --json") > 1) return false;
+    feed_apply(run, slot, &view);
+    if (run->trace && memcmp(&view, &place->shown, sizeof view) != 0) view_print(slot, &view);
+    place->shown = view;
+    place->looked = mesh_node(run, slot)->writes;
+    for (unsigned object = 0; object < OBJECTS; object++) check_forward(run, slot, object);
+    return true;
+}
+
+/* A node without a link is left alone: the command would wait for its outbox, and end the race that the history is about. */
+void check_changed(struct run *run) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (mesh_links(run, slot) && run->places[slot].looked != mesh_node(run, slot)->writes) (void)check_node(run, slot);
+}
+
+/* Rule 11. A reader that is off has what it showed last, unless it has written since. */
+void check_recall_status(struct run *run, unsigned slot, unsigned number, bool at_rest) {
+    const struct object *object = &run->model.objects[number];
+    const struct version *last = &object->versions[object->count - 1];
+    char line[100];
+    if (!last->recalled || !run->ids[number][0] || !HAS(mesh_running(run), slot)) return;
+    (void)snprintf(line, sizeof line, "recall status %s --json", run->ids[number]);
+    (void)look(run, slot, line);
+    if (!mesh_said(run, "\"complete\":true")) {
+        if (at_rest && !HAS(run->held, number))
+            run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
+        return;
+    }
+    for (unsigned reader = 0; reader < SLOTS; reader++) {
+        const struct place *place = &run->places[reader];
+        if (!HAS(run->model.living & ~slots_of(object->author), reader) || !place->shown.versions[number]) continue;
+        bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
+        if (!known || !place->shown.versions[number]) continue;
+        const struct claim *claim = &object->versions[newest_in(&place->shown, number)].claims[agency_of(reader)];
+        if (claim->ended && !(claim->ways & WAY_SHARE) &&
+            model_informed(&run->model, BIT(slot), TOPIC_OBJECT(number), object->author))
+            run_fault(run, FAULT_EARLY, "%s says so of o%u, while %s has it", slot_names[slot], number, slot_names[reader]);
+    }
+}
+
+void followers_poll(struct run *run, unsigned slot) {
+    struct place *place = &run->places[slot];
+    char line[160];
+    for (unsigned level = 0; level < FOLLOWERS && !place->subscribed; level++) {
+        (void)snprintf(line, sizeof line, "subscription add %s-%u --filter '' --tlp-max %s --exit live --from start",
+                       slot_names[slot], level, tlp_names[ceilings[level]]);
+        (void)look(run, slot, line);
+    }
+    place->subscribed = true;
+    for (unsigned level = 0; level < FOLLOWERS; level++) {
+        (void)snprintf(line, sizeof line, "feed --subscription %s-%u --json", slot_names[slot], level);
+        if (look(run, slot, line) == 1 && !mesh_said(run, "{")) place->subscribed = false; /* a restore may lose it */
+        feed_apply(run, slot, &place->followers[level]);
+    }
+}
+
+/* --- at rest --- */
+
+static void check_model(struct run *run, unsigned slot, unsigned number) {
+    static const enum fault faults[] = {
+        [END_RECALLED] = FAULT_RECALLED, [END_NARROWED] = FAULT_NARROWED, [END_CORRECTED] = FAULT_CORRECTED,
+        [END_ERASED] = FAULT_ERASED,     [END_CLOSED] = FAULT_CLOSED,     [END_EXPIRED] = FAULT_EXPIRED,
+        [END_REPLACED] = FAULT_REPLACED, [END_UNSENT] = FAULT_UNSENT};
+    struct allowed allowed = model_allowed(&run->model, slot, number, world_now_ms(run->world));
+    const struct view *view = &run->places[slot].shown;
+    int shown = newest_in(view, number);
+    run->outcome->answers++;
+    run->outcome->exempt[allowed.exemption]++;
+    if (shown == NOTHING && !allowed.nothing)
+        run_fault(run, FAULT_LACKS, "%s lacks o%uv%u", slot_names[slot], number, first_of(allowed.versions));
+    /* Behind the current version a feed may list those that it replaced, but none that was taken back. */
+    for (int index = 0; index <= shown; index++) {
+        enum end why = allowed.why_not[index];
+        bool wrong =
+            index == shown ? why != END_NONE : why == END_RECALLED || why == END_ERASED || why == END_EXPIRED || why == END_CLOSED;
+        if (wrong && HAS(view->versions[number], index))
+            run_fault(run, faults[why], "%s has o%uv%d", slot_names[slot], number, index);
+    }
+}
+
+/* Rule 9, and: a list has the current values, cut by its label. */
+static void check_exits(struct run *run, unsigned slot, unsigned level) {
+    const struct place *place = &run->places[slot];
+    const char *ceiling = tlp_names[ceilings[level]];
+    (void)mesh_ask(run, slot, "export list --tlp-max %s", ceiling);
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        int current = newest_in(&place->shown, number), followed = newest_in(&place->followers[level], number);
+        if (current != NOTHING && object->versions[current].label > ceilings[level]) current = NOTHING;
+        if (followed != current)
+            run_fault(run, FAULT_FOLLOWER, "%s o%u up to %s: it has v%d, not v%d", slot_names[slot], number, ceiling, followed,
+                      current);
+        for (unsigned value = 0; value < object->count; value++) {
+            bool wanted =
+                current != NOTHING && object->versions[current].value == value && object->versions[current].how != HOW_REVOKED;
+            if (mesh_said(run, value_text(number, value)) != wanted)
+                run_fault(run, FAULT_EXIT, "%s o%u: the list up to %s %s x%u", slot_names[slot], number, ceiling,
+                          wanted ? "lacks" : "has", value);
+        }
+    }
+}
+
+/* The nodes of an agency agree, whichever way a race went. */
+static void check_siblings(struct run *run, unsigned slot, unsigned other) {
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        int one = newest_in(&run->places[slot].shown, number), two = newest_in(&run->places[other].shown, number);
+        bool comparable = true;
+        for (unsigned index = 0; index < object->count; index++) {
+            const struct claim *claim = &object->versions[index].claims[agency_of(slot)];
+            comparable &= !claim->ways || (HAS(claim->slots, slot) && HAS(claim->slots, other));
+        }
+        if (comparable && one != two)
+            run_fault(run, FAULT_SIBLINGS, "%s has o%uv%d, %s has v%d", slot_names[slot], number, one, slot_names[other], two);
+    }
+}
+
+static void check_verify(struct run *run, unsigned slot, unsigned whom) {
+    if (whom == agency_of(slot) || mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
+    const char *reasons = strstr(world_said(run->world), "\"reasons\"");
+    run_fault(run, FAULT_VERIFY, "%s with %c: %s", slot_names[slot], 'a' + whom, reasons ? reasons : world_blamed(run->world));
+}
+
+void check_at_rest(struct run *run) {
+    run->outcome->answers = 0;
+    memset(run->outcome->exempt, 0, sizeof run->outcome->exempt);
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(run->model.living, slot)) continue;
+        if (!check_node(run, slot)) run_fault(run, FAULT_STUCK, "%s shows nothing: %s", slot_names[slot], world_blamed(run->world));
+        followers_poll(run, slot);
+        if (!run->places[slot].subscribed) followers_poll(run, slot);
+        for (unsigned level = 0; level < FOLLOWERS; level++) check_exits(run, slot, level);
+        for (unsigned other = 0; other < slot; other++)
+            if (HAS(run->model.living & slots_of(agency_of(slot)), other)) check_siblings(run, slot, other);
+        for (unsigned whom = 0; whom < AGENCIES; whom++) check_verify(run, slot, whom);
+        for (unsigned number = 0; number < OBJECTS; number++) {
+            if (run->model.objects[number].count == 0) continue;
+            check_model(run, slot, number);
+            if (run->model.objects[number].author == agency_of(slot)) check_recall_status(run, slot, number, true);
+        }
+    }
+}

@@ -1,0 +1,210 @@
+/* The nodes of a history, and how to ask them. */
+#include "tests/world/histories/run.h"
+
+#include "node/base/dir.h"
+#include "node/base/folder.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define MADE_MS     1790000000000ull /* in September 2026 */
+#define FIRST_SLOTS (BIT(A1) | BIT(A2) | BIT(B1) | BIT(C1) | BIT(D1))
+
+static void world_begin(struct run *run, const char *name, uint64_t seed, uint64_t start_ms) {
+    run->world = world_new(seed, start_ms);
+    run->world->exact = true;
+    (void)rmdir(run->world->dir);
+    (void)snprintf(run->world->dir, sizeof run->world->dir, "%s/%s", run->folder, name);
+    model_init(&run->model, FIRST_SLOTS);
+}
+
+void mesh_place(struct run *run, unsigned slot) {
+    char dir[WORLD_DIR_BYTES];
+    struct place *place = &run->places[slot];
+    (void)snprintf(dir, sizeof dir, "%.60s/%s-%u", run->world->dir, slot_names[slot], (unsigned)run->world->node_count);
+    place->node = world_add(run->world, dir);
+    place->used = true;
+    place->shown = (struct view){0};
+    for (unsigned object = 0; object < OBJECTS; object++) place->highest[object] = NOTHING;
+}
+
+unsigned mesh_running(const struct run *run) {
+    unsigned slots = 0;
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (run->places[slot].used && mesh_node(run, slot)->engine) slots |= BIT(slot);
+    return slots;
+}
+
+unsigned mesh_links(const struct run *run, unsigned slot) {
+    unsigned slots = 0;
+    for (unsigned other = 0; other < SLOTS; other++)
+        if (run->places[slot].used && run->places[other].used &&
+            net_linked(run->world, run->places[slot].node, run->places[other].node))
+            slots |= BIT(other);
+    return slots;
+}
+
+void mesh_start(struct run *run, unsigned slot) {
+    if (!mesh_node(run, slot)->engine) run->places[slot].looked = UINT64_MAX;
+    world_start(run->world, run->places[slot].node);
+}
+
+/* --- commands --- */
+
+static int ask_once(struct run *run, unsigned slot, const char *line) {
+    struct world *world = run->world;
+    world->give_up_ms = world->now_ms + 2 * MINUTE;
+    int code = world_ask(world, run->places[slot].node, "%s", line);
+    world->give_up_ms = 0;
+    bool reads = strncmp(line, "feed", 4) == 0 || strncmp(line, "status", 6) == 0 || strncmp(line, "card", 4) == 0;
+    if (run->trace > (reads ? 999 : 0))
+        printf("      %s$ %s -> %d %.*s%.*s\n", slot_names[slot], line, code, run->trace, world_said(world), run->trace,
+               world_blamed(world));
+    return code;
+}
+
+static int ask(struct run *run, unsigned slot, const char *format, va_list arguments) {
+    char line[1024];
+    struct world_node *node = mesh_node(run, slot);
+    bool ran = node->engine != NULL;
+    (void)vsnprintf(line, sizeof line, format, arguments);
+    int code = ask_once(run, slot, line);
+    run->repeated = ran && node->crashed && code != 0;
+    if (!run->repeated) return code;
+    world_crash(run->world, run->places[slot].node);
+    mesh_start(run, slot);
+    return ask_once(run, slot, line);
+}
+
+int mesh_ask(struct run *run, unsigned slot, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    int code = ask(run, slot, format, arguments);
+    va_end(arguments);
+    return code;
+}
+
+const char *mesh_must(struct run *run, unsigned slot, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    int code = ask(run, slot, format, arguments);
+    va_end(arguments);
+    if (code == 0 || run->repeated) return world_said(run->world);
+    run_fault(run, FAULT_STUCK, "%s: %.20s: exit %d: %s", slot_names[slot], format, code, world_blamed(run->world));
+    (void)fflush(stdout);
+    _exit(0);
+}
+
+bool mesh_said(const struct run *run, const char *text) { return strstr(world_said(run->world), text) != NULL; }
+
+bool mesh_ready(struct run *run, unsigned slot) {
+    for (int i = 0; i < 5 && HAS(mesh_running(run), slot); i++) {
+        (void)mesh_ask(run, slot, "status --json");
+        if (mesh_said(run, "\"publishing\":true") && mesh_said(run, "\"showing\":true")) return HAS(mesh_running(run), slot);
+        world_run(run->world, 2 * SECOND);
+    }
+    return false;
+}
+
+void mesh_save_card(struct run *run, unsigned slot) {
+    char name[8];
+    (void)snprintf(name, sizeof name, "%c.card", slot_names[slot][0]);
+    (void)world_file(run->world, name, mesh_must(run, slot, "card"));
+}
+
+/* --- settling --- */
+
+static bool all_linked(const struct run *run) {
+    unsigned running = mesh_running(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        for (unsigned other = 0; HAS(running, slot) && other < slot; other++) {
+            size_t one = run->places[slot].node, two = run->places[other].node;
+            if (!HAS(running, other) || run->world->cut[one][two] || model_apart(&run->model, agency_of(slot), agency_of(other)))
+                continue;
+            if (!net_linked(run->world, one, two)) return false;
+        }
+    return true;
+}
+
+/* Waits for the links that can be, and then for some exchanges over them. Only links that lasted that long count. */
+void mesh_settle(struct run *run) {
+    unsigned links[SLOTS];
+    uint64_t slowest_ms = 0;
+    for (int i = 0; i < 90 && !all_linked(run); i++) world_run(run->world, SECOND);
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        links[slot] = mesh_links(run, slot);
+        if (links[slot] && mesh_node(run, slot)->slow_ms > slowest_ms) slowest_ms = mesh_node(run, slot)->slow_ms;
+    }
+    world_run(run->world, 6 * SECOND + 30 * slowest_ms);
+    for (unsigned slot = 0; slot < SLOTS; slot++) links[slot] &= mesh_links(run, slot);
+    model_settled(&run->model, links);
+}
+
+/* --- the first nodes --- */
+
+static void key_away(struct run *run, unsigned slot, const char *key) {
+    char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
+    (void)snprintf(from, sizeof from, "%s/%s", mesh_node(run, slot)->dir, key);
+    (void)snprintf(to, sizeof to, "%s/%c.%s", run->world->dir, slot_names[slot][0], key);
+    int failed = rename(from, to);
+    assert(!failed);
+}
+
+void mesh_make(struct run *run) {
+    static const unsigned firsts[AGENCIES] = {A1, B1, C1, D1};
+    world_begin(run, "mesh", 1, MADE_MS);
+    const char *dir = run->world->dir;
+    enum err err = dir_make(dir);
+    assert(err == OK);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(FIRST_SLOTS, slot)) mesh_place(run, slot);
+    for (unsigned agency = 0; agency < AGENCIES; agency++) {
+        unsigned slot = firsts[agency];
+        mesh_must(run, slot, "init --agency %c --listen tcp://192.0.2.%zu:7000 --no-passphrase", 'a' + agency,
+                  run->places[slot].node + 1);
+        key_away(run, slot, DIR_ROOT_KEY);
+        key_away(run, slot, DIR_ROOT_NEXT);
+        mesh_save_card(run, slot);
+    }
+    for (unsigned agency = 0; agency < AGENCIES; agency++) {
+        for (unsigned whom = 0; whom < AGENCIES; whom++)
+            if (whom != agency) mesh_must(run, firsts[agency], "trust add %s/%c.card --as %c --yes", dir, 'a' + whom, 'a' + whom);
+        mesh_start(run, firsts[agency]);
+    }
+    mesh_settle(run);
+    mesh_must(run, A2, "node add --from %s --key %s/a.root.key --listen tcp://192.0.2.2:7000 --no-passphrase",
+              mesh_node(run, A1)->dir, dir);
+    mesh_start(run, A2);
+    mesh_settle(run);
+    world_run(run->world, MINUTE);
+    mesh_save_card(run, A1);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(FIRST_SLOTS, slot)) followers_poll(run, slot);
+    mesh_settle(run);
+    assert(run->world->now_ms < 5 * MINUTE);
+    /* The second start moves the stores' logs into tables, which saves each history that work. */
+    for (int round = 0; round < 2; round++)
+        for (size_t node = 0; node < run->world->node_count; node++) {
+            world_start(run->world, node);
+            world_stop(run->world, node);
+            (void)!dir_remove(world_dir(run->world, node), "control.sock");
+        }
+}
+
+void mesh_open(struct run *run) {
+    char made[WORLD_DIR_BYTES];
+    world_begin(run, "run", 2, MADE_MS + 5 * MINUTE);
+    (void)snprintf(made, sizeof made, "%s/mesh", run->folder);
+    enum err err = folder_copy(made, run->world->dir);
+    assert(err == OK);
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(FIRST_SLOTS, slot)) continue;
+        mesh_place(run, slot);
+        run->places[slot].subscribed = true;
+        mesh_start(run, slot);
+    }
+    mesh_settle(run);
+}

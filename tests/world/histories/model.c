@@ -1,0 +1,387 @@
+/* The model's second half: what each act does to the claims. */
+#include "tests/world/histories/model.h"
+
+#define EACH_AGENCY(agency)        for (unsigned agency = 0; agency < AGENCIES; agency++)
+#define EACH_OBJECT(object, model) for (struct object *object = (model)->objects; object < (model)->objects + OBJECTS; object++)
+#define EACH_VERSION(version, object)                                                                                              \
+    for (struct version *version = (object)->versions; version < (object)->versions + (object)->count; version++)
+
+static struct version *newest(struct object *object) { return &object->versions[object->count - 1]; }
+static unsigned topic_of(const struct model *model, const struct object *object) { return (unsigned)(object - model->objects); }
+static bool seen(const struct model *model, size_t fact, unsigned slot) { return HAS(model->facts[fact].seen, slot); }
+
+static bool informed(const struct model *model, unsigned slots, const struct object *object) {
+    return model_informed(model, slots, topic_of(model, object), object->author);
+}
+
+/* The version ends at this agency: surely, or perhaps if there is an exemption. */
+static void end(struct claim *claim, enum end cause, enum exemption exemption) {
+    if (exemption) claim->may_end = exemption;
+    if (!exemption && (!claim->ended || claim->ended == END_NARROWED)) claim->ended = cause;
+}
+
+static void reopen(struct claim *claim, enum exemption exemption) {
+    claim->ended = END_NONE;
+    claim->may_end = exemption;
+}
+
+/* The version goes to this agency: surely, or perhaps. An agency that has it gets nothing again, so a node added since lacks it. */
+static void send(struct model *model, size_t fact, struct claim *claim, unsigned way, enum exemption exemption) {
+    if (!claim->ways) claim->slots = model->facts[fact].audience;
+    if (!claim->owed) claim->sent = fact;
+    claim->ways |= way;
+    claim->owed = claim->owed || !exemption;
+    claim->unsure = claim->owed ? EXEMPT_NONE : exemption;
+}
+
+/* --- publishing --- */
+
+static bool relayed(const struct model *model, unsigned author) { return model->group.hidden && author != model->group.admin; }
+
+/* Might this node, or the admin that passes its objects on, take the agency for a member? */
+static enum belief member_for(const struct model *model, unsigned slot, unsigned agency) {
+    unsigned belief = 0, askers = relayed(model, agency_of(slot)) ? slots_of(model->group.admin) & model->living : BIT(slot);
+    for (unsigned asker = 0; asker < SLOTS; asker++)
+        if (HAS(askers, asker)) belief |= model_belief(model, asker, TOPIC_MEMBER(agency));
+    return belief ? (enum belief)belief : EITHER;
+}
+
+static enum exemption group_doubt(const struct model *model, unsigned slot) {
+    bool open = !model_is(model, TOPIC_CLOSED) && model_belief(model, slot, TOPIC_MEMBER(agency_of(slot))) == SURELY_ON;
+    return open ? EXEMPT_NONE : EXEMPT_RACE;
+}
+
+static void address(struct model *model, unsigned slot, size_t fact, struct version *version, unsigned to, enum exemption doubt) {
+    unsigned author = agency_of(slot), way = to == TO_GROUP ? WAY_GROUP : to == TO_ALL ? WAY_ALL : WAY_NAMED;
+    model->facts[fact].far = to == TO_GROUP && relayed(model, author);
+    EACH_AGENCY(agency) {
+        enum belief pinned = model_belief(model, slot, TOPIC_PIN(author, agency)), named = HAS(to, agency) ? SURELY_ON : SURELY_OFF;
+        enum exemption exemption = doubt;
+        if (to == TO_ALL) named = pinned;
+        if (to == TO_GROUP) named = member_for(model, slot, agency);
+        if (agency == author) named = SURELY_ON;
+        if (named == SURELY_OFF) continue;
+        if (!exemption && to == TO_GROUP) exemption = group_doubt(model, slot);
+        if (!exemption && to == TO_GROUP && pinned != SURELY_ON) exemption = EXEMPT_UNPINNED;
+        if (!exemption && named == EITHER) exemption = EXEMPT_RACE;
+        send(model, fact, &version->claims[agency], way, exemption);
+    }
+}
+
+/* A closed group's objects end everywhere. */
+static void close_over(const struct model *model, struct object *object) {
+    EACH_VERSION(version, object) {
+        unsigned ways = version->claims[object->author].ways;
+        if (!model_is(model, TOPIC_CLOSED) || !(ways & WAY_GROUP)) continue;
+        EACH_AGENCY(agency) {
+            struct claim *claim = &version->claims[agency];
+            end(claim, END_CLOSED,
+                ways != WAY_GROUP         ? EXEMPT_TWO_AUDIENCES
+                : claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON
+                                          : EXEMPT_NONE);
+        }
+    }
+}
+
+/* A recall or erasure that is still on its way to some node may meet a new version there. */
+static struct version *append(struct model *model, unsigned slot, struct object *object, const struct version *draft) {
+    struct version *version = &object->versions[object->count++];
+    unsigned number = topic_of(model, object);
+    object->author = agency_of(slot);
+    *version = *draft;
+    version->slot = slot;
+    bool racing = (object->taken_back && !informed(model, BIT(slot), object)) ||
+                  !model_informed(model, slots_of(object->author), TOPIC_ERASURE(number), object->author);
+    EACH_AGENCY(agency)
+    if (racing || !model_informed(model, slots_of(agency), TOPIC_ERASURE(number), agency))
+        version->claims[agency].may_end = EXEMPT_RACE;
+    version->fact = model_fact(model, slot, number, true);
+    return version;
+}
+
+/* Whoever is not named by the new version loses the older ones. */
+void model_publish(struct model *model, unsigned slot, unsigned number, const struct version *draft, unsigned to, bool sure) {
+    struct object *object = &model->objects[number];
+    struct version *version = append(model, slot, object, draft);
+    address(model, slot, version->fact, version, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
+    enum exemption doubt = informed(model, BIT(slot), object) ? version->claims[object->author].unsure : EXEMPT_RACE;
+    for (struct version *older = object->versions; older < version; older++) EACH_AGENCY(agency) {
+            struct claim *claim = &older->claims[agency];
+            if (!version->claims[agency].ways) end(claim, END_NARROWED, claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : doubt);
+        }
+    close_over(model, object);
+}
+
+/* An old or recalled version does not go out again, unless the node has not heard of its end. */
+void model_resend(struct model *model, unsigned slot, unsigned number, unsigned index, unsigned to, bool sure) {
+    struct object *object = &model->objects[number];
+    struct version *version = &object->versions[index], before = *version;
+    bool knows = informed(model, BIT(slot), object), current = version == newest(object);
+    enum exemption doubt = !sure ? EXEMPT_UNANSWERED : !current ? EXEMPT_RACE : version->claims[object->author].may_end;
+    address(model, slot, model_fact(model, slot, number, true), version, to, doubt);
+    EACH_AGENCY(agency) {
+        struct claim *claim = &version->claims[agency];
+        bool has_newer = false;
+        for (const struct version *newer = version + 1; newer <= newest(object); newer++)
+            has_newer |= newer->claims[agency].ways != 0;
+        if (knows && !current && !has_newer && agency != object->author) *claim = before.claims[agency];
+        if (knows && !current && !before.claims[agency].ways && claim->ways) end(claim, END_REPLACED, EXEMPT_NONE);
+        if (claim->ended == END_CLOSED && to != TO_GROUP) reopen(claim, EXEMPT_TWO_AUDIENCES);
+        bool erased_there = claim->ended == END_ERASED && agency != object->author;
+        if (!knows && claim->ended && claim->ways && !erased_there) reopen(claim, EXEMPT_RACE);
+    }
+    close_over(model, object);
+}
+
+void model_again(struct model *model, unsigned slot, unsigned number, unsigned to, bool sure) {
+    struct object *object = &model->objects[number];
+    struct version *version = newest(object), fresh = {0};
+    version->fact = model_fact(model, slot, number, true);
+    version->recalled = false;
+    version->again = true;
+    version->slot = slot;
+    address(model, slot, version->fact, &fresh, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
+    EACH_AGENCY(agency) {
+        struct claim *claim = &version->claims[agency];
+        if (claim->erased) fresh.claims[agency].may_end = EXEMPT_NOT_SHOWN;
+        if (!fresh.claims[agency].ways) fresh.claims[agency] = (struct claim){.may_end = fresh.claims[agency].may_end};
+        fresh.claims[agency].erased = claim->erased;
+        *claim = fresh.claims[agency];
+    }
+    close_over(model, object);
+}
+
+/* A correction goes to those that got the wrong version; whoever cannot get it loses that version. */
+void model_correct(struct model *model, unsigned slot, unsigned number, const struct version *draft, bool sure) {
+    struct object *object = &model->objects[number];
+    struct version *wrong = newest(object), *version = append(model, slot, object, draft), members = {0};
+    bool grouped = wrong->claims[object->author].ways & WAY_GROUP;
+    if (grouped) address(model, slot, version->fact, &members, TO_GROUP, EXEMPT_NONE);
+    EACH_AGENCY(agency) {
+        struct claim *old = &wrong->claims[agency], *member = &members.claims[agency];
+        enum exemption exemption = !sure ? EXEMPT_UNANSWERED : old->unsure ? old->unsure : old->may_end;
+        if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
+        if (old->ways & WAY_SHARE) exemption = EXEMPT_PASSED_ON;
+        if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
+        if (old->ways || member->ways) send(model, version->fact, &version->claims[agency], old->ways | member->ways, exemption);
+        if (old->ways) version->claims[agency].slots &= old->slots;
+        end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
+    }
+    close_over(model, object);
+}
+
+/* Offers an object's history. An older version goes only from a node that has not heard of the newer one. */
+static void offer(struct model *model, size_t fact, struct object *object, unsigned whom, unsigned way, enum exemption doubt) {
+    unsigned senders = slots_of(object->author) | (way == WAY_GROUP ? slots_of(model->group.admin) : 0);
+    bool all_know = informed(model, senders, object);
+    EACH_VERSION(version, object) {
+        const struct claim *own = &version->claims[object->author];
+        bool current = version == newest(object);
+        if (!(own->ways & way) || (!current && all_know)) continue;
+        enum exemption exemption = !current           ? EXEMPT_RACE
+                                   : own->ways != way ? EXEMPT_TWO_AUDIENCES
+                                   : own->unsure      ? own->unsure
+                                                      : own->may_end;
+        send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
+        if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);
+    }
+}
+
+void model_again_to(struct model *model, unsigned slot, unsigned whom, bool sure) {
+    EACH_OBJECT(object, model) {
+        if (object->count == 0 || object->author != agency_of(slot)) continue;
+        enum exemption doubt = !sure ? EXEMPT_UNANSWERED : newest(object)->slot != slot ? EXEMPT_OTHER_NODE : EXEMPT_NONE;
+        if (!informed(model, BIT(slot), object)) doubt = EXEMPT_RACE;
+        unsigned ways = 0;
+        EACH_VERSION(version, object) ways |= version->claims[object->author].ways;
+        if (!(ways & WAY_ALL)) continue;
+        size_t fact = model_fact(model, slot, topic_of(model, object), true);
+        offer(model, fact, object, whom, WAY_ALL, doubt);
+    }
+}
+
+/* A correction follows a copy that was passed on. */
+void model_share(struct model *model, unsigned slot, unsigned number, unsigned index, unsigned whom, bool sure) {
+    struct object *object = &model->objects[number];
+    size_t fact = model_fact(model, slot, number, true);
+    model->facts[fact].far = true;
+    for (struct version *version = &object->versions[index]; version <= newest(object); version++) {
+        const struct claim *source = &version->claims[agency_of(slot)];
+        struct claim *claim = &version->claims[whom];
+        if (version != &object->versions[index] && !version->corrects) break;
+        bool plain = sure && version == newest(object) && version == &object->versions[index] && !source->ended && !source->may_end;
+        send(model, fact, claim, WAY_SHARE, plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
+        if (claim->ended == END_NARROWED || claim->ended == END_CLOSED || claim->ended == END_REPLACED)
+            reopen(claim, EXEMPT_PASSED_ON);
+    }
+}
+
+/* --- taking back --- */
+
+/* A recall covers the versions that its node knows, and all older ones. */
+void model_recall(struct model *model, unsigned slot, unsigned number, bool sure) {
+    struct object *object = &model->objects[number];
+    bool known = false;
+    for (unsigned index = object->count; index-- > 0;) {
+        struct version *version = &object->versions[index];
+        known = known || seen(model, version->fact, slot);
+        version->recalled |= known && sure;
+        EACH_AGENCY(agency)
+        end(&version->claims[agency], END_RECALLED,
+            !sure   ? EXEMPT_UNANSWERED
+            : known ? EXEMPT_NONE
+                    : EXEMPT_RACE);
+    }
+    object->taken_back = true;
+    (void)model_fact(model, slot, number, false);
+}
+
+/* An erasure covers the versions with the value and all older ones: in its agency, and everywhere if that is the author. */
+void model_erase(struct model *model, unsigned slot, unsigned number, unsigned value, int shown) {
+    struct object *object = &model->objects[number];
+    unsigned eraser = agency_of(slot);
+    size_t fact = model_fact(model, slot, TOPIC_ERASURE(number), true);
+    bool covered = false, sure = shown >= 0 && object->versions[shown].value == value;
+    for (int index = (int)object->count - 1; index >= 0; index--) {
+        struct version *version = &object->versions[index];
+        covered = covered || version->value == value;
+        for (unsigned agency = 0; covered && agency < AGENCIES; agency++) {
+            struct claim *claim = &version->claims[agency];
+            bool through = (claim->ways & WAY_SHARE) ||
+                           (eraser == model->group.admin && (version->claims[eraser].ways & WAY_GROUP) && model->group.hidden);
+            if (agency == eraser && !claim->erased) claim->erased = fact;
+            if (agency == eraser || eraser == object->author)
+                end(claim, END_ERASED, sure && index <= shown ? EXEMPT_NONE : EXEMPT_NOT_SHOWN);
+            else if (through)
+                end(claim, END_ERASED, EXEMPT_PASSED_ON);
+        }
+    }
+    object->taken_back = true;
+    if (eraser == object->author) (void)model_fact(model, slot, number, false);
+}
+
+/* --- the group --- */
+
+/* What has not arrived when its reader or author is removed need not arrive. */
+static void cross(const struct model *model, struct object *object, unsigned removed) {
+    EACH_VERSION(version, object)
+    EACH_AGENCY(agency) {
+        struct claim *claim = &version->claims[agency];
+        if (!(claim->ways & WAY_GROUP) || agency == object->author || (agency != removed && object->author != removed)) continue;
+        claim->slots &= model->facts[claim->sent].seen;
+        claim->unsure = EXEMPT_REMOVAL;
+    }
+}
+
+/* A new member gets the history, if the group has one, and perhaps what is on its way. */
+static void welcome(struct model *model, size_t fact, struct object *object, unsigned whom) {
+    unsigned passers = slots_of(relayed(model, object->author) ? model->group.admin : object->author) & model->living;
+    if (whom == object->author) return;
+    if (model->group.history)
+        offer(model, fact, object, whom, WAY_GROUP, model_is(model, TOPIC_MEMBER(object->author)) ? EXEMPT_NONE : EXEMPT_REMOVAL);
+    EACH_VERSION(version, object) {
+        const struct claim *own = &version->claims[object->author];
+        unsigned has = model->facts[own->sent].seen;
+        if ((own->ways & WAY_GROUP) && ((passers & ~has) || !(has & ~slots_of(object->author))))
+            send(model, fact, &version->claims[whom], WAY_GROUP, EXEMPT_RACE);
+    }
+}
+
+void model_member(struct model *model, unsigned slot, unsigned whom, bool on) {
+    (void)model_fact(model, slot, TOPIC_MEMBER(whom), on);
+    size_t fact = model_fact(model, slot, TOPIC_HISTORY, true);
+    model->facts[fact].far = true;
+    for (unsigned each = 0; each < SLOTS; each++)
+        if (!HAS(model->living, each) || !model_informed(model, model->living, TOPIC_NODE(each), agency_of(each)))
+            model->facts[fact].audience &= ~BIT(each);
+    if (!on) model->group.removed |= BIT(whom);
+    EACH_OBJECT(object, model) {
+        if (on) welcome(model, fact, object, whom);
+        if (!on) cross(model, object, whom);
+        close_over(model, object);
+    }
+}
+
+void model_close(struct model *model, unsigned slot) {
+    (void)model_fact(model, slot, TOPIC_CLOSED, true);
+    EACH_OBJECT(object, model) close_over(model, object);
+}
+
+/* --- nodes --- */
+
+/* A new node has its agency's shared state; a copy also has the objects. */
+void model_add(struct model *model, unsigned slot, unsigned from, bool copy) {
+    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
+        if (!HAS(fact->seen, from) || (fact->topic < OBJECTS && !copy)) continue;
+        fact->seen |= BIT(slot);
+        fact->audience |= BIT(slot);
+    }
+    EACH_OBJECT(object, model)
+    EACH_VERSION(version, object) {
+        struct claim *claim = &version->claims[agency_of(slot)];
+        if (copy && HAS(claim->slots, from) && seen(model, claim->sent, from)) claim->slots |= BIT(slot);
+    }
+    model->living |= BIT(slot);
+    (void)model_fact(model, slot, TOPIC_NODE(slot), true);
+}
+
+/* Does a node besides the lost one surely have this version? */
+static bool survives(const struct model *model, const struct version *version) {
+    EACH_AGENCY(agency) {
+        const struct claim *claim = &version->claims[agency];
+        if (claim->owed && !claim->ended && !claim->may_end && (claim->slots & model->living & slots_of(agency))) return true;
+    }
+    return false;
+}
+
+/* A restored node recovers all that somebody else can give it. */
+void model_restore(struct model *model, unsigned slot) {
+    unsigned agency = agency_of(slot);
+    bool only = !(model->living & slots_of(agency));
+    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++)
+        fact->seen &= ~BIT(slot) | fact->backed_up;
+    EACH_OBJECT(object, model)
+    EACH_VERSION(version, object) {
+        struct claim *claim = &version->claims[agency];
+        bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
+        bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
+        bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
+        if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
+            reopen(claim, EXEMPT_ONLY_NODE);
+        if (!missing || !(removed || lost || passed)) continue;
+        claim->slots &= ~BIT(slot);
+        claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : EXEMPT_PASSED_ON;
+        if (own) model->facts[version->fact].audience &= ~BIT(slot);
+    }
+    model->living |= BIT(slot);
+}
+
+/* --- the answer --- */
+
+/* The newest version that the node must get hides all older ones for good, whatever becomes of it. */
+struct allowed model_allowed(const struct model *model, unsigned slot, unsigned number, uint64_t now_ms) {
+    const struct object *object = &model->objects[number];
+    struct allowed allowed = {0};
+    bool hidden = false;
+    for (unsigned index = object->count; index-- > 0;) {
+        const struct version *version = &object->versions[index];
+        const struct claim *claim = &version->claims[agency_of(slot)];
+        bool expired = version->until_ms && version->until_ms <= now_ms, must = claim->owed && HAS(claim->slots, slot);
+        enum end why = !claim->ways   ? END_UNSENT
+                       : claim->ended ? claim->ended
+                       : expired      ? END_EXPIRED
+                       : hidden       ? END_REPLACED
+                                      : END_NONE;
+        allowed.why_not[index] = why;
+        if (!why) allowed.versions |= BIT(index);
+        if (hidden) continue;
+        if (!must || why || claim->may_end) allowed.nothing = true;
+        if (claim->ways && !must) allowed.exemption = claim->unsure ? claim->unsure : EXEMPT_LATE_NODE;
+        if (!why && claim->may_end) allowed.exemption = claim->may_end;
+        if (!why && allowed.nothing && !allowed.exemption)
+            allowed.exemption = claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : EXEMPT_RACE;
+        hidden = must;
+    }
+    if (__builtin_popcount(allowed.versions) + allowed.nothing < 2) allowed.exemption = EXEMPT_NONE;
+    return allowed;
+}

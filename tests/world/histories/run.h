@@ -1,0 +1,87 @@
+/* run: one history on its way: the world, the model, and what the nodes have shown so far. */
+#ifndef TESTS_HISTORIES_RUN_H
+#define TESTS_HISTORIES_RUN_H
+
+#include "tests/world/histories/outcome.h"
+#include "tests/world/parts.h"
+
+#define NOTHING   (-1)
+#define FOLLOWERS 2 /* at each node: up to TLP:GREEN, and up to TLP:AMBER+STRICT */
+#define ID_TEXT   48
+
+/* What a reader has: the versions of each object, as sets. */
+struct view {
+    unsigned versions[OBJECTS];
+};
+static inline int newest_in(const struct view *view, unsigned object) {
+    return view->versions[object] ? 31 - __builtin_clz(view->versions[object]) : NOTHING;
+}
+
+struct place {
+    size_t node; /* in the world */
+    bool used, lost, backed_up;
+    char id[33];     /* of a lost node, which is revoked after the restore */
+    uint64_t looked; /* the node's number of commits when `shown` was read */
+    struct view shown;
+    int highest[OBJECTS];   /* the newest version that it has shown, */
+    bool withdrew[OBJECTS]; /* and whether it has shown none since */
+    bool subscribed;
+    struct view followers[FOLLOWERS];
+};
+
+struct run {
+    struct outcome *outcome;
+    const char *folder;
+    int trace;
+    struct world *world;
+    struct model model;
+    struct place places[SLOTS];
+    char ids[OBJECTS][ID_TEXT]; /* that of a list's value is empty until a node has shown it */
+    unsigned held;              /* objects under an evidence hold somewhere */
+    bool repeated;              /* the last command's node crashed, and the command was given again */
+};
+
+/* Carries out the steps, lets the mesh come to rest, and judges it (driver.c). */
+void run_history(struct run *run, const struct history *history);
+void run_fault(struct run *run, enum fault fault, const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+/* --- mesh.c --- */
+void mesh_make(struct run *run); /* sets up a1, a2, b1, c1 and d1 once */
+void mesh_open(struct run *run); /* starts a copy of them */
+static inline struct world_node *mesh_node(const struct run *run, unsigned slot) {
+    return &run->world->nodes[run->places[slot].node];
+}
+unsigned mesh_running(const struct run *run); /* a set of slots */
+unsigned mesh_links(const struct run *run, unsigned slot);
+void mesh_place(struct run *run, unsigned slot); /* gives the slot a new, empty directory */
+void mesh_start(struct run *run, unsigned slot);
+/* Runs a command, and returns its exit code. If the node crashes meanwhile, it is started and the command is repeated. */
+int mesh_ask(struct run *run, unsigned slot, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Like mesh_ask, but a failure is a fault that ends the history. */
+const char *mesh_must(struct run *run, unsigned slot, const char *format, ...) __attribute__((format(printf, 3, 4)));
+bool mesh_said(const struct run *run, const char *text);
+/* Waits a little until `comity status` says that the node writes its log and shows objects. */
+bool mesh_ready(struct run *run, unsigned slot);
+void mesh_settle(struct run *run);
+void mesh_save_card(struct run *run, unsigned slot);
+
+/* --- the steps: each returns false, before it has changed anything, if it does not fit --- */
+typedef bool step_function(struct run *run, const struct step *step);
+step_function step_publish, step_resend, step_correct, step_recall, step_erase, step_share, step_hold,
+    step_again_to; /* objects.c */
+step_function step_group, step_member, step_close, step_pin, step_add, step_revoke, step_backup, step_lose,
+    step_restore; /* agencies.c */
+/* Starts all nodes, heals all lines, pins all agencies, and settles (agencies.c). */
+void run_calm(struct run *run);
+/* The indicator's value, such as "o3x1.example"; valid until the next call (objects.c). */
+const char *value_text(unsigned object, unsigned value);
+
+/* --- invariants.c --- */
+/* Reads what the node shows into places[slot].shown, and checks what holds at any time. False if the node does not show objects. */
+bool check_node(struct run *run, unsigned slot);
+void check_changed(struct run *run); /* every node that has written since */
+void check_recall_status(struct run *run, unsigned slot, unsigned object, bool at_rest);
+void check_at_rest(struct run *run);
+void followers_poll(struct run *run, unsigned slot);
+
+#endif

@@ -1,0 +1,111 @@
+/* steps: a history is a list of steps. A step that does not fit the state is skipped, so every part of a history is a history. As
+   text, steps are separated by line breaks or semicolons:
+
+       publish a1 o0 green bc plain; settle; stop c1; recall a2 o0 id */
+#ifndef TESTS_HISTORIES_STEPS_H
+#define TESTS_HISTORIES_STEPS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#define AGENCIES  4
+#define OBJECTS   7
+#define STEPS_MAX 128
+
+/* A slot is a node's place in its agency: a restored node takes the slot of the lost one. Steps add a3 and b2. */
+enum slot { A1, A2, A3, B1, B2, C1, D1, SLOTS };
+enum { GREEN, AMBER, STRICT, RED, TLPS };
+/* An audience is a set of agencies, or one of these. */
+enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
+
+#define BIT(index)      (1u << (index))
+#define HAS(set, index) (((set) >> (index)&1u) != 0)
+
+/* Name, text, and fields: n node, m other node, o objects, l label, t audience, w agency, h how, # number. */
+#define STEP_KINDS(X)                                                                                                              \
+    X(PUBLISH, "publish", "nolth") /* the next version of each object; the first one makes this agency its author */               \
+    X(RESEND, "resend", "noth")    /* the file of the newest or first version once more; or the newest with --again */             \
+    X(CORRECT, "correct", "no")                                                                                                    \
+    X(RECALL, "recall", "noh")                                                                                                     \
+    X(ERASE, "erase", "noh") /* the value of the newest or first version */                                                        \
+    X(SHARE, "share", "now")                                                                                                       \
+    X(HOLD, "hold", "no")                                                                                                          \
+    X(AGAIN_TO, "again-to", "nw")                                                                                                  \
+    X(GROUP, "group", "nh")                                                                                                        \
+    X(ADMIT, "admit", "nw")                                                                                                        \
+    X(REMOVE, "remove", "nw")                                                                                                      \
+    X(LEAVE, "leave", "n")                                                                                                         \
+    X(CLOSE, "close", "n")                                                                                                         \
+    X(UNPIN, "unpin", "nw")                                                                                                        \
+    X(PIN, "pin", "nw")                                                                                                            \
+    X(ADD, "add", "nh")                                                                                                            \
+    X(REVOKE, "revoke", "n")                                                                                                       \
+    X(BACKUP, "backup", "n")                                                                                                       \
+    X(LOSE, "lose", "n")                                                                                                           \
+    X(RESTORE, "restore", "n")                                                                                                     \
+    X(RELOAD, "reload", "n")                                                                                                       \
+    X(STOP, "stop", "n")                                                                                                           \
+    X(CRASH, "crash", "n#") /* at once, or at this commit from now on */                                                           \
+    X(START, "start", "n")                                                                                                         \
+    X(CUT, "cut", "nm")                                                                                                            \
+    X(HEAL, "heal", "nm")                                                                                                          \
+    X(SLOW, "slow", "n#") /* milliseconds on each of its lines */                                                                  \
+    X(WAIT, "wait", "#")  /* milliseconds */                                                                                       \
+    X(DAYS, "days", "#")                                                                                                           \
+    X(SETTLE, "settle", "") /* until the running nodes have told each other all */                                                 \
+    X(POLL, "poll", "")     /* the followers fetch what is new */
+
+#define STEP_HOWS(X)                                                                                                               \
+    X(PLAIN, "plain")                                                                                                              \
+    X(VALUE, "value") /* publish: with a new value; recall: by value */                                                            \
+    X(LIST, "list")                                                                                                                \
+    X(EXPIRING, "expiring") /* by valid_until */                                                                                   \
+    X(RETAINED, "retained") /* by --retain-until */                                                                                \
+    X(REVOKED, "revoked")                                                                                                          \
+    X(ENDED, "ended") /* revoked, and valid until now */                                                                           \
+    X(TIED, "tied")   /* with the `modified` of the version before */                                                              \
+    X(NEWEST, "newest")                                                                                                            \
+    X(FIRST, "first")                                                                                                              \
+    X(AGAIN, "again")                                                                                                              \
+    X(ID, "id")                                                                                                                    \
+    X(FILTER, "filter")                                                                                                            \
+    X(HISTORY, "history")                                                                                                          \
+    X(HIDDEN, "hidden")                                                                                                            \
+    X(HIDDEN_HISTORY, "hidden-history")                                                                                            \
+    X(EMPTY, "empty")                                                                                                              \
+    X(COPY, "copy")
+
+#define X(name, ...) STEP_##name,
+enum step_kind { STEP_KINDS(X) STEP_KIND_COUNT };
+#undef X
+#define X(name, text) HOW_##name,
+enum how { STEP_HOWS(X) HOW_COUNT };
+#undef X
+
+struct step {
+    enum step_kind kind;
+    unsigned slot, other; /* enum slot */
+    unsigned objects;     /* a set; only `publish` takes more than one */
+    unsigned label, to, whom, how, number;
+};
+
+struct history {
+    struct step steps[STEPS_MAX];
+    size_t count;
+};
+
+extern const char *const slot_names[SLOTS], *const tlp_names[TLPS];
+static inline unsigned agency_of(unsigned slot) { return (unsigned)(slot_names[slot][0] - 'a'); }
+unsigned slots_of(unsigned agency);
+static inline unsigned first_of(unsigned set) { return (unsigned)__builtin_ctz(set); }
+
+void step_print(FILE *out, const struct step *step);
+void history_print(FILE *out, const struct history *history); /* in one line */
+/* False, with a message on standard error, if the text is no history. */
+bool history_parse(struct history *history, const char *text);
+/* The history of a seed (generator.c). */
+void history_generate(struct history *history, uint64_t seed);
+
+#endif

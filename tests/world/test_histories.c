@@ -1,0 +1,116 @@
+/* Histories of four agencies, compared with a model of the manual (histories/). Without variables, the fixed histories run.
+
+       HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals
+       HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
+       HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
+       HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
+       HISTORY_TWICE=1            runs each history twice, and compares all messages */
+#include "node/base/dir.h"
+#include "tests/world/histories/outcome.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+struct totals {
+    unsigned histories, wrong, faults[FAULT_COUNT], answers, exempt[EXEMPTION_COUNT];
+};
+
+static void shrink_as_asked(const struct history *history, const struct outcome *outcome) {
+    const char *asked = getenv("HISTORY_SHRINK");
+    for (unsigned fault = 0; asked && fault < FAULT_COUNT; fault++) {
+        if (!HAS(outcome->faults, fault) || (strcmp(asked, "1") != 0 && strcmp(asked, fault_names[fault]) != 0)) continue;
+        struct history shrunk = *history;
+        history_shrink(&shrunk, (enum fault)fault);
+        printf("    %s, shrunk: ", fault_names[fault]);
+        history_print(stdout, &shrunk);
+        return;
+    }
+}
+
+static void tell(struct totals *totals, const char *name, const struct history *history, bool twice) {
+    struct outcome outcome, second;
+    const char *trace = getenv("HISTORY_TRACE");
+    outcome_of(&outcome, history, trace ? (int)strtol(trace, NULL, 10) : 0);
+    if (twice) outcome_of(&second, history, 0);
+    bool differs = twice && (second.digest != outcome.digest || second.faults != outcome.faults);
+    if (differs) printf("%s: two runs differ\n", name);
+    totals->histories++;
+    totals->wrong += outcome.faults || differs;
+    totals->answers += outcome.answers;
+    for (unsigned i = 0; i < EXEMPTION_COUNT; i++) totals->exempt[i] += outcome.exempt[i];
+    for (unsigned fault = 0; fault < FAULT_COUNT; fault++) {
+        if (!HAS(outcome.faults, fault)) continue;
+        totals->faults[fault]++;
+        printf("%s: %s: %s\n", name, fault_names[fault], outcome.texts[fault]);
+    }
+    shrink_as_asked(history, &outcome);
+}
+
+static void tell_seed(struct totals *totals, unsigned long seed, bool twice) {
+    struct history history;
+    char name[32];
+    history_generate(&history, seed);
+    (void)snprintf(name, sizeof name, "seed %lu", seed);
+    tell(totals, name, &history, twice);
+}
+
+static void totals_print(const struct totals *totals) {
+    for (unsigned fault = 0; fault < FAULT_COUNT; fault++)
+        if (totals->faults[fault]) printf("%6u %s\n", totals->faults[fault], fault_names[fault]);
+    printf("Of %u answers, the model left open:", totals->answers);
+    for (unsigned i = 1; i < EXEMPTION_COUNT; i++) printf(" %s %u", exemption_names[i], totals->exempt[i]);
+    printf("\n%u of %u histories right\n", totals->histories - totals->wrong, totals->histories);
+}
+
+static int campaign(const char *seeds, const char *steps) {
+    struct totals totals = {0};
+    struct history history;
+    struct buf file = {0};
+    char *rest = NULL;
+    bool twice = getenv("HISTORY_TWICE") != NULL;
+    unsigned long first = seeds ? strtoul(seeds, &rest, 10) : 0, count = !seeds         ? 0
+                                                                         : *rest == ':' ? strtoul(rest + 1, NULL, 10)
+                                                                                        : 1;
+    if (steps && dir_read_path(&file, steps, 1 << 16) == OK) {
+        buf_put_u8(&file, 0);
+        steps = (const char *)file.data;
+    }
+    bool parsed = !steps || history_parse(&history, steps);
+    buf_free(&file);
+    if (!parsed) return 2;
+    outcomes_begin();
+    if (steps) tell(&totals, "history", &history, twice);
+    for (unsigned long seed = first; seed < first + count; seed++) tell_seed(&totals, seed, twice);
+    outcomes_end();
+    totals_print(&totals);
+    return totals.wrong > 0;
+}
+
+/* --- the fixed histories --- */
+
+static void test_steps_as_text(void **state) {
+    (void)state;
+    for (uint64_t seed = 1; seed <= 50; seed++) {
+        struct history history, parsed;
+        char texts[2][8192];
+        history_generate(&history, seed);
+        for (int i = 0; i < 2; i++) {
+            FILE *out = fmemopen(texts[i], sizeof texts[i], "w");
+            history_print(out, i == 0 ? &history : &parsed);
+            assert_int_equal(fclose(out), 0);
+            assert_true(history_parse(&parsed, texts[i]));
+        }
+        assert_int_equal(parsed.count, history.count);
+        assert_string_equal(texts[0], texts[1]);
+    }
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_steps_as_text)};
+    if (getenv("HISTORY_SEEDS") || getenv("HISTORY")) return campaign(getenv("HISTORY_SEEDS"), getenv("HISTORY"));
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
