@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* In the order of `comity --help`, which gives each task a heading (node/cmd/cli/overview.c). */
+/* In the order of `comity help --all`, which gives each task a heading (node/cmd/cli/overview.c). */
 static const struct command *const table[] = {
     &cmd_init,       &cmd_run,   &cmd_card,   &cmd_check_config, &cmd_version,      &cmd_invite,  &cmd_join,     &cmd_introduce,
     &cmd_trust,      &cmd_peers, &cmd_verify, &cmd_publish,      &cmd_extract,      &cmd_lint,    &cmd_correct,  &cmd_recall,

@@ -55,14 +55,18 @@ ASKED = {
     "proxy": "check-config",
     "upgrade": "backup",
     "liveness": "status --alive",
+    "subscribe": "token add team",
+    "NAT": "join",
+    "metrics": "top",
+    "public feed": "publish drop.txt",
     "docker": "run --config",
 }
 
 
 def steps(*words):
     """[(what, [words of its command])]"""
-    lines = comity("help", *words).text.splitlines()
-    return [(what, shlex.split(command)) for what, command in zip(lines[::2], lines[1::2])]
+    found = re.findall(r"((?:^\S.*\n)+)    (.*)", comity("help", *words).text.replace("\\\n", ""), re.MULTILINE)
+    return [(" ".join(what.split()), shlex.split(command)) for what, command in found]
 
 
 @story
@@ -200,7 +204,7 @@ def end(pid):
 def examples_work(place):
     """Every command's help begins with examples, and each of them succeeds in a shell."""
     scene = Scene(place)
-    for command in re.findall(r"^  (\S+) ", comity("help").text, re.MULTILINE)[:-1]:
+    for command in re.findall(r"^  (\S+) ", comity("help", "--all").text, re.MULTILINE)[:-1]:
         lines = examples(command)
         check(lines, "%s has an example" % command, "Add a row for it to node/cmd/cli/examples.c, and what that needs to Scene.")
         folder = scene.folder_for(command)

@@ -14,7 +14,7 @@ TREE = re.compile(r"\b(deploy|node|gossip|tests)/[\w.]|\b[A-Za-z0-9-]+\.md\b")
 
 
 def commands():
-    said = comity("help").text
+    said = comity("help", "--all").text
     check(max(len(line) for line in said.splitlines()) <= 100, "the overview fits 100 columns", said)
     return [name for name in re.findall(r"^  (\S+) ", said, re.M) if name != "help"]
 
@@ -50,6 +50,22 @@ def pages(place):
         check_equal({"--" + name.replace("\\-", "-"): value.replace("\\-", "-") for name, value in told}, said, "%s: the options of its help" % command)
         used = set(re.findall(r"\\fB(\\-\\-[a-z\\-]+)\\fR", text.split(".Sh DESCRIPTION")[0]))
         check(used <= {name.replace("-", "\\-") for name in said}, "%s: its synopsis uses no other" % command, used)
+
+
+@story
+def levels(place):
+    """The first level of help is short, the second has everything, and no line is wider than 100 columns."""
+    del place
+    flags = lambda *words: set(re.findall(r"^  (--[a-z-]+)", comity(*words).text, re.M))
+    first = re.findall(r"^  (\S+) ", comity("help").text, re.M)
+    check(len(first) == 12 and set(first) < set(commands()), "twelve commands come first", first)
+    main_flags, markings = flags("publish", "--help"), flags("help", "markings")
+    check_equal((len(main_flags), len(markings)), (13, 18), "each option that these two pages name exists")
+    check(main_flags | markings < set(options("publish")), "and the whole help has them, and more")
+    task = comity("group", "task", "--for", "police.example", "--help").text
+    check("--deadline" in task and "Watch the harbour" in task and "create" not in task, "a verb's help has that verb alone", task)
+    texts = [comity("help", *words).text for words in [[], ["steps"], ["markings"]] + [[name] for name in commands()]]
+    check_equal([line for text in texts for line in text.splitlines() if len(line) > 100], [], "all lines fit")
 
 
 @story

@@ -1,7 +1,7 @@
 #include "node/cmd/cli/command.h"
 
+#include "node/cmd/cli/command_help.h"
 #include "node/cmd/cli/complete.h"
-#include "node/cmd/cli/examples.h"
 #include "node/cmd/cli/guide.h"
 #include "node/cmd/cli/ids.h"
 #include "node/cmd/cli/manual.h"
@@ -26,55 +26,6 @@
 
 /* --- help, printed from the table --- */
 
-#define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
-
-static void usage_option(FILE *out, const char *name, const char *argument, const char *help) {
-    char left[64];
-    int width = snprintf(left, sizeof left, "--%s%s%s", name, argument ? " " : "", argument ? argument : "");
-    if (width < OPTION_COLUMNS)
-        fprintf(out, "  %-*s%s\n", OPTION_COLUMNS, left, help);
-    else
-        fprintf(out, "  %s\n  %*s%s\n", left, OPTION_COLUMNS, "", help);
-}
-
-#define EXAMPLE_COLUMNS 100
-
-/* A long line continues, as a shell takes it, in front of an option. */
-static void usage_example(FILE *out, const struct example *example) {
-    const char *line = example->line;
-    fprintf(out, "  # %s\n  comity ", example->what);
-    for (const size_t room = EXAMPLE_COLUMNS - strlen("  comity  \\"); strlen(line) > room;) {
-        size_t size = room;
-        while (size > 0 && strncmp(line + size, " --", 3) != 0) size--;
-        if (size == 0) break;
-        fprintf(out, "%.*s \\\n      ", (int)size, line);
-        line += size + 1;
-    }
-    fprintf(out, "%s\n", line);
-}
-
-static void usage_command(FILE *out, const struct command *command) {
-    const struct example *example = example_next(command, NULL);
-    char same[SPELLING_HELP_BYTES];
-    if (example) {
-        fprintf(out, "Examples:\n");
-        for (; example; example = example_next(command, example)) usage_example(out, example);
-        fprintf(out, "\n");
-    }
-    fprintf(out, "Usage: comity %s%s%s\n\n%s\n", command->name, *command->synopsis ? " " : "", command->synopsis, command->summary);
-    if (command->details) fprintf(out, "\n%s\n", command->details);
-    if (ids_help(command)) fprintf(out, "\n%s\n", ids_help(command));
-    fprintf(out, "\nOptions:\n");
-    for (const struct command_option *option = command->options; option && option->name; option++) {
-        const char *earlier = spelling_earlier(command, option);
-        usage_option(out, option->name, option->argument, option->help);
-        if (earlier) usage_option(out, earlier, option->argument, spelling_help(same, option));
-    }
-    usage_option(out, "dir", "DIR", "the node's directory");
-    if (command->prints_json) usage_option(out, "json", NULL, "print JSON with stable keys");
-    usage_option(out, "help", NULL, "print this help");
-}
-
 static const struct command *command_find(const struct command *const *table, const char *name) {
     for (; *table; table++)
         if (strcmp((*table)->name, name) == 0) return *table;
@@ -90,7 +41,7 @@ static enum outcome command_unknown(const struct command *const *table, const ch
     if (meant.distance != 1 && guide_knows(name))
         fprintf(stderr, "comity: there is no command '%s'; `comity help %s` says how it is done\n", safe, safe);
     else
-        fprintf(stderr, "comity: there is no command '%s'%s; `comity help` lists them\n", safe, meant.text);
+        fprintf(stderr, "comity: there is no command '%s'%s; `comity help --all` lists them\n", safe, meant.text);
     return OUTCOME_USAGE;
 }
 
@@ -98,12 +49,20 @@ static enum outcome command_unknown(const struct command *const *table, const ch
 static enum outcome command_help(const struct command *const *table, int count, char **words) {
     const char *name = count > 0 ? words[0] : NULL;
     if (!name || strcmp(name, "help") == 0 || strcmp(name, "--help") == 0) {
+        overview_first(stdout, table);
+        return OUTCOME_SUCCESS;
+    }
+    if (strcmp(name, "--all") == 0) {
         overview_print(stdout, table);
+        return OUTCOME_SUCCESS;
+    }
+    if (count == 1 && strcmp(name, "markings") == 0 && command_find(table, "publish")) {
+        help_markings(stdout, command_find(table, "publish"));
         return OUTCOME_SUCCESS;
     }
     const struct command *command = count == 1 ? command_find(table, name) : NULL;
     if (command) {
-        usage_command(stdout, command);
+        help_whole(stdout, command);
         return OUTCOME_SUCCESS;
     }
     bool all = count == 1 && strcmp(name, "steps") == 0;
@@ -175,7 +134,7 @@ static enum outcome option_repeated(const struct invocation *invocation, const s
 /* `*done` is set when nothing is left to run. */
 static enum outcome options_read(struct invocation *invocation, int argc, char **argv, bool *done) {
     struct option options[2 * COMMAND_OPTIONS_MAX + 4];
-    const char *dir = NULL;
+    const char *dir = NULL, *first = argc > 1 ? argv[1] : NULL; /* getopt moves it */
     int found;
     *done = true;
     options_fill(options, invocation->command);
@@ -185,7 +144,7 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
         if (found == '?') return option_unknown(invocation, options, in_cluster(argc, argv) ? argv[optind] : given);
         if (found == ':') return command_usage(invocation, "option '%s' needs a value", given);
         if (found == OPTION_HELP) {
-            usage_command(stdout, invocation->command);
+            help_first(stdout, invocation->command, first);
             return OUTCOME_SUCCESS;
         }
         const char *earlier = found < OPTION_DIR ? invocation->values[found] : NULL;
@@ -264,7 +223,7 @@ enum outcome command_main(const struct command *const *table, int argc, char **a
     const char *name = argc > 1 ? argv[1] : NULL;
     bool done;
     if (!name) {
-        overview_print(stderr, table);
+        overview_first(stderr, table);
         return OUTCOME_USAGE;
     }
     if (strcmp(name, "help") == 0 || strcmp(name, "--help") == 0 || strcmp(name, "-h") == 0)

@@ -1,6 +1,8 @@
 #define _GNU_SOURCE /* needed for strcasestr */
 #include "node/cmd/cli/guide.h"
 
+#include "node/cmd/cli/command_help.h"
+
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +16,8 @@ static const struct step {
     {"get to know a partner, with a code that you read to each other", "first contact trust pin agency meet",
      "comity invite --as police.example"},
     {"answer a partner who reads you a code", "first contact trust pin", "comity join CODE --as police.example"},
+    {"link from behind NAT or a firewall: let your partner invite you, and your node dials out", "nat port forwarding unreachable",
+     "comity join CODE --as police.example"},
     {"vouch for a partner to other partners", "first contact introduce trust",
      "comity introduce police.example --to court.example"},
     {"see the matters that wait for you, urgent ones first", "morning duty open todo", "comity status"},
@@ -101,6 +105,12 @@ static const struct step {
     {"write a block list for a resolver", "blocklist export dns domain rpz bind unbound", "comity export rpz --out zone.rpz"},
     {"give a response team's tool read access", "taxii siem soc feed misp token access",
      "comity token add soc --tlp-max TLP:AMBER"},
+    {"let a team without a node subscribe to block lists, which its firewall pulls", "subscriber constituent pull lists",
+     "comity token add team --tlp-max TLP:GREEN --for firewall"},
+    {"let a program subscribe to new objects, with a position that the node keeps", "subscription consumer stream",
+     "comity subscription add siem --filter 'type = indicator' --tlp-max green --exit live"},
+    {"take in a public feed: fetch its file, and publish it; the recipients get it in this agency's name", "osint download import",
+     "comity publish drop.txt --tlp clear --to police.example"},
     {"take back an object that was sent by mistake", "recall wrong person delete undo",
      "comity recall OBJECT-ID --reason \"wrong person\""},
     {"correct a mistake in an object, at everybody who has it", "police change edit update fix rectify wrong",
@@ -150,6 +160,7 @@ static const struct step {
      "comity backup /var/backups/comity/before-upgrade"},
     {"probe whether the node is alive; without --alive, whether it accepts publications",
      "liveness readiness health healthz readyz monitor", "comity status --alive"},
+    {"watch the metrics; for Prometheus, set web.metrics in comity.yaml, which serves /metrics", "monitor grafana dashboard", "comity top"},
     {"run in a container, with the settings apart from the state: `man comity-install`",
      "docker podman kubernetes compose container", "comity run --config /etc/comity"},
     {"keep a copy of this node", "backup save restore disk", "comity backup /var/backups/comity/today"},
@@ -230,7 +241,10 @@ bool guide_print(FILE *out, int count, char **words) {
     }
     if (count > 0 && (best == 0 || 2 * best < asked)) return false;
     if (best < asked) fprintf(out, "No step has all of these words. The nearest ones:\n\n");
-    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++)
-        if (hits(&STEPS[i], count, words, &asked) == best) fprintf(out, "%s\n    %s\n", STEPS[i].what, STEPS[i].command);
+    for (size_t i = 0; i < sizeof STEPS / sizeof *STEPS; i++) {
+        if (hits(&STEPS[i], count, words, &asked) != best) continue;
+        help_wrap(out, bytes_of_text(STEPS[i].what), 0, 0);
+        help_shell_line(out, "", STEPS[i].command, 4);
+    }
     return true;
 }

@@ -1,11 +1,12 @@
 #include "node/cmd/cli/overview.h"
 
+#include "node/cmd/cli/command_help.h"
+
 #include <string.h>
 
-#define COLUMNS      100
 #define NAME_COLUMNS 16
 
-/* The sections of `comity --help`: each one's heading, and its first command in the table of commands. */
+/* The sections of `comity help --all`: each one's heading, and its first command in the table of commands. */
 static const struct group {
     const char *title, *first;
 } groups[] = {
@@ -19,15 +20,25 @@ static const struct group {
     {"Operate", "status"},
 };
 
-/* Prints one command's name and summary in the overview. A long summary continues on further lines, in the same column. */
+static const char *const first_week[] = {"init", "run", "invite", "join", "publish", "recall", "search", "match", "export", "token", "user", "status"};
+
 static void row_print(FILE *out, const char *name, const char *summary) {
-    for (; *summary; name = "") {
-        size_t size = strlen(summary);
-        if (size > COLUMNS - NAME_COLUMNS) size = COLUMNS - NAME_COLUMNS;
-        while (size > 1 && summary[size] != 0 && summary[size] != ' ') size--;
-        fprintf(out, "  %-*s%.*s\n", NAME_COLUMNS - 2, name, (int)size, summary);
-        summary += size + (summary[size] == ' ');
-    }
+    fprintf(out, "  %-*s", NAME_COLUMNS - 2, name);
+    help_wrap(out, bytes_of_text(summary), NAME_COLUMNS, NAME_COLUMNS);
+}
+
+void overview_first(FILE *out, const struct command *const *table) {
+    fprintf(out, "Comity shares threat indicators between agencies without a hub; only named recipients can read them.\n"
+                 "To start, make a node with `init` and `run` (as a service: `comity-setup`), and `invite` a partner.\n\n"
+                 "Usage: comity COMMAND [--dir DIR] [OPTIONS] [ARGUMENTS]\n\nCommands:\n");
+    for (; *table; table++)
+        for (size_t i = 0; i < sizeof first_week / sizeof *first_week; i++)
+            if (strcmp(first_week[i], (*table)->name) == 0) row_print(out, (*table)->name, (*table)->summary);
+    fprintf(out, "\n"
+                 "comity help --all        all commands, the node's directory, and exit codes\n"
+                 "comity help COMMAND      one command, with examples\n"
+                 "comity help WORDS        the command for a task, such as: comity help firewall\n"
+                 "comity help police       cases, wanted persons and hit/no-hit\n");
 }
 
 void overview_print(FILE *out, const struct command *const *table) {

@@ -113,3 +113,16 @@ bool synopsis_option_of(const struct command *command, const struct command_opti
     for (const char *at = option->help; (at = strstr(at, "; ")) != NULL;) verbs_lead(command, at += 2, verb, &found);
     return found;
 }
+
+struct bytes synopsis_option_help(const struct command *command, const struct command_option *option, struct bytes verb) {
+    const char *begin = NULL, *end = NULL;
+    bool found = false;
+    if (verb.size == 0 || !verbs_lead(command, option->help, verb, &found)) return bytes_of_text(option->help);
+    for (const char *at = option->help; at; at = strstr(at, "; ") ? strstr(at, "; ") + 2 : NULL) {
+        found = false;
+        if (!verbs_lead(command, at, verb, &found)) continue;
+        if (found && !begin) begin = strchr(at, ':') + 1;
+        if (found || !end) end = found || !begin ? NULL : at - 2;
+    }
+    return !begin ? bytes_of_text(option->help) : bytes_of(begin, end ? (size_t)(end - begin) : strlen(begin));
+}

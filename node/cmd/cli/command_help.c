@@ -1,0 +1,176 @@
+#include "node/cmd/cli/command_help.h"
+
+#include "node/cmd/cli/examples.h"
+#include "node/cmd/cli/ids.h"
+#include "node/cmd/cli/spellings.h"
+#include "node/cmd/cli/synopsis.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#define OPTION_COLUMNS 24 /* an option that is longer has a line of its own */
+#define FORM_INDENT    11
+#define FILLED_COLUMNS 90 /* a line of the details that is so long was ended by the margin, and its paragraph goes on */
+
+#define MARKINGS                                                                                                                   \
+    "tlp pap handling handling-text level caveat releasable-to purpose legal-basis case grading retain-until sightings personal "  \
+    "police-data marking remember made-by"
+
+/* The commands whose --help shows only these options. */
+static const struct {
+    const char *command, *options;
+} mains[] = {
+    {"publish", "tlp to to-all format file follow column misp-feed personal dry-run"},
+    {"lint", "tlp to to-all format column policy personal verbose"},
+};
+
+/* --- lines --- */
+
+void help_wrap(FILE *out, struct bytes text, size_t column, size_t indent) {
+    bool begun = false;
+    for (struct bytes word; synopsis_word(&word, &text, " \n"); begun = true) {
+        const bool breaks = begun && column + 1 + word.size > HELP_COLUMNS;
+        fprintf(out, "%s%*s%.*s", breaks ? "\n" : "", breaks ? (int)indent : begun, "", (int)word.size, (const char *)word.data);
+        column = (breaks ? indent : column + begun) + word.size;
+    }
+    fprintf(out, "\n");
+}
+
+void help_shell_line(FILE *out, const char *front, const char *line, size_t indent) {
+    size_t column = (size_t)fprintf(out, "%*s%s", (int)indent, "", front);
+    while (column + strlen(line) > HELP_COLUMNS) {
+        size_t size = HELP_COLUMNS - column - strlen(" \\");
+        while (size > 0 && strncmp(line + size, " --", 3) != 0) size--;
+        if (size == 0) break;
+        column = indent + 4;
+        fprintf(out, "%.*s \\\n%*s", (int)size, line, (int)column, "");
+        line += size + 1;
+    }
+    fprintf(out, "%s\n", line);
+}
+
+/* Where a line's text begins: behind its indentation, or behind the tag of a list's item ("word   what it is"). */
+static size_t margin_of(const char *line) {
+    size_t word = 0;
+    while (islower((unsigned char)line[word]) || line[word] == '-') word++;
+    const size_t blanks = strspn(line + word, " ");
+    return word == 0 || blanks >= 2 ? word + blanks : 0;
+}
+
+/* The details are written for wider lines. Paragraphs and the items of lists are filled anew; short lines stay as they are. */
+static void details_print(FILE *out, const char *details) {
+    fprintf(out, "\n");
+    for (const char *line = details; *line;) {
+        const size_t margin = margin_of(line);
+        const char *last = line, *end = line + strcspn(line, "\n");
+        while (end[0] && (end - last >= FILLED_COLUMNS || (last != line && islower((unsigned char)end[-1]))) && end[1] && end[1] != '\n' && line[0] != ' ' && margin_of(end + 1) == margin &&
+               strspn(end + 1, " ") == margin) {
+            last = end + 1;
+            end = last + strcspn(last, "\n");
+        }
+        const bool fits = last == line && end - line <= HELP_COLUMNS;
+        fprintf(out, "%.*s%s", (int)(fits ? (size_t)(end - line) : margin), line, fits ? "\n" : "");
+        if (!fits) help_wrap(out, bytes_of(line + margin, (size_t)(end - line) - margin), margin, margin + (line[0] == ' ' ? 4 : 0));
+        line = end + (*end != 0);
+    }
+}
+
+/* --- the parts of a page --- */
+
+/* What a page shows of its command. */
+struct page {
+    const struct command *command;
+    struct bytes verb;   /* empty: all */
+    const char *options; /* names with spaces between; null: all */
+};
+
+static bool names(const char *list, struct bytes name) {
+    for (struct bytes rest = bytes_of_text(list), word; synopsis_word(&word, &rest, " ");)
+        if (bytes_equal(word, name)) return true;
+    return false;
+}
+
+static bool example_shown(const struct page *page, const struct example *example) {
+    struct bytes rest = bytes_of_text(example->line), command, verb;
+    return page->verb.size == 0 ||
+           (synopsis_word(&command, &rest, " ") && synopsis_word(&verb, &rest, " ") && bytes_equal(verb, page->verb));
+}
+
+static void examples_print(FILE *out, const struct page *page) {
+    bool any = false;
+    for (const struct example *example = NULL; (example = example_next(page->command, example)) != NULL;) {
+        if (!example_shown(page, example)) continue;
+        fprintf(out, "%s  # %s\n", any ? "" : "Examples:\n", example->what);
+        help_shell_line(out, "comity ", example->line, 2);
+        any = true;
+    }
+    if (any) fprintf(out, "\n");
+}
+
+static void forms_print(FILE *out, const struct page *page) {
+    const char *lead = "Usage:";
+    struct synopsis_form form;
+    for (const char *at = page->command->synopsis; synopsis_next(&form, &at);) {
+        if (page->verb.size > 0 && !synopsis_form_has(&form, page->verb)) continue;
+        help_wrap(out, form.text, (size_t)fprintf(out, "%6s comity %s ", lead, page->command->name), FORM_INDENT);
+        lead = "";
+    }
+    if (*lead) fprintf(out, "Usage: comity %s\n", page->command->name);
+}
+
+static void option_print(FILE *out, const char *name, const char *argument, struct bytes help) {
+    const int indent = 2 + OPTION_COLUMNS;
+    const int width = fprintf(out, "  --%s%s%s", name, argument ? " " : "", argument ? argument : "");
+    fprintf(out, "%s%*s", width < indent ? "" : "\n", width < indent ? indent - width : indent, "");
+    help_wrap(out, help, (size_t)indent, (size_t)indent);
+}
+
+static void options_print(FILE *out, const struct page *page) {
+    char same[SPELLING_HELP_BYTES];
+    fprintf(out, "\nOptions:\n");
+    for (const struct command_option *option = page->command->options; option && option->name; option++) {
+        const char *earlier = spelling_earlier(page->command, option);
+        if (page->options && !names(page->options, bytes_of_text(option->name))) continue;
+        if (page->verb.size > 0 && !synopsis_option_of(page->command, option, page->verb)) continue;
+        option_print(out, option->name, option->argument, synopsis_option_help(page->command, option, page->verb));
+        if (earlier) option_print(out, earlier, option->argument, bytes_of_text(spelling_help(same, option)));
+    }
+}
+
+static void page_print(FILE *out, const struct page *page) {
+    const struct command *command = page->command;
+    examples_print(out, page);
+    forms_print(out, page);
+    if (page->verb.size == 0) {
+        details_print(out, command->summary);
+        if (command->details) details_print(out, command->details);
+        if (ids_help(command)) details_print(out, ids_help(command));
+    }
+    options_print(out, page);
+    option_print(out, "dir", "DIR", bytes_of_text("the node's directory"));
+    if (command->prints_json) option_print(out, "json", NULL, bytes_of_text("print JSON with stable keys"));
+    option_print(out, "help", NULL, bytes_of_text("print this help"));
+}
+
+/* --- pages --- */
+
+void help_whole(FILE *out, const struct command *command) { page_print(out, &(struct page){.command = command}); }
+
+void help_first(FILE *out, const struct command *command, const char *word) {
+    struct page page = {.command = command};
+    if (word && synopsis_has(command, bytes_of_text(word))) page.verb = bytes_of_text(word);
+    for (size_t i = 0; i < sizeof mains / sizeof *mains; i++)
+        if (strcmp(mains[i].command, command->name) == 0) page.options = mains[i].options;
+    page_print(out, &page);
+    if (page.options)
+        fprintf(out, "\n`comity help %s` has all options; `comity help markings` has those for conditions of use.\n", command->name);
+    else if (page.verb.size > 0)
+        fprintf(out, "\n`comity help %s` explains the whole command.\n", command->name);
+}
+
+void help_markings(FILE *out, const struct command *publish) {
+    details_print(out, "Markings say who may have an object, and what they may do with it. They travel with the object, and its own markings apply\n"
+                       "where they are stricter. `publish` and `lint` take all of these options; other commands that send objects take some.\n"
+                       "`man comity-policy` explains how the policy acts on them.");
+    options_print(out, &(struct page){.command = publish, .options = MARKINGS});
+}
