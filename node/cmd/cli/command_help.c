@@ -63,14 +63,15 @@ static void details_print(FILE *out, const char *details) {
     for (const char *line = details; *line;) {
         const size_t margin = margin_of(line);
         const char *last = line, *end = line + strcspn(line, "\n");
-        while (end[0] && (end - last >= FILLED_COLUMNS || (last != line && islower((unsigned char)end[-1]))) && end[1] && end[1] != '\n' && line[0] != ' ' && margin_of(end + 1) == margin &&
-               strspn(end + 1, " ") == margin) {
+        while (end[0] && (end - last >= FILLED_COLUMNS || (last != line && islower((unsigned char)end[-1]))) && end[1] &&
+               end[1] != '\n' && line[0] != ' ' && margin_of(end + 1) == margin && strspn(end + 1, " ") == margin) {
             last = end + 1;
             end = last + strcspn(last, "\n");
         }
         const bool fits = last == line && end - line <= HELP_COLUMNS;
         fprintf(out, "%.*s%s", (int)(fits ? (size_t)(end - line) : margin), line, fits ? "\n" : "");
-        if (!fits) help_wrap(out, bytes_of(line + margin, (size_t)(end - line) - margin), margin, margin + (line[0] == ' ' ? 4 : 0));
+        if (!fits)
+            help_wrap(out, bytes_of(line + margin, (size_t)(end - line) - margin), margin, margin + (line[0] == ' ' ? 4 : 0));
         line = end + (*end != 0);
     }
 }
@@ -163,14 +164,18 @@ void help_first(FILE *out, const struct command *command, const char *word) {
         if (strcmp(mains[i].command, command->name) == 0) page.options = mains[i].options;
     page_print(out, &page);
     if (page.options)
-        fprintf(out, "\n`comity help %s` has all options; `comity help markings` has those for conditions of use.\n", command->name);
+        fprintf(out, "\n`comity help %s` has all options; `comity help markings` has those for conditions of use.\n",
+                command->name);
     else if (page.verb.size > 0)
         fprintf(out, "\n`comity help %s` explains the whole command.\n", command->name);
 }
 
 void help_markings(FILE *out, const struct command *publish) {
-    details_print(out, "Markings say who may have an object, and what they may do with it. They travel with the object, and its own markings apply\n"
-                       "where they are stricter. `publish` and `lint` take all of these options; other commands that send objects take some.\n"
-                       "`man comity-policy` explains how the policy acts on them.");
+    details_print(
+        out,
+        "Markings say who may have an object, and what they may do with it. They travel with the object, and its own markings "
+        "apply\n"
+        "where they are stricter. `publish` and `lint` take all of these options; other commands that send objects take some.\n"
+        "`man comity-policy` explains how the policy acts on them.");
     options_print(out, &(struct page){.command = publish, .options = MARKINGS});
 }

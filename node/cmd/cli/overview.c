@@ -20,7 +20,8 @@ static const struct group {
     {"Operate", "status"},
 };
 
-static const char *const first_week[] = {"init", "run", "invite", "join", "publish", "recall", "search", "match", "export", "token", "user", "status"};
+static const char *const first_week[] = {"init",   "run",   "invite", "join",  "publish", "recall",
+                                         "search", "match", "export", "token", "user",    "status"};
 
 static void row_print(FILE *out, const char *name, const char *summary) {
     fprintf(out, "  %-*s", NAME_COLUMNS - 2, name);
