@@ -326,28 +326,6 @@ static enum err rest_put(struct making *making, struct publication *publication,
     return err;
 }
 
-/* Orders the other nodes of this agency to recall their copies too: up to the recalled version, or all versions if the recalled one
-   is this node's newest. */
-static void order(struct making *making, struct store_batch *batch, struct bytes id, uint64_t modified_ms) {
-    struct item item;
-    struct engine *engine = making->engine;
-    uint64_t *cursors, newest_ms = modified_ms, own_ms = modified_ms;
-    size_t count;
-    if (store_find_id_all(engine->store, id, &cursors, &count) != OK) count = 0;
-    for (size_t i = 0; i < count; i++) {
-        struct page_head head;
-        struct bytes encoded;
-        if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
-        if (memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        bool own = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
-        if (item.modified_ms > newest_ms) newest_ms = item.modified_ms;
-        if (own && item.modified_ms > own_ms) own_ms = item.modified_ms;
-    }
-    free(cursors);
-    orders_give(engine, batch, id, own_ms == modified_ms ? newest_ms : modified_ms, making->task->cause,
-                bytes_of_buf(&making->task->reason));
-}
-
 /* Records that each object was recalled, under a keyed hash of its id. */
 static void ids_keep(struct making *making) {
     struct engine *engine = making->engine;
@@ -363,7 +341,9 @@ static void ids_keep(struct making *making) {
         snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)store_id_mark(engine->store, id),
                  (unsigned long long)making->block);
         store_batch_meta(batch, name, bytes_of_buf(&value));
-        if (spread) order(making, batch, id, get_be64(making->versions.data + 8 * (size_t)i));
+        if (spread)
+            orders_give(engine, batch, id, get_be64(making->versions.data + 8 * (size_t)i), making->task->cause,
+                        bytes_of_buf(&making->task->reason));
     }
     if (making->task->reason.size > 0) secrecy_join(&making->source, making->task->source);
     if (batch) recall_secrecy_keep(engine, batch, making->block, making->source);
