@@ -83,6 +83,9 @@
 #include "node/engine/trust/sealing_matters.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/query/blocklist_ask.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/publish/recall_ask.h"
+#include "node/engine/recall/awaited.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -115,8 +118,9 @@ static const struct module list[] = {
      .work = withdraw_pump,
      .stored = withdraw_stored,
      .free = recalls_free,
-     CLIENT(recall_task),
-     .left = recall_ask_leave},
+     CLIENT(recall_asked)},
+    {.name = "ends of objects", STATE(end_table), .load = ends_load, .free = ends_free},
+    {.name = "held versions", STATE(held_cache), .free = held_cache_free, .work = held_cache_age, .stored = held_cache_stored},
     {.name = "recalls of lost nodes' objects", .load = lost_recall_load, .work = lost_recall_work},
     {.name = "expiry", .work = expiry_pump},
     {.name = "ML-KEM keys", STATE(kem_keys)},
@@ -124,7 +128,9 @@ static const struct module list[] = {
     {.name = "ML-KEM ciphertexts", STATE(pair_texts)},
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
-    {.name = "narrow", STATE(narrowing), .load = narrow_load, .free = narrow_free, .work = recall_ask_pump},
+    {.name = "narrow", STATE(narrowing), .load = narrow_load, .work = narrow_pump},
+    {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
+    {.name = "recalls of other nodes", STATE(awaited), .load = awaited_load, .free = awaited_free, .work = awaited_work, .recalled = awaited_recalled, .matters = awaited_matters},
     {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},

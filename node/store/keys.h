@@ -169,7 +169,12 @@
 /* per block number: older versions of the block's objects that must be recalled, because the block's newer versions have fewer
    readers */
 #define META_NARROWED          "secret/narrowed/"
-/* per keyed hash: a recalled version of an object, remembered so that it is not published again by accident */
+#define META_END               "secret/end/"              /* per keyed hash of author and id, and a mark: an end of that object */
+#define META_END_KEY           "secret/end-key/"          /* per mark: a key of those hashes */
+#define META_ENDING            "secret/ending/"           /* followed by a serial number; stores an end that is to be carried out */
+/* followed by a serial number; stores an ended item that another node of this agency has yet to recall */
+#define META_AWAITED_RECALL    "secret/awaited/"
+/* per keyed hash: a version that release 0.3.0 or earlier recalled, so that it is not published again by accident */
 #define META_RECALLED_VERSION  "secret/returning/"
 /* a flag that the recalls made under earlier releases were copied into META_RECALLED_VERSION, the list of object versions that must
    not be published again by accident */

@@ -9,6 +9,7 @@
 #include "node/web/web_state.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
+#include "node/engine/objects/recall_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -81,7 +82,7 @@ static enum err recall(struct web_request *request, const char *id, struct delet
     pack_write_str(&ids, asked_text(id));
     for (size_t i = 0; i < deletion->cursor_count; i++) pack_write_uint(&cursors, deletion->cursors[i]);
     const struct ask_recall ask = {.cause = 1,
-                                   .reason = bytes_of_text("deleted over TAXII"),
+                                   .reason = bytes_of_text(RECALL_REASON_ALONE),
                                    .ids = {1, bytes_of_buf(&ids)},
                                    .cursors = {(uint32_t)deletion->cursor_count, bytes_of_buf(&cursors)}};
     const struct link_question *question = QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document);

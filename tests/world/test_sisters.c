@@ -395,7 +395,7 @@ static void test_orders_reach_all(void **state) {
     assert_true(says(world, A, "recall status indicator--00000000-0000-4000-8000-000000000006 --json", "\"complete\":false"));
     world_must(world, A, "ledger erase jane.example --reason 'court order'");
     world_run(world, 20 * MINUTE);
-    assert_true(says(world, A, "matter list", "has not recalled 3 objects"));
+    assert_true(says(world, A, "matter list", "has not recalled 2 objects"));
     world_start(world, second);
     world_run(world, MINUTE);
     assert_false(world_holds(world, B, "jane.example") || world_holds(world, second, "jane.example"));

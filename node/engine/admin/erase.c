@@ -1,11 +1,10 @@
-/* Erases all data held about a value. This node's own objects are recalled. Objects in the outbox and objects of other nodes are
-   removed here, with the payloads that could restore them. The details of ledger rows that contain the value are removed, and so is
-   the value in the status documents of posts. A ledger row records the erasure, without the value. */
+/* Erases all data held about a value. The objects that contain it end, with their older versions (recall/ending.h): this agency's
+   are recalled, and those of others are removed with the payloads that could restore them. So are objects in the outbox, the details
+   of ledger rows that contain the value, and the value in the status documents of posts. A ledger row records the erasure, without
+   the value. */
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/stix/file_object.h"
-#include "node/engine/recall/lost_recall.h"
-#include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
@@ -13,8 +12,10 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/admin/erase.h"
-#include "node/engine/recall/recalls.h"
 #include "node/control/requests_ledger.h"
+#include "node/engine/publish/recall_ask.h"
+#include "node/engine/objects/object.h"
+#include "gossip/statements/inquiry.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,27 +25,17 @@
 #define ROWS_MAX       20000
 #define RETRY_MS       50
 
-/* An item of another node, identified by its position in its block. */
-struct target {
-    uint8_t node_id[NODE_ID_BYTES], agency_id[AGENCY_ID_BYTES];
-    uint64_t holder, cursor;
-    uint32_t index;
-};
-
 struct erasing {
     struct engine *engine;
     struct client *client;
     struct store_batch *batch;
     struct observable candidates[CANDIDATES_MAX];
     size_t candidate_count;
-    struct target *targets;
-    size_t target_count, target_capacity;
+    struct buf found; /* the cursors of the items that contain the value */
     struct ask_erase asked;
     struct buf ids;                         /* of objects that mention the value, each preceded by its size */
-    struct buf noted;                       /* this node's own items: returning.h */
-    struct buf own_marks;                   /* the store_id_mark of each of them */
-    struct buf sisters;                     /* items published by other nodes of this agency: orders.h */
-    struct buf lost;                        /* items published by lost nodes: lost_recall.h */
+    struct buf own_marks; /* the store_id_mark of each of this node's own items */
+    struct buf blocks;    /* their blocks */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     uint64_t records;                       /* own records */
     struct buf parts;                       /* ids of the parts of the files among the objects */
@@ -66,49 +57,12 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
 
 /* --- finding stored items --- */
 
-static void target_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor) {
-    for (size_t i = 0; i < erasing->target_count; i++)
-        if (erasing->targets[i].cursor == cursor) return; /* already found under another meaning of the value */
-    struct target *grown = array_room(erasing->targets, erasing->target_count, &erasing->target_capacity, sizeof *grown);
-    if (!grown) {
-        erasing->err = ERR_MEMORY;
-        return;
-    }
-    erasing->targets = grown;
-    struct target *target = &erasing->targets[erasing->target_count++];
-    *target = (struct target){.holder = head->seq, .cursor = cursor, .index = head->item_first + (uint32_t)(cursor - head->cursor)};
-    memcpy(target->node_id, head->node_id, NODE_ID_BYTES);
-    memcpy(target->agency_id, head->agency_id, AGENCY_ID_BYTES);
-}
-
-uint64_t ledger_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
-    struct buf text = {0};
-    struct entry entry;
-    bool verified,
-        known = store_entry(engine->store, node_id, seq, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK;
-    buf_free(&text);
-    return known ? entry.time_ms : 0;
-}
-
-/* An item of this node is recalled; any other item is removed here. */
 static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     const uint64_t before_ms = erasing->asked.before_ms;
-    if (before_ms > 0 && ledger_written_ms(erasing->engine, head->node_id, head->seq) > before_ms) return;
+    if (before_ms > 0 && object_written_ms(erasing->engine, head->node_id, head->seq, 0) > before_ms) return;
     ledger_id_add(&erasing->ids, item->id);
     erasing->part_count += file_object_parts(&erasing->parts, item);
-    if (memcmp(head->node_id, erasing->engine->node_id, NODE_ID_BYTES) != 0) {
-        target_add(erasing, head, cursor);
-        if (lost_recall_of(erasing->engine, head->node_id))
-            lost_recall_note(&erasing->lost, head, cursor, store_id_mark(erasing->engine->store, item->id));
-        else if (memcmp(head->agency_id, erasing->engine->agency_id, AGENCY_ID_BYTES) == 0)
-            orders_note(&erasing->sisters, item);
-        return;
-    }
-    enum err err = recall_task_add(erasing->engine, recall_task_of(erasing->client), cursor);
-    if (err == ERR_MEMORY) erasing->err = err;
-    if (err != OK) return;
-    buf_put_u64(&erasing->own_marks, store_id_mark(erasing->engine->store, item->id));
-    returning_note(erasing->engine, &erasing->noted, item);
+    buf_put_u64(&erasing->found, cursor);
 }
 
 static int mark_compare(const void *a, const void *b) { return memcmp(a, b, sizeof(uint64_t)); }
@@ -161,28 +115,61 @@ static void parts_find(struct erasing *erasing) {
         held_find(erasing, (struct observable){.value = pack_read_str(&ids)});
 }
 
-/* --- items of other nodes --- */
+/* --- their ends --- */
 
-static int target_compare(const void *a, const void *b) {
-    const struct target *x = a, *y = b;
-    int order = memcmp(x->node_id, y->node_id, NODE_ID_BYTES);
-    if (order != 0) return order;
-    return x->holder < y->holder ? -1 : x->holder > y->holder;
+typedef void found_visit(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item);
+
+/* Visits each item once, although it may be found under several meanings of the value. */
+static void found_each(struct erasing *erasing, found_visit *visit) {
+    const struct buf *found = &erasing->found;
+    const size_t width = sizeof(uint64_t);
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    if (found->failed) erasing->err = ERR_MEMORY;
+    if (found->size > width) qsort(found->data, found->size / width, width, mark_compare);
+    for (size_t at = 0; at < found->size && erasing->err == OK; at += width) {
+        const uint64_t cursor = get_be64(found->data + at);
+        if (at > 0 && cursor == get_be64(found->data + at - width)) continue;
+        erasing->err = store_item(erasing->engine->store, cursor, &head, &item, &encoded);
+        if (erasing->err == OK) visit(erasing, &head, cursor, &item);
+    }
 }
 
-static void others_erase(struct erasing *erasing) {
-    struct recall_place place;
-    struct recall marked;
-    if (erasing->target_count > 1) qsort(erasing->targets, erasing->target_count, sizeof *erasing->targets, target_compare);
-    for (size_t at = 0; at < erasing->target_count;) {
-        const struct target *target = &erasing->targets[at];
-        marked = (struct recall){0};
-        for (; at < erasing->target_count && target_compare(target, &erasing->targets[at]) == 0; at++)
-            recall_mark(&marked, erasing->targets[at].index);
-        if (!recall_place_find(erasing->engine, target->node_id, target->holder, &place)) continue;
-        erasing->others += withdraw_items(erasing->engine, erasing->batch, &place, &marked, TOMBSTONE_ERASURE);
-        withdraw_bar(erasing->engine, erasing->batch, target->node_id, target->agency_id, target->holder, &marked);
+static void item_count(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
+    (void)cursor;
+    if (memcmp(head->node_id, erasing->engine->node_id, NODE_ID_BYTES) != 0) {
+        erasing->others++;
+        return;
     }
+    buf_put_u64(&erasing->own_marks, store_id_mark(erasing->engine->store, item->id));
+    recall_block_note(&erasing->blocks, head->node_id, head->seq);
+}
+
+static void item_end(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
+    struct engine *engine = erasing->engine;
+    const struct ending_reason reason = {.text = erasing->asked.reason};
+    struct object_view view;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && object_view_at(engine, &view, cursor) == OK;
+    const struct item *object = passed_on ? &view.item : item;
+    const struct object_name name = {passed_on ? view.author : head->agency_id, object->id};
+    const bool ours = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    /* The messages about one request share an id, and are no versions of each other. A share that is not shown may be forged. */
+    if (statement_is(object->type) && !bytes_equal_text(object->type, INQUIRY_TYPE)) {
+        ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason);
+        return;
+    }
+    struct end end = ends_now(engine, name, END_ERASED, object->modified_ms);
+    if (ours) end.said = ends_said(engine, erasing->batch, object);
+    ending_put(engine, erasing->batch, name, &end, reason);
+}
+
+static bool waiting_erase(void *context, const struct item *item) {
+    struct erasing *erasing = context;
+    bool tells = false;
+    for (size_t i = 0; i < erasing->candidate_count && !tells; i++) tells = ledger_asked_tells(item, erasing->candidates[i]);
+    if (tells) ledger_id_add(&erasing->ids, item->id);
+    return tells;
 }
 
 /* --- status documents of posts to the web process --- */
@@ -237,8 +224,6 @@ static void record(struct erasing *erasing) {
 
 static enum err refuse(struct erasing *erasing) {
     store_batch_free(erasing->batch);
-    tombstones_dropped(erasing->engine);
-    recall_task_free(recall_task_of(erasing->client));
     if (erasing->err == ERR_FORMAT) return server_refuse(erasing->client, ERR_FORMAT, "the erasure is not well formed");
     return server_refuse(erasing->client, erasing->err, "nothing was erased: %s", err_text(erasing->err));
 }
@@ -248,11 +233,10 @@ static enum err answer(struct erasing *erasing) {
     const struct told_erased told = {erasing->others, erasing->asked.rows.count, erasing->waited, erasing->statuses,
                                      erasing->records};
     server_record(client, FRAME_ANSWER_LEDGER, client->tag, told_erased_schema(), &told);
-    /* If own objects are recalled, the reply continues once their RECALL entries are stored; see recall_ask.c. */
-    recall_task_of(client)->cause = RECALL_BY_ERASURE;
-    recall_task_of(client)->objects = erasing->own;
-    buf_put(&recall_task_of(client)->reason, erasing->asked.reason);
-    recall_task_of(client)->active = true;
+    /* The reply continues once the objects are gone. */
+    recall_asked_of(client)->objects = erasing->own;
+    recall_asked_of(client)->wait.own = erasing->own > 0;
+    recall_blocks_count(recall_asked_of(client), &erasing->blocks);
     server_later(client, client->tag, recall_ask_go_on);
     return recall_ask_go_on(erasing->engine, client);
 }
@@ -272,8 +256,8 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
         return OK;
     }
     ledger_of(engine)->due_ms = UINT64_MAX;
-    store_wait(engine->store);
-    recall_task_free(recall_task_of(client));
+    engine_settle(engine);
+    *recall_asked_of(client) = (struct recall_asked){.wait.first = ending_of(engine)->next};
     erasing.batch = store_batch_new(engine->store);
     erasing.err = !erasing.batch                                                              ? ERR_MEMORY
                   : question_read(&erasing, bytes_of_buf(&erasure_asked_of(client)->request)) ? OK
@@ -281,27 +265,26 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
     if (erasing.err == OK) parts_find(&erasing);
+    found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);
-    if (erasing.err == OK) others_erase(&erasing);
-    if (erasing.err == OK)
-        erasing.err =
-            outbox_erase(engine, erasing.batch, erasing.candidates, erasing.candidate_count, &erasing.ids, &erasing.waited);
+    if (erasing.err == OK) erasing.err = outbox_take_back(engine, erasing.batch, waiting_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
-        lost_recall_make(engine, &erasing.lost, RECALL_BY_ERASURE, erasing.asked.reason, secrecy_unknown());
-        returning_bar(engine, erasing.batch, &erasing.noted);
+        found_each(&erasing, item_end);
+        if (erasing.err != OK) engine_fail(engine, "an object cannot be read again for its erasure: %s", err_text(erasing.err));
+        erasing.err = OK;
+        recall_asked_of(client)->wait.end = ending_of(engine)->next;
         withdraw_commit(engine, erasing.batch);
-        /* Objects that another node of this agency published are withdrawn from partners by that node's own recall. */
-        orders_give_noted(engine, &erasing.sisters, RECALL_BY_ERASURE, erasing.asked.reason);
         engine_settle(engine); /* the erasure is complete before it is reported, and the outbox rereads its records */
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
-    free(erasing.targets);
+    buf_free(&erasing.found);
+    buf_free(&erasing.blocks);
     buf_free(&erasing.parts);
     buf_free(&erasing.own_marks);
-    buf_free(&erasing.ids), buf_free(&erasing.noted), buf_free(&erasing.sisters), buf_free(&erasing.lost);
+    buf_free(&erasing.ids);
     buf_free(&erasure_asked_of(client)->request);
     return err;
 }

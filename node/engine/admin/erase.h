@@ -17,7 +17,5 @@ CLIENT_STATE(erasure_asked);
 
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) MUST_USE;
 void ledger_erase_left(struct engine *engine, struct client *client);
-/* Returns the time at which the author wrote this entry, by the author's clock; 0: unknown. */
-uint64_t ledger_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 
 #endif

@@ -4,7 +4,6 @@
 #include "node/engine/admin/missing.h"
 #include "node/engine/admin/second_person.h"
 #include "node/engine/publish/forked.h"
-#include "node/engine/recall/orders.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/history.h"
@@ -213,7 +212,6 @@ void delivery_matters(struct engine *engine, const struct matter_visitor *visito
     for (size_t i = 0; i < owed->count; i++)
         if (!owed_is_set(&owed->lists[i]) && owed->lists[i].rows > 0 && owed->lists[i].other)
             away(engine, visitor, &owed->lists[i]);
-    orders_matters(engine, visitor);
     history(engine, visitor);
     struct matter matter = {.source = secrecy_of_agency()};
     if (engine->counters.blocks_bad == 0) return;

@@ -9,6 +9,7 @@
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/object.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -128,7 +129,7 @@ static void found(void *context, const struct subject_look *look, const struct f
         erasures->row_count++;
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
-    if (ledger_written_ms(erasures->engine, held.node_id, held.seq) > erasures->before_ms) return;
+    if (object_written_ms(erasures->engine, held.node_id, held.seq, 0) > erasures->before_ms) return;
     bool named = look->part == SUBJECT_INDEX || subject_in_kept(&item, bytes_of_buf(&look->value)) == SUBJECT_EXACT;
     if (named && look->part == SUBJECT_TEXTS) {
         pack_write_uint(&erasures->cursors, held.cursor);

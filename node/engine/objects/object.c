@@ -5,11 +5,10 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/objects/held.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#define HITS_MAX 256
 
 /* Replaces a share with the object inside, if the object's author is pinned here and allowed this route. */
 static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
@@ -44,6 +43,32 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
     return OK;
 }
 
+uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t unknown_ms) {
+    struct buf text = {0};
+    struct entry entry;
+    bool verified;
+    const bool known = store_entry(engine->store, node_id, seq, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK;
+    buf_free(&text);
+    return known ? entry.time_ms : unknown_ms;
+}
+
+struct version object_version(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
+                              const struct share_facts *share) {
+    struct version version = {.modified_ms = item->modified_ms, .tlp = item->tlp, .passed_on = share != NULL};
+    memcpy(version.node_id, share ? share->object.entry.node_id : head->node_id, NODE_ID_BYTES);
+    version.seq = share ? share->object.entry.seq : head->seq;
+    version.index = share ? share->item_index : head->item_first + (uint32_t)(cursor - head->cursor);
+    version.written_ms = share ? share->object.entry.time_ms : object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
+    return version;
+}
+
+static bool has_ended(struct engine *engine, const struct object_view *view) {
+    const struct ends ends = ends_of(engine, (struct object_name){view->author, view->item.id});
+    if (ends.count == 0) return false;
+    const struct version version = object_version(engine, &view->head, view->cursor, &view->item, view->via ? &view->facts : NULL);
+    return standing_ended(ends, &version);
+}
+
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,
                         struct bytes encoded, const char **why) {
     *why = NULL;
@@ -56,7 +81,10 @@ enum err object_view_of(struct engine *engine, struct object_view *out, const st
     if (revocation_hides(engine, head->node_id, head->seq)) return ERR_REVOKED;
     if (owed_is_copy(engine, cursor)) return ERR_EXISTS;
     enum err err = item_decode(&out->item, encoded);
-    return err == OK && bytes_equal_text(out->item.type, SHARE_TYPE) ? unwrap(engine, out, why) : err;
+    if (err == OK && bytes_equal_text(out->item.type, SHARE_TYPE)) err = unwrap(engine, out, why);
+    if (err != OK || !has_ended(engine, out)) return err;
+    *why = "it has ended";
+    return ERR_REVOKED;
 }
 
 enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t cursor) {
@@ -71,14 +99,6 @@ enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t
     return object_view_of(engine, out, &page.head, cursor, encoded, &why);
 }
 
-bool object_view_superseded(const struct object_view *view, const struct object_view *other) {
-    if (other->item.modified_ms != view->item.modified_ms) return other->item.modified_ms > view->item.modified_ms;
-    if ((other->via == NULL) != (view->via == NULL)) return other->via == NULL;
-    /* Among the author's own copies the last one counts. An object that several agencies passed on is shown once, as the first
-       copy. */
-    return view->via ? other->cursor < view->cursor : other->cursor > view->cursor;
-}
-
 enum err object_view_newest(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author) {
     return object_view_newest_for(engine, out, id, author, NULL);
 }
@@ -91,24 +111,16 @@ bool object_shown(struct engine *engine, const struct principal *principal, cons
 
 enum err object_view_newest_for(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author,
                                 const struct principal *principal) {
-    struct object_view other;
-    uint64_t cursors[HITS_MAX], best = 0;
-    uint8_t best_author[AGENCY_ID_BYTES];
-    size_t count = store_find_id(engine->store, id, cursors, HITS_MAX);
-    if (store_find_result(engine->store) != OK) return store_find_result(engine->store);
-    for (size_t i = 0; i < count; i++) {
-        if (object_view_at(engine, &other, cursors[i]) != OK || !bytes_equal(other.item.id, id)) continue;
-        if (author && memcmp(other.author, author, AGENCY_ID_BYTES) != 0) continue;
-        if (principal && !object_shown(engine, principal, &other)) continue;
-        if (best != 0 && memcmp(other.author, best_author, AGENCY_ID_BYTES) != 0) return ERR_EXISTS;
-        memcpy(best_author, other.author, AGENCY_ID_BYTES);
-        if (best == 0 || object_view_superseded(out, &other)) {
-            /* Later comparisons use only the numeric fields; the object is read again at the end. */
-            *out = other;
-            best = cursors[i];
-        }
+    const struct held_versions held = held_versions(engine, id);
+    const struct held_version *best = NULL;
+    if (held.err != OK) return held.err;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        if (!each->shown || (author && memcmp(each->author, author, AGENCY_ID_BYTES) != 0)) continue;
+        if (principal && (object_view_at(engine, out, each->cursor) != OK || !object_shown(engine, principal, out))) continue;
+        if (best && memcmp(each->author, best->author, AGENCY_ID_BYTES) != 0) return ERR_EXISTS;
+        if (!best || !best->current) best = each;
     }
-    return best == 0 ? ERR_NOT_FOUND : object_view_at(engine, out, best);
+    return best ? object_view_at(engine, out, best->cursor) : ERR_NOT_FOUND;
 }
 
 struct secrecy object_secrecy(struct engine *engine, const struct object_view *view) {

@@ -7,6 +7,7 @@
 #include "node/store/store.h"
 #include "node/control/secrecy.h"
 #include "node/assess/verdict.h"
+#include "node/engine/objects/standing.h"
 
 struct engine;
 
@@ -27,7 +28,7 @@ struct object_view {
 };
 
 /* Fills `out` from the encoded item at store position `cursor`. ERR_EXISTS: the item is a copy of one that is shown
-   (node/engine/ownlog/owed.h). ERR_REVOKED: the item was written by a revoked node (its author's or the forwarder's) after that
+   (node/engine/ownlog/owed.h). ERR_REVOKED: the version has ended (ends.h), or was written by a revoked node (its author's or the forwarder's) after that
    node's last valid entry. An error of share_verify: the item was passed on in a way that its author did not allow
    (ERR_UNKNOWN_AUTHOR: this node does not pin the author); `why` then gives the reason. */
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,
@@ -45,7 +46,10 @@ struct secrecy object_secrecy(struct engine *engine, const struct object_view *v
    pages. */
 struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]);
 
-/* Does `other` supersede `view`? Both must be versions of one object by one author. */
-bool object_view_superseded(const struct object_view *view, const struct object_view *other);
+/* The date of an entry by its author's clock, or `unknown_ms` if the entry cannot be read. */
+uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t unknown_ms);
+/* The facts of a stored version. `share`: those of the share that it came in; null: it came from its author. Reads no page. */
+struct version object_version(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
+                              const struct share_facts *share);
 
 #endif

@@ -9,6 +9,8 @@
 #define RECALL_NOTICE_TYPE      "comity-recall"
 #define RECALL_RECEIPT_TYPE     "comity-receipt"
 #define RECALL_REASON_BYTES_MAX 1024
+/* The reason with which every release recalls single versions, so that an older one may count again. */
+#define RECALL_REASON_ALONE "deleted over TAXII"
 
 enum recall_cause { RECALL_BY_AUTHOR = 1, RECALL_BY_EXPIRY = 2, RECALL_BY_ERASURE = 3 };
 

@@ -4,17 +4,15 @@
 #include "node/control/page_record.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/ownlog/owed.h"
 #include "node/engine/objects/heldlabels.h"
 #include "node/engine/objects/object.h"
-#include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/valueids.h"
-#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/objects/held.h"
+#include "node/control/scope.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define VERSIONS_MAX 4096 /* cursors examined for one id */
 #define TURN_ITEMS   4096
 #define EARLY_ITEMS  100000 /* with more items, the first query would wait noticeably */
 
@@ -93,9 +91,11 @@ void versions_go_on(struct engine *engine) {
 
 static bool complete(const struct engine *engine) { return engine->ids.once && engine->ids_at >= engine->ids_end; }
 
-bool versions_single(struct engine *engine, const struct item *item) {
-    return complete(engine) && !idset_several(&engine->ids, store_id_mark(engine->store, item->id));
+bool versions_single_id(struct engine *engine, struct bytes id) {
+    return complete(engine) && !idset_several(&engine->ids, store_id_mark(engine->store, id));
 }
+
+bool versions_single(struct engine *engine, const struct item *item) { return versions_single_id(engine, item->id); }
 
 void versions_ahead(const struct engine *engine, struct bytes id) {
     if (engine->ids.once) idset_ahead(&engine->ids, store_id_mark(engine->store, id));
@@ -105,51 +105,36 @@ bool versions_none(const struct engine *engine, struct bytes id) {
     return complete(engine) && !idset_any(&engine->ids, store_id_mark(engine->store, id));
 }
 
-unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
-                     const struct scope *scope) {
-    struct item other;
-    static uint64_t cursors[VERSIONS_MAX];
-    unsigned versions = CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST, copied = 0;
-    size_t count = versions_single(engine, item) ? 1 : store_find_id(engine->store, item->id, cursors, VERSIONS_MAX);
-    for (size_t i = 0; i < count && count > 1; i++) {
-        struct page_head there;
-        struct bytes encoded;
-        if (cursors[i] == cursor || owed_is_copy(engine, cursors[i])) continue;
-        if (store_item(engine->store, cursors[i], &there, &other, &encoded) != OK) continue;
-        if (!bytes_equal(other.id, item->id) || revocation_hides(engine, there.node_id, there.seq)) continue;
-        const bool within = item_within(&other, labels, scope);
-        if (within && other.modified_ms == item->modified_ms) copied = PAGE_RECORD_COPIED;
-        if (memcmp(there.agency_id, head->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        bool newer = other.modified_ms > item->modified_ms || (other.modified_ms == item->modified_ms && cursors[i] > cursor);
-        if (newer || within) versions &= newer ? ~(unsigned)CONTROL_VERSION_LAST : ~(unsigned)CONTROL_VERSION_FIRST;
-    }
-    return (versions ? versions : CONTROL_VERSION_BETWEEN) | copied;
+static bool is_within(const struct held_version *held, unsigned labels, const struct scope *scope) {
+    const struct bytes group = bytes_of(held->group_id, held->grouped ? HASH_BYTES : 0);
+    return held->shown && (labels >> held->version.tlp & 1) != 0 && scope_takes(scope, group);
 }
 
-static bool superseded_by(struct engine *engine, const struct object_view *view, struct bytes id, const uint8_t *author,
-                          uint64_t cursor) {
-    struct object_view other;
-    return cursor != view->cursor && object_view_at(engine, &other, cursor) == OK &&
-           memcmp(other.author, author, AGENCY_ID_BYTES) == 0 && bytes_equal(other.item.id, id) &&
-           object_view_superseded(view, &other);
+/* Does the reader see another stored item with this one's id and date? */
+static bool is_copied(struct held_versions held, const struct held_version *own, unsigned labels, const struct scope *scope) {
+    const struct held_version *other = own;
+    while (other > held.list && other[-1].version.modified_ms == own->version.modified_ms) other--;
+    for (; other < held.list + held.count && other->version.modified_ms == own->version.modified_ms; other++)
+        if (other != own && is_within(other, labels, scope)) return true;
+    return false;
 }
 
-/* Looks at the nearest cursors first. Asking for each of n versions then reads n log n objects, in whatever order they came. */
+unsigned versions_of(struct engine *engine, uint64_t cursor, const struct item *item, unsigned labels, const struct scope *scope) {
+    const struct held_versions held = held_rivals(engine, item->id);
+    const struct held_version *own = held_at(held, item->modified_ms, cursor);
+    if (!own) return CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST;
+    const struct held_version *first = held.list;
+    while (first < own && (!is_within(first, labels, scope) || memcmp(first->author, own->author, AGENCY_ID_BYTES) != 0)) first++;
+    const unsigned versions = (own->current ? CONTROL_VERSION_LAST : 0) | (first == own ? CONTROL_VERSION_FIRST : 0);
+    return (versions ? versions : CONTROL_VERSION_BETWEEN) | (is_copied(held, own, labels, scope) ? PAGE_RECORD_COPIED : 0);
+}
+
 bool versions_superseded(struct engine *engine, const struct object_view *view) {
-    uint8_t id_copy[ITEM_ID_BYTES_MAX], author[AGENCY_ID_BYTES];
-    uint64_t *cursors;
-    size_t count, at = 0;
-    bool superseded = false;
-    if (versions_single(engine, &view->item)) return false;
-    const struct bytes id = bytes_of(id_copy, view->item.id.size);
-    memcpy(id_copy, view->item.id.data, id.size); /* the page that holds it may leave the cache */
-    memcpy(author, view->author, AGENCY_ID_BYTES);
-    if (store_find_id_all(engine->store, id, &cursors, &count) == ERR_MEMORY)
-        engine_fail(engine, "out of memory for the versions of an object");
-    while (at < count && cursors[at] < view->cursor) at++;
-    for (size_t away = 0; count > 1 && away < count && !superseded; away++)
-        superseded = (at + away < count && superseded_by(engine, view, id, author, cursors[at + away])) ||
-                     (away < at && superseded_by(engine, view, id, author, cursors[at - away - 1]));
-    free(cursors);
-    return superseded;
+    const struct held_versions held = held_rivals(engine, view->item.id);
+    const struct held_version *own = held_at(held, view->item.modified_ms, view->cursor);
+    if (held.err != OK && held.count > 0) return true; /* the version that cannot be read may be the later one */
+    if (own) return !own->current;
+    /* It is not in the index yet. */
+    const struct held_version *current = held_current(held, view->author);
+    return current && current->version.modified_ms > view->item.modified_ms;
 }

@@ -21,6 +21,7 @@ void versions_go_on(struct engine *engine);
 bool versions_busy(const struct engine *engine);
 /* Is it known that the index has at most one item with this item's id? */
 bool versions_single(struct engine *engine, const struct item *item);
+bool versions_single_id(struct engine *engine, struct bytes id);
 /* True if it is certain that no stored item has this id; false if one may have it. */
 bool versions_none(const struct engine *engine, struct bytes id);
 /* Prefetches the memory that versions_single or versions_none will read for this id. */
@@ -29,9 +30,8 @@ void versions_arrived(struct engine *engine, struct store_batch *batch, const st
 /* Tells whether an item is the first, the last or an intermediate stored version of its object, as CONTROL_VERSION_ bits, possibly
    with the flag PAGE_RECORD_COPIED. `item` must point into the caller's memory, not into a page, because other pages are read. A
    version that the reader may not see (outside `labels` or the groups in `scope`) is considered only if it replaces this item. */
-unsigned versions_of(struct engine *engine, uint64_t cursor, const struct page_head *head, const struct item *item, unsigned labels,
-                     const struct scope *scope);
+unsigned versions_of(struct engine *engine, uint64_t cursor, const struct item *item, unsigned labels, const struct scope *scope);
 
-/* Is there a later version of this object by the same agency? */
+/* Is another version of this object its current one (held.h)? Other pages may be read. */
 bool versions_superseded(struct engine *engine, const struct object_view *view);
 #endif

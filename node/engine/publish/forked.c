@@ -8,8 +8,8 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/policy/lifetime.h"
-#include "node/engine/recall/returning.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/ends.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -93,7 +93,7 @@ struct work {
 static bool object_at(struct engine *engine, uint64_t cursor, struct item *item, struct bytes *encoded) {
     struct page_head head;
     return store_item(engine->store, cursor, &head, item, encoded) == OK && encoded->size > 0 && !statement_is(item->type) &&
-           !returning_barred(engine, item, 0) && !lifetime_over(item, engine_wall_ms(engine));
+           !ends_bar(engine, item, false) && !lifetime_over(item, engine_wall_ms(engine));
 }
 
 static void record_put(struct work *work) {

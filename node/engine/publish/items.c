@@ -2,7 +2,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/items.h"
-#include "node/engine/recall/returning.h"
+#include "node/engine/recall/ending.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
@@ -57,6 +57,16 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     }
 }
 
+static void again_allow(struct engine *engine, const struct item *item) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) {
+        engine_fail(engine, "out of memory for a publication");
+        return;
+    }
+    ends_lift(engine, batch, item->id);
+    store_commit(engine->store, batch, 0);
+}
+
 /* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
 static void judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags, struct item *item,
                   enum carriage *carriage, struct item_verdict *verdict) {
@@ -81,6 +91,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, ERR_DENIED, "id.taken", "this token may not publish under this id: give the object an id of its own");
         return;
     }
+    const bool ended = ends_bar(engine, item, flags & CONTROL_ITEM_GENERATED);
+    is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags);
     if (is_new) publisher_known_none(engine);
     *carriage = decision->carriage;
@@ -94,7 +106,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "it differs from what was published under this id and `modified`, so that readers would keep the old one: set "
                "`modified` to "
                "the time of the change");
-    else if (!(flags & CONTROL_ITEM_AGAIN) && returning_barred(engine, item, flags))
+    else if (ended && !(flags & CONTROL_ITEM_AGAIN))
         refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED,
                "it was recalled, and stays so until it is changed or published with --again");
     else
@@ -106,7 +118,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
-    if (verdict->err == OK && (flags & CONTROL_ITEM_AGAIN)) returning_lift(engine, item->id);
+    if (verdict->err == OK && ended) again_allow(engine, item);
 }
 
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
@@ -204,6 +216,6 @@ enum err items_copy(struct engine *engine, struct publication *publication, stru
     if (err != OK) return err;
     const struct verdict *decision = items_decide(engine, publication, &item);
     refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
-    if (returning_barred(engine, &item, 0)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
+    if (ends_bar(engine, &item, false)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
     return verdict->err == OK ? item_put(engine, publication, &item, encoded, 0, decision->carriage, verdict) : OK;
 }

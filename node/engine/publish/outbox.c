@@ -53,7 +53,7 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
     items_judge(engine, publication, encoded, flags, verdict);
     /* A known item that is now published for everybody is marked as such when it leaves the outbox. */
     if (verdict->err != OK && !publication->unmarked) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
-    buf_put_u8(&publication->box, (uint8_t)flags);
+    buf_put_u8(&publication->box, (uint8_t)(flags & ~(unsigned)CONTROL_ITEM_AGAIN)); /* that has had its effect; a later recall counts */
     buf_put_u32(&publication->box, (uint32_t)encoded.size);
     buf_put(&publication->box, encoded);
     publication->box_items++;
@@ -108,32 +108,31 @@ void outbox_stored(struct engine *engine, uint64_t ticket) {
 
 /* --- taking items back --- */
 
-/* Appends the record's items that contain none of these observables after its head. Returns the number of dropped items. */
-static uint64_t items_keep(struct buf *out, struct bytes items, const struct observable *asked, size_t asked_count,
-                           struct buf *ids) {
+/* Appends the record's items that `takes` leaves. Returns the number of the others. */
+static uint64_t items_keep(struct buf *out, struct bytes items, outbox_takes_back *takes, void *context) {
     struct item item;
     struct cursor cursor = cursor_of(items);
     uint64_t dropped = 0;
     struct items_row row;
     for (const uint8_t *at = items.data; cursor.left > 0 && items_body_next(&row, &cursor); at = cursor.at) {
-        bool tells = false, whole = item_decode(&item, row.encoded) == OK;
-        for (size_t i = 0; i < asked_count && whole; i++) tells = tells || ledger_asked_tells(&item, asked[i]);
-        dropped += tells;
-        if (tells) ledger_id_add(ids, item.id);
-        if (!tells) buf_put_raw(out, at, (size_t)(cursor.at - at));
+        const bool taken = item_decode(&item, row.encoded) == OK && takes(context, &item);
+        dropped += taken;
+        if (!taken) buf_put_raw(out, at, (size_t)(cursor.at - at));
     }
     return dropped;
 }
 
-enum err outbox_erase(struct engine *engine, struct store_batch *batch, const struct observable *asked, size_t asked_count,
-                      struct buf *ids, uint64_t *dropped) {
+enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
+ uint64_t *dropped) {
     struct outbox *outbox = outbox_of(engine);
     struct buf value = {0}, kept = {0};
     enum err err = OK;
     *dropped = 0;
+    if (batch) {
     outbox->settled = outbox->next;
     outbox_recent_free(&outbox->recent);
     outbox_again(engine);
+}
     for (uint64_t number = outbox->first; number < outbox->next && err == OK; number++) {
         struct outbox_record record;
         char name[OUTBOX_NAME_BYTES];
@@ -146,9 +145,9 @@ enum err outbox_erase(struct engine *engine, struct store_batch *batch, const st
         }
         size_t head = value.size - record.items.size;
         buf_put_raw(&kept, value.data, head);
-        uint64_t count = items_keep(&kept, record.items, asked, asked_count, ids);
+        uint64_t count = items_keep(&kept, record.items, takes, context);
         err = buf_result(&kept);
-        if (count == 0 || err != OK) continue;
+        if (count == 0 || err != OK || !batch) continue;
         if (kept.size > head)
             store_batch_meta(batch, name, bytes_of_buf(&kept));
         else

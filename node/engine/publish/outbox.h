@@ -64,10 +64,11 @@ void outbox_drain(struct engine *engine);                          /* continues 
 void outbox_wake_at(struct engine *engine, uint64_t monotonic_ms); /* holds until the next outbox_drain */
 uint64_t outbox_due_ms(const struct engine *engine);
 void outbox_round_close(struct engine *engine); /* gives up the round; its records stay */
-/* Erases the waiting items that contain any of these observables, from all files too, and adds their ids to `ids` (ledger_id_add).
-   No write may be in progress, and the batch must be on disk before the outbox continues. */
-enum err outbox_erase(struct engine *engine, struct store_batch *batch, const struct observable *asked, size_t asked_count,
-                      struct buf *ids, uint64_t *dropped) MUST_USE;
+/* Erases the waiting items that `takes` chooses, from all files too. No write may be in progress, and the batch must be on disk
+   before the outbox continues. Without a batch nothing changes: `takes` only sees the items. */
+typedef bool outbox_takes_back(void *context, const struct item *item);
+enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
+                          uint64_t *dropped) MUST_USE;
 /* Discards all waiting objects without publishing them; returns their number. */
 uint64_t outbox_drop(struct engine *engine);
 void outbox_again(struct engine *engine); /* trust changed: resolves the recipients of the waiting records again */

@@ -346,42 +346,6 @@ static enum err row_walk(struct engine *engine) {
     return OK;
 }
 
-/* --- objects recalled meanwhile --- */
-
-/* Recalls the copies at these store positions whose originals were recalled while the copies were being written. The earlier recall
-   searched by id, and missed copies that were not on disk yet. */
-static void copies_recall(struct engine *engine, uint64_t from, uint64_t until) {
-    struct item item;
-    struct recalls *recalls = recalls_of(engine);
-    struct recall_task task = {.active = true, .cause = RECALL_BY_AUTHOR};
-    for (uint64_t cursor = from; cursor < until; cursor++) {
-        struct page_head head;
-        struct bytes encoded;
-        if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || !returning_barred(engine, &item, 0)) continue;
-        if (recall_task_add(engine, &task, cursor) == OK) task.objects++;
-    }
-    if (task.objects > 0 && recalls->left_count < RECALLS_LEFT_MAX) {
-        buf_put_text(&task.reason, "it was recalled while it was in transit");
-        recalls->left[recalls->left_count++] = task;
-        return;
-    }
-    if (task.objects > 0)
-        engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "objects that were recalled while they were sealed again could not be withdrawn: `comity recall ID`");
-    recall_task_free(&task);
-}
-
-static void part_check(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
-    if (recalls_of(engine)->returning.count == 0) return;
-    for (uint64_t seq = sending->last + 1; seq <= sending->publication.last_seq; seq++) {
-        uint64_t cursor;
-        uint32_t items;
-        if (store_block(engine->store, engine->node_id, seq, &cursor, &items) && owed_has(engine, OWED_COPIES, cursor))
-            copies_recall(engine, cursor, cursor + items);
-    }
-}
-
 /* --- the work of one round of the engine's loop --- */
 
 /* Puts back into the recipient's queue those owed objects that cannot be sent until the recipient has an ML-KEM key. They are
@@ -451,7 +415,6 @@ static bool go_on(struct engine *engine) {
     if (err == ERR_DENIED) session_refused(engine);
     if (err != OK) return false;
     if (sending->publication.last_seq > publisher_of(engine)->durable) return false;
-    part_check(engine);
     part_end(engine, sending->run == sending->run_count);
     return true;
 }

@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/ending.h"
 
 #include <string.h>
 
@@ -11,7 +12,6 @@
 
 #define EXPIRY_EVERY_MS 1000
 #define EXPIRY_BACK_MS  60000
-#define VERSIONS_MAX    1024
 
 /* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */
 struct touched {
@@ -30,19 +30,14 @@ static void own_recall(struct engine *engine, const struct page_head *head, uint
     if (err == ERR_MEMORY) engine_fail(engine, "out of memory while objects expire");
 }
 
-/* Older versions of an expired object expire too: they must not become visible again. */
-static void versions_end(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct page_head *head,
-                         const struct item *item, uint64_t now_ms) {
-    struct item other;
-    static uint64_t cursors[VERSIONS_MAX];
-    struct page_head other_head;
+/* Earlier releases noted in this way an older version of an object that had expired. */
+static void older_end(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+    struct page_head head;
+    struct item item;
     struct bytes encoded;
-    size_t count = store_find_id(engine->store, item->id, cursors, VERSIONS_MAX);
-    for (size_t i = 0; i < count && count > 1; i++) {
-        if (cursors[i] == cursor || store_item(engine->store, cursors[i], &other_head, &other, &encoded) != OK) continue;
-        if (!bytes_equal(other.id, item->id) || other.modified_ms > item->modified_ms) continue;
-        if (memcmp(other_head.agency_id, head->agency_id, AGENCY_ID_BYTES) == 0) store_batch_due_item(batch, now_ms, cursors[i]);
-    }
+    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
+    ending_one(engine, batch, (struct object_name){head.agency_id, item.id}, cursor, RECALL_BY_EXPIRY,
+               (struct ending_reason){.text = bytes_of_text("expired")});
 }
 
 /* The expired items of a page. */
@@ -51,32 +46,25 @@ struct over {
     bool early; /* this node's policy ended one of them before its author's expiry date */
 };
 
-/* Marks the expired items of a page, or just the item `only`. Returns the time at which the next item expires. */
-static uint64_t page_marks(struct engine *engine, struct store_batch *batch, const struct page *page, uint64_t only,
-                           uint64_t now_ms, struct over *out) {
+/* Marks the expired items of a page. Returns the time at which the next item expires. */
+static uint64_t page_marks(struct engine *engine, const struct page *page, uint64_t now_ms, struct over *out) {
     struct item item;
     struct bytes encoded;
     uint64_t next = 0;
-    /* Reading other versions may evict the page from the cache. */
-    buf_clear(&engine->scratch_page);
-    buf_put(&engine->scratch_page, page->plain);
-    struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
+    struct cursor walk = cursor_of(page->plain);
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
         if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-        uint64_t cursor = page->head.cursor + i, end_ms = lifetime_end_here_ms(engine, &page->head, &item);
-        bool over = only != 0 ? cursor == only : end_ms != 0 && end_ms <= now_ms;
+        uint64_t end_ms = lifetime_end_here_ms(engine, &page->head, &item);
+        bool over = end_ms != 0 && end_ms <= now_ms;
         if (over) recall_mark(&out->marked, page->head.item_first + i);
-        out->early = out->early || (over && only == 0 && !lifetime_over(&item, now_ms));
-        if (over && only == 0) versions_end(engine, batch, cursor, &page->head, &item, now_ms);
+        out->early = out->early || (over && !lifetime_over(&item, now_ms));
         if (!over && end_ms != 0 && (next == 0 || end_ms < next)) next = end_ms;
     }
     return next;
 }
 
-/* Removes the expired items of the page at `cursor`; with `only`, just that item. False: this batch has already changed the
-   page. */
-static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor, bool only,
-                        uint64_t now_ms) {
+/* Removes the expired items of the page at `cursor`. False: this batch has already changed the page. */
+static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor, uint64_t now_ms) {
     struct recall_place place;
     struct page page;
     struct over over = {0};
@@ -85,8 +73,8 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     for (size_t i = 0; i < touched->count; i++)
         if (touched->pages[i] == page.head.cursor) return false;
     const struct page_head head = page.head;
-    uint64_t next = page_marks(engine, batch, &page, only ? cursor : 0, now_ms, &over);
-    if (!only && next != 0) store_batch_due_page(batch, next, head.cursor);
+    uint64_t next = page_marks(engine, &page, now_ms, &over);
+    if (next != 0) store_batch_due_page(batch, next, head.cursor);
     if (marked->map_bytes == 0) return true;
     const struct meter meter = meter_start(head.node_id);
     touched->pages[touched->count++] = head.cursor;
@@ -123,8 +111,10 @@ static void sweep(struct engine *engine, uint64_t now_ms) {
         bool done = true;
         if (due[i].kind == STORE_DUE_PAYLOAD)
             retention_payload(engine, batch, due[i].node_id, due[i].number, now_ms);
+        else if (due[i].kind == STORE_DUE_ITEM)
+            older_end(engine, batch, due[i].number);
         else
-            done = page_expire(engine, batch, &touched, due[i].number, due[i].kind == STORE_DUE_ITEM, now_ms);
+            done = page_expire(engine, batch, &touched, due[i].number, now_ms);
         if (done) store_batch_due_done(batch, &due[i]);
     }
     withdraw_commit(engine, batch);

@@ -6,6 +6,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/ending.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -112,117 +113,51 @@ void narrow_note(struct engine *engine, const struct publication *publication, c
     if (out->failed) engine_fail(engine, "out of memory for a publication");
 }
 
-/* --- recalling the older versions --- */
-
-/* An old version of an object is being recalled because a newer one replaced it. Notes the old version, so that publishing its
-   source file again does not bring it back. The note omits the hash of the text, so that a later version with the same text can
-   still be published to other readers. */
-static void bar(struct engine *engine, struct buf *noted, uint64_t cursor) {
-    struct item item;
-    struct page_head head;
-    struct bytes encoded;
-    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
-    returning_note(engine, noted, &item);
-    if (!noted->failed) put_be64(noted->data + noted->size - 8, 0);
-}
-
-/* An old version of an object is being recalled because a newer version has fewer readers. Adds to the recall task the copies of
-   the old version that were being sent to agencies that lacked it (node/engine/ownlog/owed.h) when the newer version was published.
-   Readers of the newer version keep the newer version. */
-static void copies_add(struct engine *engine, struct recall_task *task, uint64_t cursor) {
-    struct item item, other;
-    struct page_head head;
-    struct bytes encoded;
-    uint64_t *cursors = NULL;
-    size_t count = 0;
-    struct buf id = {0};
-    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
-    uint64_t modified_ms = item.modified_ms;
-    buf_put(&id, item.id); /* copy the id, because its page may leave the cache */
-    if (id.failed || store_find_id_all(engine->store, bytes_of_buf(&id), &cursors, &count) != OK) task->failed = true;
-    for (size_t i = 0; i < count && !task->failed; i++) {
-        if (cursors[i] == cursor || !owed_is_copy(engine, cursors[i])) continue;
-        if (store_item(engine->store, cursors[i], &head, &other, &encoded) != OK || other.modified_ms != modified_ms) continue;
-        if (bytes_equal(other.id, bytes_of_buf(&id)) && recall_task_add(engine, task, cursors[i]) == ERR_MEMORY)
-            task->failed = true;
-    }
-    free(cursors);
-    buf_free(&id);
-}
+/* --- ending the older versions --- */
 
 void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct bytes narrowed) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     if (narrowed.size == 0) return;
     name_of(name, block);
     store_batch_meta(batch, name, narrowed);
-    narrowing_of(engine)->blocks++;
-}
-
-static bool count_one(void *context, const char *key, struct bytes value) {
-    struct narrowing *narrowing = context;
-    (void)key;
-    (void)value;
-    narrowing->blocks++;
-    return true;
+    narrowing_of(engine)->due = true;
 }
 
 enum err narrow_load(struct engine *engine) {
-    return store_meta_each(engine->store, META_NARROWED, count_one, narrowing_of(engine));
+    narrowing_of(engine)->due = true;
+    return OK;
 }
 
-void narrow_free(struct engine *engine) { recall_task_free(&narrowing_of(engine)->task); }
+struct ending_older {
+    struct engine *engine;
+    struct store_batch *batch;
+    size_t rows;
+};
 
-static bool task_begin(void *context, const char *key, struct bytes value) {
-    struct engine *engine = context;
-    struct narrowing *narrowing = narrowing_of(engine);
-    struct recall_task *task = &narrowing->task;
-    uint64_t block = strtoull(key + sizeof META_NARROWED - 1, NULL, 16);
-    /* skip this block: the older object versions that it replaced are already recalled, and the stored list of them is being
-       deleted */
-    if (block <= narrowing->block) return true;
-    *task = (struct recall_task){.active = true, .cause = RECALL_BY_AUTHOR};
-    struct buf noted = {0};
-    buf_put_text(&task->reason, REASON);
-    for (size_t at = 0; at + 8 <= value.size; at += 8) {
-        enum err err = recall_task_add(engine, task, get_be64(value.data + at));
-        task->objects += err == OK;
-        if (err == OK) bar(engine, &noted, get_be64(value.data + at));
-        if (err == OK) copies_add(engine, task, get_be64(value.data + at));
-        if (err == ERR_MEMORY) engine_fail(engine, "out of memory for a recall");
-    }
-    returning_keep(engine, &noted);
-    narrowing->block = block;
-    return false; /* stop looking for further blocks, because only one recall runs at a time */
-}
-
-static void task_end(struct engine *engine) {
-    struct narrowing *narrowing = narrowing_of(engine);
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return; /* out of memory: the next round of the engine's loop tries again */
-    name_of(name, narrowing->block);
-    store_batch_meta_delete(batch, name);
-    store_commit(engine->store, batch, 0);
-    if (narrowing->task.failed)
-        engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "some objects now have fewer readers, and not all older versions could be recalled: `comity recall ID`");
-    else if (narrowing->task.objects > 0)
-        log_info("%llu older version%s recalled: the newer ones are for fewer readers", (unsigned long long)narrowing->task.objects,
-                 narrowing->task.objects == 1 ? " is" : "s are");
-    recall_task_free(&narrowing->task);
-    narrowing->blocks--;
+static bool older_end(void *context, const char *key, struct bytes value) {
+    struct ending_older *older = context;
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    for (size_t at = 0; at + 8 <= value.size; at += 8)
+        if (store_item(older->engine->store, get_be64(value.data + at), &head, &item, &encoded) == OK)
+            ending_add(older->engine, older->batch, item.id, item.modified_ms, RECALL_BY_AUTHOR, bytes_of_text(REASON));
+    store_batch_meta_delete(older->batch, key);
+    older->rows++;
+    return true;
 }
 
 void narrow_pump(struct engine *engine) {
-    struct narrowing *narrowing = narrowing_of(engine);
-    if (narrowing->blocks == 0 || publisher_barred(engine)) return;
-    if (!narrowing->task.active) {
-        enum err err = store_meta_each(engine->store, META_NARROWED, task_begin, engine);
-        if (err != OK)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of older versions to recall cannot be read: %s", err_text(err));
-        if (err != OK) narrowing->blocks = 0;
-    }
-    if (!narrowing->task.active) return;
-    recall_task_go_on(engine, &narrowing->task);
-    if (recall_task_done(engine, &narrowing->task)) task_end(engine);
+    if (!narrowing_of(engine)->due) return;
+    engine_settle(engine); /* the newer versions are shown before the older ones go */
+    struct ending_older older = {engine, store_batch_new(engine->store), 0};
+    if (!older.batch) return;
+    narrowing_of(engine)->due = false;
+    const enum err err = store_meta_each(engine->store, META_NARROWED, older_end, &older);
+    if (err != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of older versions to recall cannot be read: %s", err_text(err));
+    if (older.rows > 0)
+        store_commit(engine->store, older.batch, 0);
+    else
+        store_batch_free(older.batch);
 }

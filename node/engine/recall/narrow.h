@@ -4,7 +4,7 @@
    partners and a group's new members.
 
    Meta key "secret/narrowed/BLOCK": the cursors (8 bytes each) of the older versions that this node's block BLOCK narrows. The key
-   is written with that block and deleted when the recalls are on disk, so a crash in between loses no recall. */
+   is written with that block and deleted when their ends are recorded (ending.h), so a crash in between loses no recall. */
 #ifndef NODE_NARROW_H
 #define NODE_NARROW_H
 
@@ -15,9 +15,7 @@ struct engine;
 struct publication;
 
 struct narrowing {
-    size_t blocks; /* number of blocks whose older object versions are still to be recalled */
-    uint64_t block;
-    struct recall_task task; /* the running task that recalls the older versions of the objects published in `block` */
+    bool due; /* some rows may wait to become ends */
     /* The block and epoch of the last check, cached with its result: did that epoch include a reader that the current publication
        leaves out? */
     uint64_t asked_block, asked_epoch;
@@ -27,7 +25,6 @@ struct narrowing {
 MODULE_STATE(narrowing);
 
 enum err narrow_load(struct engine *engine) MUST_USE;
-void narrow_free(struct engine *engine);
 /* Finds older versions of an item that must be recalled because they went to agencies that this publication leaves out, and appends
    their store positions to `out`, 8 bytes each. Call it after the item was looked up with publisher_find and added to a block of
    this publication. `flags`: CONTROL_ITEM_ bits. */

@@ -12,18 +12,12 @@
 #define ORDERS_KEPT_MS (75ull * 24 * 3600 * 1000)
 
 struct engine;
-struct item;
-struct matter_visitor;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or the
    agency has no other node. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
                  enum recall_cause cause, struct bytes reason);
 
-/* To have other nodes of this agency recall objects that they published, collect the objects one by one with orders_note.
-   orders_give_noted then issues all the recall orders in a commit of its own, and frees `objects`. */
-void orders_note(struct buf *objects, const struct item *item);
-void orders_give_noted(struct engine *engine, struct buf *objects, enum recall_cause cause, struct bytes reason);
 bool orders_wanted(const struct engine *engine); /* does this agency have another node to send recall orders to? */
 enum err orders_load(struct engine *engine) MUST_USE;
 
@@ -36,6 +30,5 @@ bool orders_pump(struct engine *engine);
 /* Visits every node of this agency that has not yet carried out the order to recall this object. False: there is no such order. */
 typedef void order_missing(void *context, const uint8_t *node_id);
 bool orders_missing(const struct engine *engine, struct bytes object_id, order_missing *visit, void *context);
-void orders_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

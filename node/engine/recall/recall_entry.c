@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/ending.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -100,6 +101,10 @@ static bool without_entry(struct engine *engine, const uint8_t *node_id, const s
 
 bool recall_for_lost(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row) {
     return row->reader == OURS_YES && without_entry(engine, node_id, row); /* withdraw_bar sends no receipts */
+}
+
+bool recall_only_here(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row) {
+    return row->reader != OURS_YES && without_entry(engine, node_id, row);
 }
 
 void recall_ended_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
@@ -237,17 +242,13 @@ enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static 
 enum err recalls_load(struct engine *engine) {
     enum err err = store_meta_each(engine->store, META_RECALL, row_load, engine);
     if (err == OK) err = holds_load(engine);
-    if (err == OK) err = notices_load(engine);
-    return err == OK ? returning_load(engine) : err;
+    return err == OK ? notices_load(engine) : err;
 }
 
 void recalls_free(struct engine *engine) {
-    returning_free(engine);
     free(recalls_of(engine)->waiting);
     free(recalls_of(engine)->due);
     recall_task_free(&recalls_of(engine)->expired);
-    for (size_t i = 0; i < recalls_of(engine)->left_count; i++) recall_task_free(&recalls_of(engine)->left[i]);
-    recalls_of(engine)->left_count = 0;
     records_free(&recalls_of(engine)->orders);
     records_free(&recalls_of(engine)->holds);
     records_free(&recalls_of(engine)->notices);
@@ -342,6 +343,7 @@ bool recall_alias(struct engine *engine, struct store_batch *batch, const struct
     if (!notice_of(&notice, head->seq, first)) return false;
     meant_note(engine, batch, head, &notice);
     notices_take(engine, batch, head, &notice);
+    ending_notice(engine, batch, head, &notice);
     if (!recall_place_find(engine, head->node_id, notice.block, &place)) {
         if (store_pending(engine->store) == 0) return false;
         store_wait(engine->store); /* both blocks may arrive together: the replaced one may still be being written */

@@ -3,7 +3,6 @@
 #include "gossip/statements/share.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "node/engine/recall/orders.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/ownlog/publisher.h"
@@ -78,7 +77,6 @@ struct making {
     struct buf ids; /* of the recalled objects, encoded as in the notice */
     uint32_t id_count;
     struct secrecy source; /* of the recalled objects */
-    struct buf versions;   /* `modified` of each recalled object, 8 bytes each */
     struct buf stays;      /* struct recall_stay */
     struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
     struct buf alike; /* the policy's inputs for the last of those items */
@@ -205,7 +203,6 @@ static void item_sort(struct making *making, uint32_t index, struct bytes encode
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
     if (recall_marked(&making->recall, index)) {
         pack_write_str(&making->ids, item.id);
-        buf_put_u64(&making->versions, item.modified_ms);
         making->id_count++;
         secrecy_join(&making->source, secrecy_of_item(making->engine, &item, making->engine->agency_id, NULL));
     }
@@ -333,7 +330,6 @@ static void ids_keep(struct making *making) {
     struct buf value = {0};
     struct store_batch *batch = store_batch_new(engine->store);
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    bool spread = making->task->cause != RECALL_BY_EXPIRY && !making->versions.failed && orders_wanted(engine);
     recalled_object_write(
         &value, &(struct recalled_object){engine_wall_ms(engine), making->task->cause, bytes_of_buf(&making->task->reason)});
     for (uint32_t i = 0; batch && i < making->id_count; i++) {
@@ -341,9 +337,6 @@ static void ids_keep(struct making *making) {
         snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)store_id_mark(engine->store, id),
                  (unsigned long long)making->block);
         store_batch_meta(batch, name, bytes_of_buf(&value));
-        if (spread)
-            orders_give(engine, batch, id, get_be64(making->versions.data + 8 * (size_t)i), making->task->cause,
-                        bytes_of_buf(&making->task->reason));
     }
     if (making->task->reason.size > 0) secrecy_join(&making->source, making->task->source);
     if (batch) recall_secrecy_keep(engine, batch, making->block, making->source);
@@ -418,10 +411,11 @@ static enum err block_recall(struct engine *engine, struct recall_task *task, si
     bool whole = err == OK && task->cause == RECALL_BY_EXPIRY && making->body.expires_ms <= engine_wall_ms(engine);
     if (err != OK || whole || gossip_recalled(engine->gossip, engine->node_id, making->block)) goto out;
     err = items_sort(making);
-    bool due = task->cause == RECALL_BY_EXPIRY ? making->stays.size > 0 : making->id_count > 0;
+    /* Items that expired by their own date have left the pages, here and at every reader. */
+    bool due = making->id_count > 0 || (task->cause == RECALL_BY_EXPIRY && making->stays.size > 0);
     if (err == OK && due) err = entries_draft(making);
 out:
-    buf_free(&making->ids), buf_free(&making->versions);
+    buf_free(&making->ids);
     buf_free(&making->stays);
     buf_free(&making->asked), buf_free(&making->alike);
     free(making);

@@ -1,7 +1,7 @@
 /* recalls: removes objects that their author recalled, that this node recalled, or that expired. PROTOCOL.md 5.6
 
    A recall goes through these steps:
-     1. recall_ask.c handles the client's request at the author's node.
+     1. ending.h records that an object has ended, and finds this node's copies of it.
      2. recall_make.c publishes a *replacement* (a block with a notice and the remaining items), then a RECALL entry for the old
        block.
      3. At every node, recall_entry.c records the RECALL entry, and tracks which pages contain a block's items. The block that owns
@@ -30,7 +30,6 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/policy/lifetime.h"
-#include "node/engine/recall/returning.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
@@ -39,7 +38,6 @@
 #define RECALL_IDS_MAX   4096  /* most objects in one recall request */
 #define RECALL_ROUND_MS  500   /* delay from the first removal of an object until the store's files are rewritten to erase it */
 #define RECALL_AGAIN_MS  60000 /* delay before erasure is retried if not all store files could be rewritten */
-#define RECALLS_LEFT_MAX 64    /* most recalls that may continue after their clients disconnected */
 #define EXPIRY_PAGES_MAX 128   /* most pages checked for expired objects in one pass */
 
 struct engine;
@@ -84,14 +82,8 @@ struct recall_task {
     size_t item_count, item_capacity, at;
     size_t sorted; /* number of entries of `items` that are already sorted */
     bool failed;   /* at least one block of this recall task could not be recalled */
-    uint64_t objects, last_seq;
-    /* numbers of blocks and of object versions that match the recall request but were published by this agency's other nodes; they
-       are not in `items` */
-    uint64_t other_blocks, other_versions;
-    /* tag of the client's recall request, for the reply that is sent when the recall is done */
-    uint64_t tag;
+    uint64_t last_seq;
 };
-CLIENT_STATE(recall_task);
 
 /* A reader's receipt for a recalled block. */
 struct receipt {
@@ -127,7 +119,6 @@ struct recalls {
     /* monotonic time of the next periodic check of the recalled blocks that still lack receipts (`due`); this check runs even if no
        receipt arrives */
     uint64_t due_look_ms;
-    struct returning returning; /* returning.h: recalled objects that are not republished automatically */
     struct recall_waiting *waiting;
     size_t count, capacity;
     /* a commit that changes stored pages is in progress; only one may run at a time, or two commits could start from the same old
@@ -141,8 +132,6 @@ struct recalls {
     /* Number of this node's last RECALL entry. The next recall waits until it is stored, because both may change the same pages. */
     uint64_t made_seq;
     struct recall_task expired;                /* the task that recalls this node's expired objects */
-    struct recall_task left[RECALLS_LEFT_MAX]; /* tasks whose clients disconnected; they are still completed */
-    size_t left_count;
     struct records orders; /* orders.h: objects that the other nodes of this agency must recall too */
     bool orders_due;       /* some recall orders from the agency's other nodes may still be pending here */
     /* this node's recall orders (objects that the agency's other nodes must recall too) have changed, and must be sent to those
@@ -171,6 +160,8 @@ void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_
 /* Does this row record a recall that another node of the author's agency made on behalf of a lost node (withdraw_for)? All nodes
    remove such a block, as after a recall by the author itself, so a node without the block is not regarded as lacking data. */
 bool recall_for_lost(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
+/* Did this node make the row when it removed items by its own decision (withdraw_bar)? */
+bool recall_only_here(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
 /* Records that this node removed items of a block by its own decision, in addition to items that were recalled on behalf of the
    block's lost author node. The recall alone removes the same items at all nodes; after this further removal, this node counts as
    lacking data that others have. */
@@ -259,13 +250,6 @@ void recall_task_go_on(struct engine *engine, struct recall_task *task);
 /* True once all RECALL entries that this recall task has to write to this node's log are stored. */
 bool recall_task_done(const struct engine *engine, const struct recall_task *task);
 void recall_task_free(struct recall_task *task);
-
-/* --- recall_ask.c: clients' requests to recall --- */
-enum err recall_ask_go_on(struct engine *engine, struct client *client) MUST_USE;
-/* The client has disconnected: its recall continues without it, in memory only. After a crash, repeating the request recalls the
-   rest. */
-void recall_ask_leave(struct engine *engine, struct client *client);
-void recall_ask_pump(struct engine *engine);
 
 /* --- recall_receipt.c: storing readers' receipts --- */
 void recall_receipt_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);

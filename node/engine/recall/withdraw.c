@@ -7,6 +7,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/objects/object.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -40,6 +42,7 @@ static void page_change(struct change *change, const struct page *page) {
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
         bool gone = encoded.size > 0 && recall_marked(change->marked, page->head.item_first + i);
         if (gone && item_decode(&item, encoded) == OK) {
+            ending_follows(change->engine, change->batch, page->head.cursor + i, &item, change->cause);
             store_batch_terms_delete(change->batch, page->head.cursor + i, &item);
             tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);
         }
@@ -208,6 +211,7 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
         marks_behind(&row.recall, recall);
         recall->block = row.recall.replacement;
     }
+    recalled = recalled && !recall_only_here(engine, node_id, &row);
     for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
         if (recall_marked(recall, i) && !(recalled && recall_marked(&row.recall, i))) recall_mark(&left, i);
     left.block = recall->block;
@@ -305,7 +309,10 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
                    store_block(engine->store, copy.node_id, row.recall.replacement, &cursor, &items);
         marks_of(&place, &row.recall, all, &marked);
         relayed_receipt_withdrawn(engine, batch, copy.node_id, copy.block, row.agency_id, &place, &marked);
+        const uint64_t written = row.recall.replacement != 0 ? row.recall.replacement : row.by;
+        ending_of(engine)->recall_written_ms = object_written_ms(engine, copy.node_id, written, row.noted_ms);
         row.count = withdraw_items(engine, batch, &place, &marked, TOMBSTONE_RECALL);
+        ending_of(engine)->recall_written_ms = 0;
         holds_recalled(engine, batch, copy.node_id, copy.block, place.holder, &marked);
         prove_withdraw(engine, batch, copy.node_id, place.holder, copy.block);
         if (all) store_batch_block_delete(batch, copy.node_id, copy.block);

@@ -12,7 +12,7 @@
 #include <assert.h>
 #include <stddef.h>
 
-#define STATE_SLOTS 128 /* most rows in the table of modules; modules.c checks that they fit */
+#define STATE_SLOTS 192 /* most rows in the table of modules; modules.c checks that they fit */
 
 struct client;
 struct engine;

@@ -16,7 +16,6 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/sender.h"
-#include "node/engine/recall/orders.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/corrections.h"
@@ -37,7 +36,6 @@ void correcting_left(struct engine *engine, struct client *client) {
     buf_free(&correcting->item);
     buf_free(&correcting->before);
     buf_free(&correcting->wrong);
-    buf_free(&correcting->others);
     buf_free(&correcting->readers.values);
     *correcting = (struct correcting){0};
 }
@@ -97,10 +95,10 @@ static void versions_note(struct engine *engine, struct correcting *correcting, 
     struct item item;
     for (size_t i = 0; i < publisher->hit_count; i++) {
         if (store_item(engine->store, publisher->hits[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
-        if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0)
-            buf_put_u64(&correcting->wrong, publisher->hits[i]);
-        else if (memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-            orders_note(&correcting->others, &item);
+        if (memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        buf_put_u64(&correcting->wrong, publisher->hits[i]);
+        /* This node does not know who has another node's version. */
+        correcting->recalls |= memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0;
     }
 }
 
@@ -208,10 +206,9 @@ static enum err finish(struct engine *engine, struct client *client) {
     struct document_rows onward = {0}, records = {0};
     struct buf document = {0};
     struct item item;
-    const bool recalled = correcting->recalls || correcting->others.size > 0;
+    const bool recalled = correcting->recalls;
     engine_settle(engine);
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
-    orders_give_noted(engine, &correcting->others, RECALL_BY_AUTHOR, bytes_of_text("it was corrected"));
     if (err == OK) err = permissions_renew(engine, &item, &onward);
     if (err == OK) err = own_records_correct(engine, client, bytes_of_buf(&correcting->before), &item, &records);
     if (err == OK)

@@ -257,7 +257,7 @@ static bool shown_to(struct engine *engine, const struct client *client, const s
 }
 
 /* One version of an object, copied out of its page. */
-struct version {
+struct stored_version {
     struct buf text;
     uint8_t author[AGENCY_ID_BYTES];
     uint64_t modified_ms, arrived_ms;
@@ -265,7 +265,7 @@ struct version {
 
 /* Finds the newest correction of the object or, if `later` is given, the same author's last version before `later`. */
 static bool version_find(struct engine *engine, const struct client *client, const struct ask_noted *ask,
-                         const struct version *later, struct version *out) {
+                         const struct stored_version *later, struct stored_version *out) {
     struct object_view view;
     uint64_t *cursors = NULL;
     size_t count = 0;
@@ -289,7 +289,7 @@ static bool version_find(struct engine *engine, const struct client *client, con
 
 enum err correction_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
-    struct version correction = {0}, before = {0};
+    struct stored_version correction = {0}, before = {0};
     struct document_rows changes = {0};
     struct correction_row like = {.kind = CORRECTION_UNREAD, .id = ask->name}, row;
     uint8_t room[CORRECTION_REASON_BYTES_MAX];

@@ -15,17 +15,21 @@
 
 #define NAMESAKES_MAX 64 /* rows of one input with the same name and date of birth, and different details */
 
-void generate_init(struct generate *generate, const struct intake_options *options) {
+static void space_of(uint8_t out[static UUID_BYTES], const uint8_t *agency_id) {
     static const uint8_t space[UUID_BYTES] = GENERATE_SPACE;
     char agency[2 * INTAKE_AGENCY_BYTES + 1];
+    hex_encode(agency, bytes_of(agency_id, INTAKE_AGENCY_BYTES));
+    uuid_v5(out, space, bytes_of_text(agency));
+}
+
+void generate_init(struct generate *generate, const struct intake_options *options) {
     memset(generate, 0, offsetof(struct generate, item));
     generate->options = options;
     generate->unclear = (struct unknown_markings){.options = options, .source = options->source};
     buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
     buf_init(&generate->scratch, 0);
     buf_init(&generate->marks, 0);
-    hex_encode(agency, bytes_of(options->agency_id, INTAKE_AGENCY_BYTES));
-    uuid_v5(generate->space, space, bytes_of_text(agency));
+    space_of(generate->space, options->agency_id);
     moment_text(generate->now, options->now_ms);
 }
 
@@ -116,6 +120,23 @@ static void value_name_put(struct buf *out, const struct generate_source *source
     observable_text(out, observable);
     if (source->port.size > 0) buf_put_u8(out, ':');
     buf_put(out, source->port);
+}
+
+bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item) {
+    uint8_t space[UUID_BYTES], uuid[UUID_BYTES];
+    char id[UUID_CHARS + 1];
+    struct buf name = {0};
+    bool made = false;
+    space_of(space, agency_id);
+    for (size_t i = 0; i < item->observable_count && item->id.size > UUID_CHARS && !made; i++) {
+        buf_clear(&name);
+        value_name_put(&name, &(struct generate_source){.observable = item->observables[i]});
+        uuid_v5(uuid, space, bytes_of_buf(&name));
+        uuid_text(id, uuid);
+        made = memcmp(item->id.data + item->id.size - UUID_CHARS, id, UUID_CHARS) == 0;
+    }
+    buf_free(&name);
+    return made;
 }
 
 /* Returns 8 bytes of it that are as good as random. */

@@ -65,6 +65,9 @@ struct generate {
 void generate_init(struct generate *generate, const struct intake_options *options);
 void generate_free(struct generate *generate);
 
+/* Is the item what this agency makes of a plain value of a list? Its id says so. */
+bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item);
+
 /* A comment among the values: a classification that it names ("# TLP:AMBER") holds for all that follows it. */
 void generate_comment(struct generate *generate, struct bytes text);
 

@@ -4,7 +4,7 @@
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "node/engine/objects/recall_text.h"
-#include "node/engine/recall/returning.h"
+#include "node/engine/objects/ends.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -24,7 +24,7 @@ static int setup(void **state) {
     fixture_setup(&fixture, 0);
     fixture_engine(&engine);
     engine.store = fixture.store;
-    return returning_load(&engine) == OK ? 0 : -1;
+    return ends_load(&engine) == OK ? 0 : -1;
 }
 
 static void settle(void) {
@@ -35,7 +35,7 @@ static void settle(void) {
 
 static int teardown(void **state) {
     (void)state;
-    returning_free(&engine);
+    ends_free(&engine);
     settle();
     fixture_teardown(&fixture);
     fixture_engine_end(&engine);
@@ -44,11 +44,11 @@ static int teardown(void **state) {
 
 static void restart(void) {
     settle();
-    returning_free(&engine);
+    ends_free(&engine);
     fixture_close(&fixture);
     fixture_open(&fixture);
     engine.store = fixture.store;
-    assert_int_equal(returning_load(&engine), OK);
+    assert_int_equal(ends_load(&engine), OK);
 }
 
 static const struct item *version(const char *pattern, int modified) {
@@ -62,24 +62,26 @@ static const struct item *version(const char *pattern, int modified) {
 }
 
 static void recall(const char *pattern, int modified) {
-    struct buf items = {0};
-    returning_note(&engine, &items, version(pattern, modified));
-    returning_keep(&engine, &items);
+    struct store_batch *batch = store_batch_new(engine.store);
+    const struct object_name name = {engine.agency_id, bytes_of_text("indicator--1")};
+    struct end end = ends_now(&engine, name, END_RECALLED, (uint64_t)modified);
+    end.said = ends_said(&engine, batch, version(pattern, modified));
+    ends_add(&engine, batch, name, &end);
+    store_commit(engine.store, batch, 0);
 }
 
 static void test_versions(void **state) {
     (void)state;
-    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
+    assert_false(ends_bar(&engine, version(GOOGLE, 5), false));
     recall(GOOGLE, 5);
     recall(GOOGLE, 3); /* all versions are recalled, including older ones */
     for (int round = 0; round < 2; round++) {
-        assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
-        assert_true(returning_barred(&engine, version(BETTER, 4), 0));  /* an older version */
-        assert_true(returning_barred(&engine, version(GOOGLE, 99), 0)); /* only its timestamp is new */
-        assert_true(returning_barred(&engine, version(GOOGLE, 99), CONTROL_ITEM_CONVERTED));
-        assert_false(returning_barred(&engine, version(BETTER, 99), 0));
+        assert_true(ends_bar(&engine, version(GOOGLE, 5), false));
+        assert_true(ends_bar(&engine, version(BETTER, 4), false));  /* an older version */
+        assert_true(ends_bar(&engine, version(GOOGLE, 99), false)); /* only its timestamp is new */
+        assert_false(ends_bar(&engine, version(BETTER, 99), false));
         /* values from a plain list have no versions, so they stay barred */
-        assert_true(returning_barred(&engine, version(BETTER, 99), CONTROL_ITEM_GENERATED));
+        assert_true(ends_bar(&engine, version(BETTER, 99), true));
         restart();
     }
 }
@@ -87,13 +89,15 @@ static void test_versions(void **state) {
 static void test_on_purpose(void **state) {
     (void)state;
     recall(GOOGLE, 5);
-    returning_lift(&engine, bytes_of_text("indicator--1"));
-    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
+    struct store_batch *batch = store_batch_new(engine.store);
+    ends_lift(&engine, batch, bytes_of_text("indicator--1"));
+    store_commit(engine.store, batch, 0);
+    assert_false(ends_bar(&engine, version(GOOGLE, 5), false));
     restart();
-    assert_false(returning_barred(&engine, version(GOOGLE, 5), 0));
-    assert_false(returning_barred(&engine, version(GOOGLE, 5), CONTROL_ITEM_GENERATED));
+    assert_false(ends_bar(&engine, version(GOOGLE, 5), false));
+    assert_false(ends_bar(&engine, version(GOOGLE, 5), true));
     recall(GOOGLE, 5);
-    assert_true(returning_barred(&engine, version(GOOGLE, 5), 0));
+    assert_true(ends_bar(&engine, version(GOOGLE, 5), false));
 }
 
 /* Recalls made by an earlier version of the program: those caused by a group's end or by expiry do not bar publishing again. */
@@ -127,7 +131,7 @@ static void test_earlier_recalls(void **state) {
         for (size_t i = 0; i < 4; i++) {
             struct item item = *version(GOOGLE, 5);
             item.id = bytes_of_text(cases[i].id);
-            assert_int_equal(returning_barred(&engine, &item, 0), cases[i].barred);
+            assert_int_equal(ends_bar(&engine, &item, false), cases[i].barred);
         }
         restart();
     }

@@ -1,0 +1,59 @@
+/* held: all versions that this node stores under one id, with their standing (standing.h). It is the only judge of which version is
+   current. What it has read of an id is cached, so that asking for each of n versions reads each of them once. */
+#ifndef NODE_HELD_H
+#define NODE_HELD_H
+
+#include "crypto/hash.h"
+#include "node/engine/objects/ends.h"
+#include "node/store/store.h"
+
+#define HELD_SLOTS        1024
+#define HELD_VERSIONS_MAX 100000 /* in the cache, apart from those of the id that was asked for last */
+
+struct held_version {
+    struct version version;
+    uint64_t cursor;
+    uint8_t author[AGENCY_ID_BYTES];
+    /* The node in whose log it stands, and that block: the version's own, unless it was passed on. */
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    uint8_t group_id[HASH_BYTES];
+    bool grouped;
+    bool shown;   /* object_view_at gives it: it is no copy, its node was entitled to it, and it has not ended */
+    bool current; /* among the shown versions of its author */
+};
+
+/* Sorted by `modified`, then by cursor. */
+struct held_versions {
+    const struct held_version *list;
+    size_t count;
+    enum err err; /* not OK: some version could not be read, and is missing */
+};
+
+struct held_cache {
+    struct held_slot {
+        uint64_t mark;   /* of the id */
+        uint64_t moment; /* at which it was compared with the index */
+        struct held_version *list;
+        size_t count;
+        enum err err;
+    } slots[HELD_SLOTS];
+    size_t total;
+    uint64_t rounds; /* counts rounds of the engine and completed commits */
+};
+MODULE_STATE(held_cache);
+
+void held_cache_free(struct engine *engine);
+void held_cache_age(struct engine *engine); /* once a round */
+void held_cache_stored(struct engine *engine, uint64_t ticket);
+
+/* The versions of all authors, valid until the next call of a function of this file. Other pages may be read, so views end; `id` may
+   point into one. */
+struct held_versions held_versions(struct engine *engine, struct bytes id);
+/* The same, but none if the id is stored only once. That is known without reading a page, and mostly without the index. */
+struct held_versions held_rivals(struct engine *engine, struct bytes id);
+/* Null: it is not among them. */
+const struct held_version *held_at(struct held_versions held, uint64_t modified_ms, uint64_t cursor);
+const struct held_version *held_current(struct held_versions held, const uint8_t author[static AGENCY_ID_BYTES]);
+
+#endif

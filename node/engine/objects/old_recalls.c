@@ -1,0 +1,65 @@
+/* Reads the recalls of release 0.3.0 and earlier as ends. They stand under this store's own hash of the id, so they bar their
+   objects at this node only. */
+#include "node/engine/objects/ends.h"
+
+#include "node/engine/objects/recall_text.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define VALUE_BYTES 16 /* `modified`, and the hash of the content; empty: the object was published again on purpose */
+
+static void old_put(struct engine *engine, uint64_t id_mark, uint64_t modified_ms, uint64_t said) {
+    const struct end end = {END_RECALLED, modified_ms, END_ALL, 0, said ? said : END_SAID_NOTHING};
+    ends_old_put(engine, id_mark, &end);
+}
+
+static bool row_load(void *context, const char *key, struct bytes value) {
+    const uint64_t id_mark = strtoull(key + strlen(META_RECALLED_VERSION), NULL, 16);
+    if (value.size == VALUE_BYTES) old_put(context, id_mark, get_be64(value.data), get_be64(value.data + 8));
+    return true;
+}
+
+struct import {
+    struct engine *engine;
+    struct store_batch *batch;
+};
+
+/* Release 0.1.0 kept only the time of a recall, which bars what was not modified later. An object that was recalled because its
+   group ended may be published to others. */
+static bool first_release_take(void *context, const char *key, struct bytes value) {
+    const struct import *import = context;
+    const uint64_t id_mark = strtoull(key + strlen(META_RECALLED), NULL, 16);
+    struct recalled_object recalled;
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    uint8_t row[VALUE_BYTES] = {0};
+    if (!recalled_object_read(&recalled, value) || recalled.cause == RECALL_BY_EXPIRY) return true;
+    if (recalled.reason.size > 10 && memcmp(recalled.reason.data, "the group ", 10) == 0) return true;
+    put_be64(row, recalled.time_ms);
+    snprintf(name, sizeof name, META_RECALLED_VERSION "%016" PRIx64, id_mark);
+    store_batch_meta(import->batch, name, bytes_of(row, sizeof row));
+    old_put(import->engine, id_mark, recalled.time_ms, 0);
+    return true;
+}
+
+enum err old_recalls_load(struct engine *engine) {
+    struct buf imported = {0};
+    enum err err = store_meta_each(engine->store, META_RECALLED_VERSION, row_load, engine);
+    if (err != OK) return err;
+    err = store_meta(engine->store, META_RECALLED_IMPORTED, &imported);
+    buf_free(&imported);
+    if (err != ERR_NOT_FOUND) return err;
+    struct import import = {engine, store_batch_new(engine->store)};
+    if (!import.batch) return ERR_MEMORY;
+    err = store_meta_each(engine->store, META_RECALLED, first_release_take, &import);
+    store_batch_meta(import.batch, META_RECALLED_IMPORTED, bytes_of_text("1"));
+    if (err == OK)
+        store_commit(engine->store, import.batch, 0);
+    else
+        store_batch_free(import.batch);
+    return err;
+}

@@ -1,0 +1,320 @@
+#include "node/engine/publish/recall_ask.h"
+
+#include "gossip/statements/inquiry.h"
+#include "node/control/requests_publish.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/orders.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define BLOCK_NOTE_BYTES (NODE_ID_BYTES + 8)
+
+/* What the request ends of one object. */
+struct target {
+    uint8_t id[ITEM_ID_BYTES_MAX];
+    size_t id_bytes;
+    uint64_t modified_ms, said;
+    uint64_t cursor; /* of a version that goes while older ones stay; 0: all versions up to `modified_ms` go */
+};
+
+struct recalling {
+    struct engine *engine;
+    struct client *client;
+    const struct ask_recall *ask;
+    struct store_batch *batch; /* null in a dry run */
+    struct buf targets;        /* struct target */
+    struct buf blocks;
+    struct secrecy source; /* of all that is recalled: the reason may mention any of it */
+    struct name {
+        uint64_t mark;
+        bool waits; /* in the outbox */
+    } * names;      /* of the request, sorted */
+};
+
+void recall_block_note(struct buf *blocks, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    buf_put_raw(blocks, node_id, NODE_ID_BYTES);
+    buf_put_u64(blocks, seq);
+}
+
+static int block_compare(const void *a, const void *b) { return memcmp(a, b, BLOCK_NOTE_BYTES); }
+
+void recall_blocks_count(struct recall_asked *asked, struct buf *blocks) {
+    const size_t count = blocks->size / BLOCK_NOTE_BYTES;
+    if (count > 1) qsort(blocks->data, count, BLOCK_NOTE_BYTES, block_compare);
+    for (size_t i = 0; i < count; i++) {
+        const uint8_t *each = blocks->data + i * BLOCK_NOTE_BYTES;
+        asked->blocks += i == 0 || block_compare(each - BLOCK_NOTE_BYTES, each) != 0;
+    }
+    asked->versions += count;
+    buf_free(blocks);
+}
+
+static struct target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor) {
+    struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .cursor = cursor};
+    memcpy(target.id, item->id.data, item->id.size);
+    if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
+    secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
+    return target;
+}
+
+static void target_add(struct recalling *recalling, const struct target *target) {
+    buf_put_raw(&recalling->targets, (const uint8_t *)target, sizeof *target);
+}
+
+/* --- what waits in the outbox --- */
+
+static int name_compare(const void *a, const void *b) {
+    const struct name *x = a, *y = b;
+    return x->mark < y->mark ? -1 : x->mark > y->mark;
+}
+
+static struct name *name_find(const struct recalling *recalling, struct bytes text) {
+    const struct name wanted = {.mark = store_id_mark(recalling->engine->store, text)};
+    return bsearch(&wanted, recalling->names, recalling->ask->ids.count, sizeof wanted, name_compare);
+}
+
+/* No search finds an object that waits, so the command passes on a value as it was typed. */
+static bool waiting_take(void *context, const struct item *item) {
+    struct recalling *recalling = context;
+    struct name *name = name_find(recalling, item->id);
+    struct buf text = {0};
+    for (size_t i = 0; i < item->observable_count && !name; i++) {
+        buf_clear(&text);
+        observable_text(&text, item->observables[i]);
+        name = name_find(recalling, bytes_of_buf(&text));
+    }
+    buf_free(&text);
+    if (!name || !principal_sees(&recalling->client->principal, item)) return false;
+    const struct target target = target_of(recalling, item, 0);
+    target_add(recalling, &target);
+    recall_asked_of(recalling->client)->versions++;
+    name->waits = true;
+    return true;
+}
+
+/* With `batch`, the objects leave the outbox. */
+static enum err waiting_find(struct recalling *recalling, struct store_batch *batch) {
+    const struct ask_recall *ask = recalling->ask;
+    struct pack_reader ids = pack_reader_of(ask->ids.values);
+    uint64_t count;
+    for (uint32_t i = 0; i < ask->ids.count; i++)
+        recalling->names[i] = (struct name){.mark = store_id_mark(recalling->engine->store, pack_read_str(&ids))};
+    qsort(recalling->names, ask->ids.count, sizeof *recalling->names, name_compare);
+    return ask->cursors.values.data ? OK : outbox_take_back(recalling->engine, batch, waiting_take, recalling, &count);
+}
+
+/* --- what is stored --- */
+
+/* Does the request include this version? A request without cursors includes every version. */
+static bool chosen(const struct ask_recall *ask, uint64_t cursor) {
+    struct pack_reader reader = pack_reader_of(ask->cursors.values);
+    for (uint32_t i = 0; i < ask->cursors.count; i++)
+        if (pack_read_uint(&reader) == cursor) return true;
+    return !ask->cursors.values.data;
+}
+
+/* Can this node recall what that node of its agency published, or have it recalled? */
+static bool answers_for(const struct engine *engine, const uint8_t *node_id) {
+    const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
+    return node && (!node->revoked || lost_recall_of(engine, node_id));
+}
+
+struct versions_found {
+    bool own, hidden;
+    const uint8_t *foreign; /* the author of a version that this node cannot recall */
+    enum err err;
+};
+
+/* Goes through the versions from the oldest. One that the client may not see counts as not stored. */
+static struct versions_found versions_add(struct recalling *recalling, struct bytes id) {
+    struct engine *engine = recalling->engine;
+    const struct held_versions held = held_versions(engine, id);
+    struct versions_found found = {.err = held.err};
+    struct target upto = {0};
+    bool older_stays = false;
+    for (const struct held_version *each = held.list; each < held.list + held.count && found.err == OK; each++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (each->version.passed_on || (found.err = store_item(engine->store, each->cursor, &head, &item, &encoded)) != OK) continue;
+        if (statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
+        const bool ours = memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+        const bool seen = principal_sees(&recalling->client->principal, &item);
+        found.hidden = found.hidden || (ours && !seen);
+        if (!seen || !chosen(recalling->ask, each->cursor)) {
+            older_stays = older_stays || (ours && each->shown);
+            continue;
+        }
+        if (!here && !(ours && answers_for(engine, each->node_id))) {
+            found.foreign = each->author;
+            continue;
+        }
+        /* Another node can only be told to recall all up to a version. */
+        const struct target target = target_of(recalling, &item, older_stays && here ? each->cursor : 0);
+        if (target.cursor != 0) target_add(recalling, &target);
+        if (target.cursor == 0) upto = target;
+        recall_block_note(&recalling->blocks, each->node_id, each->seq);
+        recall_asked_of(recalling->client)->wait.own |= here;
+        found.own = true;
+    }
+    if (upto.id_bytes > 0) target_add(recalling, &upto);
+    return found;
+}
+
+static enum err object_add(struct recalling *recalling, struct bytes id) {
+    struct engine *engine = recalling->engine;
+    struct client *client = recalling->client;
+    const struct versions_found found = versions_add(recalling, id);
+    const int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
+    if (found.err != OK)
+        return server_refuse(client, found.err, "the versions of %.*s cannot be read: %s; nothing was recalled. See `comity status`",
+                             shown, id.data, err_text(found.err));
+    /* The agency's other nodes would recall all earlier versions, whatever their labels. */
+    if (found.own && found.hidden && orders_wanted(engine))
+        return server_refuse(client, ERR_DENIED, "this %s may not recall %.*s: ask the node's operator",
+                             principal_role_name(client->principal.role), shown, id.data);
+    if (found.own || name_find(recalling, id)->waits) {
+        recall_asked_of(client)->objects++;
+        return OK;
+    }
+    if (found.foreign && memcmp(found.foreign, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        return server_refuse(
+            client, ERR_DENIED,
+            "%.*s was published by a revoked node of this agency. Other nodes can recall it once root keys confirm "
+            "that: `comity root charter`, with --confirm NODE if an ops key revoked it",
+            shown, id.data);
+    if (found.foreign)
+        return server_refuse(client, ERR_DENIED, "%.*s is an object of %s: only its author can recall it", shown, id.data,
+                             engine_agency_name(engine, found.foreign));
+    return server_refuse(client, ERR_NOT_FOUND,
+                         stixid_type(id).size > 0
+                             ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
+                             : "%.*s is not an object id, and names no object that fits here; `comity search VALUE` shows ids",
+                         shown, id.data);
+}
+
+/* --- the request --- */
+
+static void target_end(struct recalling *recalling, const struct target *target) {
+    struct engine *engine = recalling->engine;
+    const struct object_name name = {engine->agency_id, bytes_of(target->id, target->id_bytes)};
+    const struct ending_reason reason = {recalling->ask->reason, recalling->source};
+    const enum recall_cause cause = recalling->ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE;
+    const enum end_kind kind = cause == RECALL_BY_ERASURE ? END_ERASED : cause != recalling->ask->cause ? END_DROPPED : END_RECALLED;
+    struct end end = ends_now(engine, name, kind, target->modified_ms);
+    if (kind != END_DROPPED) end.said = target->said;
+    if (target->cursor == 0) {
+        ending_put(engine, recalling->batch, name, &end, reason);
+        return;
+    }
+    end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */
+    ends_add(engine, recalling->batch, name, &end);
+    ending_one(engine, recalling->batch, name, target->cursor, cause, reason);
+}
+
+static enum err targets_find(struct recalling *recalling) {
+    struct pack_reader ids = pack_reader_of(recalling->ask->ids.values);
+    enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
+    if (err != OK)
+        return server_refuse(recalling->client, err, "the outbox cannot be read: %s; nothing was recalled", err_text(err));
+    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) err = object_add(recalling, pack_read_str(&ids));
+    return err == OK ? buf_result(&recalling->targets) : err;
+}
+
+static void targets_end(struct recalling *recalling) {
+    struct recall_asked *asked = recall_asked_of(recalling->client);
+    const struct recall_asked counted = *asked;
+    struct target target;
+    bool waits = false;
+    asked->wait.first = ending_of(recalling->engine)->next;
+    for (size_t at = 0; at < recalling->targets.size; at += sizeof target) {
+        memcpy(&target, recalling->targets.data + at, sizeof target);
+        target_end(recalling, &target);
+    }
+    asked->wait.end = ending_of(recalling->engine)->next;
+    for (uint32_t i = 0; i < recalling->ask->ids.count; i++) waits = waits || recalling->names[i].waits;
+    /* If that fails, their ends still keep them from leaving. */
+    if (waits && waiting_find(recalling, recalling->batch) != OK) engine_notice(recalling->engine, "the outbox cannot be read");
+    asked->versions = counted.versions;
+}
+
+static enum err answer(struct client *client, uint64_t tag, bool dry) {
+    const struct recall_asked *asked = recall_asked_of(client);
+    struct buf body = {0};
+    document_map(&body, KEY("blocks", asked->blocks), KEY("dry_run", dry), KEY("objects", asked->objects),
+                 KEY("versions", asked->versions));
+    return server_document(client, tag, &body);
+}
+
+enum err recall_ask_go_on(struct engine *engine, struct client *client) {
+    const struct ending_wait wait = recall_asked_of(client)->wait;
+    const enum err err = ending_done(engine, wait);
+    const char *why = wait.own ? publisher_barred(engine) : NULL;
+    if (err == OK) return answer(client, client->tag, false);
+    if (err != ERR_BUSY)
+        return server_refuse(client, err, "some objects are hidden, but could not be recalled yet: `comity status` says why");
+    return why ? server_refuse(client, ERR_DENIED, "the recall stopped: %s", why) : OK;
+}
+
+/* Only a login erases, and a token names the versions that it recalls. */
+static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
+    const bool named = asked->cursors.values.data || (principal->role & BY_USERS) != 0;
+    return principal->role == BY_LOGIN || (principal->writes && named && asked->cause == RECALL_BY_AUTHOR);
+}
+
+static bool well_formed(const struct ask_recall *ask) {
+    const unsigned cause = ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE;
+    return ask->ids.count > 0 && ask->ids.count <= RECALL_IDS_MAX && ask->cursors.count <= CONTROL_RECALL_COPIES_MAX &&
+           ask->reason.size <= RECALL_REASON_BYTES_MAX && (cause == RECALL_BY_AUTHOR || cause == RECALL_BY_ERASURE);
+}
+
+static void act_record(struct engine *engine, struct client *client, const struct ask_recall *ask) {
+    struct pack_reader ids = pack_reader_of(ask->ids.values);
+    const struct bytes id = pack_read_str(&ids);
+    const uint64_t objects = recall_asked_of(client)->objects;
+    char first[ITEM_ID_BYTES_MAX + 1];
+    snprintf(first, sizeof first, "%.*s", (int)(id.size < sizeof first ? id.size : sizeof first - 1), (const char *)id.data);
+    const char *what = ask->ids.count > 1 ? "several objects" : strstr(first, "--") ? first : "waiting objects";
+    ledger_act(engine, NULL, client, "recall", what);
+    log_event(LOG_RECALL_ASKED, LOG_FIELDS(LOG_NUMBER("objects", objects), LOG_NUMBER("uid", client->uid)),
+              "user %u recalled %llu object%s", (unsigned)client->uid, (unsigned long long)objects, objects == 1 ? "" : "s");
+}
+
+enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_recall *ask = frame->record;
+    if (!permitted(&client->principal, ask))
+        return server_refuse(client, ERR_DENIED, "this %s may recall only objects that it can see; nothing was recalled",
+                             principal_role_name(client->principal.role));
+    if (!well_formed(ask)) return server_refuse(client, ERR_FORMAT, "the recall is not well formed");
+    engine_settle(engine);
+    struct recalling recalling = {.engine = engine, .client = client, .ask = ask};
+    if (!ask->dry_run && !(recalling.batch = store_batch_new(engine->store))) return ERR_MEMORY;
+    *recall_asked_of(client) = (struct recall_asked){0};
+    recalling.names = calloc(ask->ids.count, sizeof *recalling.names);
+    const enum err err = targets_find(&recalling);
+    if (err == OK && recalling.batch) targets_end(&recalling);
+    recall_blocks_count(recall_asked_of(client), &recalling.blocks);
+    buf_free(&recalling.targets);
+    free(recalling.names);
+    if (recalling.batch) {
+        store_commit(engine->store, recalling.batch, 0);
+        engine_settle(engine); /* the outbox reads its records again */
+    }
+    if (err != OK || ask->dry_run) return err != OK ? err : answer(client, frame->tag, true);
+    server_later(client, frame->tag, recall_ask_go_on);
+    act_record(engine, client, ask);
+    return recall_ask_go_on(engine, client);
+}

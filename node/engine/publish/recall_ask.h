@@ -1,0 +1,21 @@
+/* recall_ask: a client's request to recall objects. It records their ends (recall/ending.h), and answers when this node has done its
+   part. The node completes the recall without the client, also after a restart. */
+#ifndef NODE_RECALL_ASK_H
+#define NODE_RECALL_ASK_H
+
+#include "node/engine/recall/ending.h"
+
+struct recall_asked {
+    struct ending_wait wait;
+    uint64_t objects, versions, blocks; /* of this agency, for the answer */
+};
+CLIENT_STATE(recall_asked);
+
+/* Answers with the counts once the jobs in `wait` are done. */
+enum err recall_ask_go_on(struct engine *engine, struct client *client) MUST_USE;
+
+/* Notes the block of a version that is recalled. recall_blocks_count counts the different ones, and frees `blocks`. */
+void recall_block_note(struct buf *blocks, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+void recall_blocks_count(struct recall_asked *asked, struct buf *blocks);
+
+#endif

@@ -1,0 +1,46 @@
+/* awaited: ended items of this agency's other nodes that those nodes have yet to recall. The items are gone here, but their readers
+   keep them until then. If such a node is revoked first, this node recalls in its place (lost_recall.h).
+
+   Meta key "secret/awaited/NUMBER": a struct awaited_item. */
+#ifndef NODE_AWAITED_H
+#define NODE_AWAITED_H
+
+#include "node/control/secrecy.h"
+#include "node/engine/objects/recall_text.h"
+#include "node/engine/runtime/module.h"
+#include "node/engine/runtime/state.h"
+
+struct awaited_item {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    uint32_t index;
+    uint64_t id_mark;
+    uint64_t since_ms, expires_ms; /* no recall is needed once the block has expired */
+    enum recall_cause cause;
+    struct secrecy source;
+    struct bytes reason; /* empty in memory */
+};
+SCHEMA_FOR(awaited_item);
+
+struct awaited {
+    struct awaited_row {
+        uint64_t number;
+        struct awaited_item item;
+    } * rows;
+    size_t count, capacity;
+    uint64_t next;
+    uint64_t look_ms; /* when the rows are next compared with the nodes' recalls */
+};
+MODULE_STATE(awaited);
+
+enum err awaited_load(struct engine *engine) MUST_USE;
+void awaited_free(struct engine *engine);
+void awaited_add(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum recall_cause cause,
+                 struct bytes reason);
+void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
+void awaited_work(struct engine *engine);
+void awaited_matters(struct engine *engine, const struct matter_visitor *visitor);
+/* Has this node of the agency yet to recall a version of the object? */
+bool awaited_of_node(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct bytes id);
+
+#endif

@@ -1,0 +1,151 @@
+/* Turns acts and events into ends and jobs. ending_work.c does the jobs. */
+#include "node/engine/recall/ending.h"
+
+#include "gossip/codec/schema_table.h"
+#include "gossip/statements/share.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/recall/orders.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/table/generate.h"
+
+#include <string.h>
+
+SCHEMA(ending_job, IS(1), FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), UINT(cursor), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
+       STR(reason, 0, RECALL_REASON_BYTES_MAX), RECORD(source, secrecy));
+
+static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
+    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+static enum recall_cause cause_of(enum end_kind kind) {
+    return kind == END_ERASED ? RECALL_BY_ERASURE : kind == END_EXPIRED ? RECALL_BY_EXPIRY : RECALL_BY_AUTHOR;
+}
+
+static struct ending_reason reason_of(const char *text) { return (struct ending_reason){.text = bytes_of_text(text)}; }
+
+void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
+                struct ending_reason reason) {
+    struct ending_job job = {.id = name.id, .cursor = cursor, .cause = cause, .reason = reason.text, .source = reason.source};
+    char key[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    memcpy(job.author, name.author, AGENCY_ID_BYTES);
+    const enum err err = ending_job_write(&value, &job);
+    ending_job_name(key, ending_of(engine)->next++);
+    if (err == OK)
+        store_batch_meta(batch, key, bytes_of_buf(&value));
+    else
+        engine_fail(engine, "the end of an object cannot be stored: %s", err_text(err));
+    buf_free(&value);
+    engine_wake_at(engine, 0);
+}
+
+void ending_again(struct engine *engine, struct store_batch *batch, struct object_name name, enum end_kind kind,
+                  struct ending_reason reason) {
+    ending_one(engine, batch, name, 0, cause_of(kind), reason);
+}
+
+void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                struct ending_reason reason) {
+    ends_add(engine, batch, name, end);
+    if (end->kind == END_IMPLIED) return;
+    const bool whole = end->written_ms == END_ALL;
+    if (is_own(engine, name.author) && (whole || end->modified_ms > 0))
+        orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text);
+    ending_again(engine, batch, name, end->kind, reason);
+}
+
+void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,
+                struct bytes reason) {
+    const struct object_name name = {engine->agency_id, id};
+    struct end end = ends_now(engine, name, cause == RECALL_BY_ERASURE ? END_ERASED : END_RECALLED, modified_ms);
+    end.said = END_SAID_NOTHING;
+    ending_put(engine, batch, name, &end, (struct ending_reason){.text = reason});
+}
+
+/* --- an older version never becomes current again --- */
+
+/* Has the object a shown version besides its current one? */
+static bool has_older(struct held_versions held, const struct held_version *current) {
+    for (const struct held_version *other = held.list; other < held.list + held.count; other++)
+        if (other != current && other->shown && memcmp(other->author, current->author, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
+static void expiry_follows(struct engine *engine, struct store_batch *batch, struct object_name name, const struct version *last) {
+    struct end end = ends_now(engine, name, END_EXPIRED, last->modified_ms);
+    end.written_ms = last->written_ms; /* the same version may be published again with a later end */
+    if (end.at_ms <= last->written_ms) end.at_ms = last->written_ms + 1;
+    ending_put(engine, batch, name, &end, reason_of("expired"));
+}
+
+/* A reader only hides the older versions: it cannot know yet what else their author recalls. */
+static void removal_follows(struct engine *engine, struct store_batch *batch, struct object_name name,
+                            const struct held_version *last, uint64_t at_ms) {
+    struct end end = ends_now(engine, name, END_IMPLIED, last->version.modified_ms - 1);
+    const uint64_t now_ms = end.at_ms;
+    if (at_ms != 0) end.at_ms = at_ms;
+    if (!standing_in_force(ends_of(engine, name), &end)) return;
+    if (is_own(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
+        end.kind = END_RECALLED;
+        end.at_ms = now_ms;
+    }
+    ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
+}
+
+void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item,
+                    enum tombstone_cause cause) {
+    struct share_facts facts;
+    struct item inside;
+    const uint64_t recalled_ms = ending_of(engine)->recall_written_ms;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE), expired = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
+    /* Whoever passed an object on takes back its own copy only. An erasure has ended the older versions itself. */
+    if (!expired && cause != TOMBSTONE_GROUP && (cause != TOMBSTONE_RECALL || recalled_ms == 0 || passed_on)) return;
+    if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
+    if (passed_on) item = &inside;
+    if (statement_is(item->type)) return;
+    const struct held_versions held = held_rivals(engine, item->id);
+    const struct held_version *found = held_at(held, item->modified_ms, cursor);
+    if (!found || !found->current || !has_older(held, found)) return;
+    const struct held_version last = *found;
+    const struct object_name name = {last.author, item->id};
+    if (expired)
+        expiry_follows(engine, batch, name, &last.version);
+    /* Each list is meant for its own recipients, so its versions of a value do not replace those of other lists. */
+    else if (item->modified_ms > 0 && !generate_made(last.author, item))
+        removal_follows(engine, batch, name, &last, cause == TOMBSTONE_RECALL ? recalled_ms : 0);
+}
+
+static bool has_implied(struct ends ends) {
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
+        if (end->kind == END_IMPLIED && standing_in_force(ends, end)) return true;
+    return false;
+}
+
+void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                   const struct recall_notice *notice) {
+    struct pack_reader ids = pack_reader_of(notice->ids.values);
+    if (notice->cause != RECALL_BY_AUTHOR || !bytes_equal_text(notice->reason, RECALL_REASON_ALONE)) return;
+    const struct end alone = {.kind = END_ALONE, .at_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms)};
+    for (uint32_t i = 0; i < notice->ids.count; i++) {
+        const struct object_name name = {head->agency_id, pack_read_str(&ids)};
+        uint64_t cursor;
+        if (store_find_id(engine->store, name.id, &cursor, 1) == 0) continue;
+        ending_of(engine)->fence_due |= has_implied(ends_of(engine, name));
+        ends_add(engine, batch, name, &alone);
+    }
+}
+
+/* --- versions that come after their end --- */
+
+void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    struct share_facts facts;
+    struct item inside;
+    if (end_table_of(engine)->count == 0) return;
+    const bool passed_on = bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &inside, object->item->text) == OK;
+    const struct item *item = passed_on ? &inside : object->item;
+    const struct object_name name = {passed_on ? facts.object.entry.agency_id : object->head->agency_id, item->id};
+    /* Its block's date may not be stored yet. The job knows it, and may find nothing to do. */
+    const struct end *end = standing_removal(ends_of(engine, name), &(struct version){.modified_ms = item->modified_ms}, true);
+    if (end) ending_again(engine, batch, name, end->kind, reason_of("it had ended before it was sent"));
+}

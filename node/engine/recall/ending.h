@@ -1,0 +1,80 @@
+/* ending: makes the store follow the ends of objects (objects/standing.h). An end hides its versions at once. This module then
+   recalls those that this node wrote and removes the others, also if they arrive later or the node restarts in between. Every way
+   of ending an object goes through here.
+
+   Meta key "secret/ending/NUMBER": a struct ending_job, written with the end and deleted when nothing is left to do. */
+#ifndef NODE_ENDING_H
+#define NODE_ENDING_H
+
+#include "node/engine/objects/ends.h"
+#include "node/engine/recall/recalls.h"
+
+struct arrived;
+
+/* What readers are told with the recall. */
+struct ending_reason {
+    struct bytes text;
+    struct secrecy source; /* of other objects that the text may mention; zeros: none */
+};
+
+struct ending_job {
+    uint8_t author[AGENCY_ID_BYTES];
+    struct bytes id;
+    uint64_t cursor; /* of one item that goes although no end covers it; 0: none */
+    enum recall_cause cause;
+    struct bytes reason;
+    struct secrecy source;
+};
+SCHEMA_FOR(ending_job);
+
+struct ending {
+    uint64_t next;     /* the number of the next job */
+    uint64_t removed;  /* the jobs below have removed the other nodes' items */
+    uint64_t recalled; /* the jobs below have also recalled this node's, or failed to */
+    uint64_t failed;   /* the last job that failed; 0: none */
+    uint64_t retry_ms; /* when failed jobs are tried again; 0: none has failed */
+    struct recall_task task;
+    uint64_t task_end;   /* the task does the jobs from `recalled` up to this one, which it excludes */
+    struct buf finished; /* their numbers */
+    /* While a RECALL entry is carried out: the date of its replacement block. Otherwise 0. */
+    uint64_t recall_written_ms;
+    bool fence_due; /* hidden versions have returned, so consumers must start over */
+};
+MODULE_STATE(ending);
+
+/* Ends the versions of this agency's object up to `modified_ms`, at all of its nodes and readers. */
+void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,
+                struct bytes reason);
+/* The same for any end of any author's object. */
+void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                struct ending_reason reason);
+/* Carries out the ends that the object has already. */
+void ending_again(struct engine *engine, struct store_batch *batch, struct object_name name, enum end_kind kind,
+                  struct ending_reason reason);
+/* Recalls or removes the one item at `cursor`, which stands under this name, and ends nothing else. */
+void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
+                struct ending_reason reason);
+
+/* Call before an item is removed from its page. If it is its object's current version, the older ones end. */
+void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item,
+                    enum tombstone_cause cause);
+/* Call for each notice of a recall. It may say that the older versions are to stay. */
+void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                   const struct recall_notice *notice);
+void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+
+/* --- ending_work.c --- */
+enum err ending_load(struct engine *engine) MUST_USE;
+void ending_free(struct engine *engine);
+void ending_work(struct engine *engine);
+void ending_job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t number);
+
+/* The jobs that one request made. */
+struct ending_wait {
+    uint64_t first, end;
+    bool own; /* some of them recall items of this node */
+};
+/* ERR_BUSY: not yet. ERR_CORRUPT: some items could not be read; the node keeps trying. */
+enum err ending_done(const struct engine *engine, struct ending_wait wait) MUST_USE;
+
+#endif
