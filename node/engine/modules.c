@@ -94,6 +94,8 @@
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
+    {MEMORY_END, ending_learned},
+    {MEMORY_END_KEY, ending_learned},
     {0},
 };
 
@@ -130,7 +132,13 @@ static const struct module list[] = {
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "narrow", STATE(narrowing), .load = narrow_load, .work = narrow_pump},
     {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
-    {.name = "recalls of other nodes", STATE(awaited), .load = awaited_load, .free = awaited_free, .work = awaited_work, .recalled = awaited_recalled, .matters = awaited_matters},
+    {.name = "recalls of other nodes",
+     STATE(awaited),
+     .load = awaited_load,
+     .free = awaited_free,
+     .work = awaited_work,
+     .recalled = awaited_recalled,
+     .matters = awaited_matters},
     {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},

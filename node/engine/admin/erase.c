@@ -34,8 +34,8 @@ struct erasing {
     struct buf found; /* the cursors of the items that contain the value */
     struct ask_erase asked;
     struct buf ids;                         /* of objects that mention the value, each preceded by its size */
-    struct buf own_marks; /* the store_id_mark of each of this node's own items */
-    struct buf blocks;    /* their blocks */
+    struct buf own_marks;                   /* the store_id_mark of each of this node's own items */
+    struct buf blocks;                      /* their blocks */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     uint64_t records;                       /* own records */
     struct buf parts;                       /* ids of the parts of the files among the objects */

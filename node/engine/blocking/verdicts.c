@@ -4,7 +4,6 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/objects/newest.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/runtime/runtime.h"

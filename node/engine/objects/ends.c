@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/keys.h"
+#include "node/engine/memory/memory.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -13,6 +14,7 @@
 #include <string.h>
 
 #define CAPACITY_MIN 64
+#define MARK_BYTES   8
 #define NO_MEMORY    "out of memory for the ends of objects"
 
 LAYOUT(end, U8(kind, END_RECALLED, END_ALONE), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said));
@@ -99,6 +101,16 @@ static size_t table_find(struct engine *engine, const uint8_t *hash, size_t coun
 
 /* --- keys and hashes --- */
 
+/* The key of a fact: `front`, and a hash of its value. */
+static void fact_put(struct engine *engine, struct store_batch *batch, struct memory_fact fact, struct bytes front) {
+    uint8_t key[END_HASH_BYTES + HASH_BYTES];
+    if (front.size > 0) memcpy(key, front.data, front.size);
+    hash_of(key + front.size, "comity-end", fact.value, bytes_of(NULL, 0));
+    fact.key = bytes_of(key, front.size + MARK_BYTES);
+    const enum err err = memory_put(engine, batch, &fact);
+    if (err != OK) engine_fail(engine, "the end of an object cannot be stored: %s", err_text(err));
+}
+
 static bool key_put(struct end_table *table, const uint8_t *key) {
     for (size_t i = 0; i < table->key_count; i++)
         if (memcmp(table->keys[i], key, END_KEY_BYTES) == 0) return false;
@@ -109,13 +121,11 @@ static bool key_put(struct end_table *table, const uint8_t *key) {
 
 size_t ends_key(struct engine *engine, struct store_batch *batch) {
     struct end_table *table = end_table_of(engine);
-    char name[STORE_META_KEY_BYTES_MAX + 1];
     uint8_t key[END_KEY_BYTES];
     if (table->key_count > 0) return 0;
     random_bytes(&engine->random, key, sizeof key);
     key_put(table, key);
-    snprintf(name, sizeof name, META_END_KEY "%016" PRIx64, store_id_mark(engine->store, bytes_of(key, sizeof key)));
-    store_batch_meta(batch, name, bytes_of(key, sizeof key));
+    fact_put(engine, batch, (struct memory_fact){.kind = MEMORY_END_KEY, .value = bytes_of(key, sizeof key)}, bytes_of(NULL, 0));
     return 0;
 }
 
@@ -192,17 +202,40 @@ bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
 
 /* --- adding --- */
 
-bool ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end) {
+void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end) {
     uint8_t hash[END_HASH_BYTES];
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
     ends_hash(engine, ends_key(engine, batch), name, hash);
-    if (!table_put(engine, batch, hash, end)) return false;
+    if (!table_put(engine, batch, hash, end)) return;
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     row_name(engine, key, hash, end);
     store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
-    return true;
+}
+
+void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                struct bytes hint) {
+    uint8_t hash[END_HASH_BYTES];
+    struct buf value = {0};
+    ends_hash(engine, ends_key(engine, batch), name, hash);
+    table_put(engine, batch, hash, end);
+    if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
+    fact_put(engine, batch, (struct memory_fact){.kind = MEMORY_END, .value = bytes_of_buf(&value), .hint = hint},
+             bytes_of(hash, sizeof hash));
+    buf_free(&value);
+}
+
+bool ends_learn(struct engine *engine, const struct memory_fact *fact) {
+    struct end_table *table = end_table_of(engine);
+    struct end end;
+    if (fact->kind == MEMORY_END_KEY) {
+        const bool added = fact->value.size == END_KEY_BYTES && key_put(table, fact->value.data);
+        table->changes += added;
+        return added && table->count > 0;
+    }
+    if (fact->key.size < END_HASH_BYTES || !end_read(&end, fact->value)) return false;
+    return table_put(engine, NULL, fact->key.data, &end) && end.kind != END_AGAIN;
 }
 
 /* A time after all that is known of the object, whatever the clocks of other nodes said. */
@@ -223,7 +256,8 @@ struct end ends_now(struct engine *engine, struct object_name name, enum end_kin
 void ends_lift(struct engine *engine, struct store_batch *batch, struct bytes id) {
     const struct object_name name = {engine->agency_id, id};
     const uint64_t at_ms = after_all(engine, ends_of(engine, name));
-    ends_add(engine, batch, name, &(struct end){.kind = END_AGAIN, .written_ms = engine_wall_ms(engine), .at_ms = at_ms});
+    const struct end again = {.kind = END_AGAIN, .written_ms = engine_wall_ms(engine), .at_ms = at_ms};
+    ends_share(engine, batch, name, &again, bytes_of(NULL, 0));
 }
 
 void ends_old_put(struct engine *engine, uint64_t id_mark, const struct end *end) {
@@ -240,12 +274,9 @@ struct loading {
     enum err err;
 };
 
-static bool key_load(void *context, const char *key, struct bytes value) {
-    struct loading *loading = context;
-    (void)key;
-    if (value.size != END_KEY_BYTES) loading->err = ERR_CORRUPT;
-    if (loading->err == OK) key_put(end_table_of(loading->engine), value.data);
-    return loading->err == OK;
+static bool fact_load(void *context, const struct memory_fact *fact) {
+    ends_learn(context, fact);
+    return true;
 }
 
 static bool row_load(void *context, const char *key, struct bytes value) {
@@ -262,7 +293,8 @@ static bool row_load(void *context, const char *key, struct bytes value) {
 
 enum err ends_load(struct engine *engine) {
     struct loading loading = {engine, OK};
-    enum err err = store_meta_each(engine->store, META_END_KEY, key_load, &loading);
+    enum err err = memory_each(engine, MEMORY_END_KEY, bytes_of(NULL, 0), fact_load, engine);
+    if (err == OK) err = memory_each(engine, MEMORY_END, bytes_of(NULL, 0), fact_load, engine);
     if (err == OK) err = store_meta_each(engine->store, META_END, row_load, &loading);
     if (err == OK) err = loading.err;
     return err == OK ? old_recalls_load(engine) : err;

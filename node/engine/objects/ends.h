@@ -2,10 +2,8 @@
    object: it stands under a hash of author and id, made with a key that only this agency's nodes have. A node makes such a key when
    it needs one and knows none, so an agency may have several.
 
-   Meta keys:
-     "secret/end/HASH/MARK": a struct end; MARK tells the ends of one object apart.
-     "secret/end-key/MARK": a key.
-     "secret/returning/MARK": a recall of release 0.3.0 or earlier (old_recalls.c). */
+   The keys, and the ends that are acts of the agency, are facts of its memory (memory.h). What each node concludes by itself has the
+   meta key "secret/end/HASH/MARK", where MARK tells the ends of one object apart. */
 #ifndef NODE_ENDS_H
 #define NODE_ENDS_H
 
@@ -14,10 +12,14 @@
 #include "node/engine/objects/standing.h"
 #include "node/engine/runtime/state.h"
 
+#define MEMORY_END     1 /* key: the hash, and a mark; value: a struct end */
+#define MEMORY_END_KEY 2 /* key: a mark; value: the key */
+
 #define END_HASH_BYTES 16
 #define END_KEY_BYTES  16
 #define END_KEYS_MAX   64
 
+struct memory_fact;
 struct store_batch;
 
 SCHEMA_FOR(end);
@@ -50,8 +52,13 @@ void ends_free(struct engine *engine);
 
 /* The object's ends; valid until the next call of a function of this file. Reads no disk. */
 struct ends ends_of(struct engine *engine, struct object_name name);
-/* Records an end, which is in force at once. False: the known ones say it already. */
-bool ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end);
+/* Records an end, which is in force at once, for this node. */
+void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end);
+/* The same for all nodes of the agency. Those that are linked get `hint` with it. */
+void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                struct bytes hint);
+/* Takes a sibling's fact of one of the two kinds above. True: more versions may have ended. */
+bool ends_learn(struct engine *engine, const struct memory_fact *fact);
 
 /* An end that this node makes now, for the versions up to this `modified`. */
 struct end ends_now(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms);

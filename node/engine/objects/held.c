@@ -43,7 +43,8 @@ static enum err version_read(struct engine *engine, struct held_version *out, st
     const enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err != OK) return encoded.data ? ERR_NOT_FOUND : err; /* the page was read, and the item is empty or malformed */
     const bool passed_on = !bytes_equal(item.id, id);
-    if (passed_on && (!bytes_equal_text(item.type, SHARE_TYPE) || share_read(&facts, &inside, item.text) != OK)) return ERR_NOT_FOUND;
+    if (passed_on && (!bytes_equal_text(item.type, SHARE_TYPE) || share_read(&facts, &inside, item.text) != OK))
+        return ERR_NOT_FOUND;
     const struct item *object = passed_on ? &inside : &item;
     if (!bytes_equal(object->id, id)) return ERR_NOT_FOUND;
     *out = (struct held_version){.cursor = cursor, .seq = head.seq};
@@ -74,7 +75,8 @@ static void slot_fill(struct engine *engine, struct held_slot *slot, struct byte
     if (slot->count > 1) qsort(slot->list, slot->count, sizeof *list, cursor_compare);
     for (size_t i = 0; list && i < count; i++) {
         const struct held_version wanted = {.cursor = cursors[i]};
-        const struct held_version *known = slot->count ? bsearch(&wanted, slot->list, slot->count, sizeof *list, cursor_compare) : NULL;
+        const struct held_version *known =
+            slot->count ? bsearch(&wanted, slot->list, slot->count, sizeof *list, cursor_compare) : NULL;
         const enum err err = known ? OK : version_read(engine, &list[found], id, cursors[i]);
         if (known) list[found] = *known;
         if (err != OK && err != ERR_NOT_FOUND) slot->err = err;
@@ -136,7 +138,8 @@ static struct held_versions look_up(struct engine *engine, struct bytes asked, s
     uint64_t *cursors = NULL;
     size_t count = 0;
     if (asked.size == 0 || asked.size > sizeof text) return (struct held_versions){0};
-    if (slot->mark == mark && slot->moment == moment && slot->err == OK) return (struct held_versions){slot->list, slot->count, slot->err};
+    if (slot->mark == mark && slot->moment == moment && slot->err == OK)
+        return (struct held_versions){slot->list, slot->count, slot->err};
     const struct bytes id = bytes_of(memcpy(text, asked.data, asked.size), asked.size);
     const enum err err = store_find_id_all(engine->store, id, &cursors, &count);
     if (count < least) {
@@ -158,7 +161,9 @@ static struct held_versions look_up(struct engine *engine, struct bytes asked, s
     return (struct held_versions){slot->list, slot->count, slot->err};
 }
 
-struct held_versions held_versions(struct engine *engine, struct bytes id) { return look_up(engine, id, 1); }
+struct held_versions held_versions(struct engine *engine, struct bytes id) {
+    return look_up(engine, id, 1);
+}
 
 struct held_versions held_rivals(struct engine *engine, struct bytes id) {
     return versions_single_id(engine, id) ? (struct held_versions){0} : look_up(engine, id, 2);

@@ -47,7 +47,8 @@ uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static N
     struct buf text = {0};
     struct entry entry;
     bool verified;
-    const bool known = store_entry(engine->store, node_id, seq, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK;
+    const bool known =
+        store_entry(engine->store, node_id, seq, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK;
     buf_free(&text);
     return known ? entry.time_ms : unknown_ms;
 }
@@ -58,7 +59,8 @@ struct version object_version(struct engine *engine, const struct page_head *hea
     memcpy(version.node_id, share ? share->object.entry.node_id : head->node_id, NODE_ID_BYTES);
     version.seq = share ? share->object.entry.seq : head->seq;
     version.index = share ? share->item_index : head->item_first + (uint32_t)(cursor - head->cursor);
-    version.written_ms = share ? share->object.entry.time_ms : object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
+    version.written_ms =
+        share ? share->object.entry.time_ms : object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
     return version;
 }
 

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_ITEMS   4096
-#define EARLY_ITEMS  100000 /* with more items, the first query would wait noticeably */
+#define TURN_ITEMS  4096
+#define EARLY_ITEMS 100000 /* with more items, the first query would wait noticeably */
 
 /* A re-shared object is indexed under the id of the object inside. */
 static void versions_note(struct engine *engine, const struct item *item) {

@@ -53,7 +53,8 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
     items_judge(engine, publication, encoded, flags, verdict);
     /* A known item that is now published for everybody is marked as such when it leaves the outbox. */
     if (verdict->err != OK && !publication->unmarked) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
-    buf_put_u8(&publication->box, (uint8_t)(flags & ~(unsigned)CONTROL_ITEM_AGAIN)); /* that has had its effect; a later recall counts */
+    buf_put_u8(&publication->box,
+               (uint8_t)(flags & ~(unsigned)CONTROL_ITEM_AGAIN)); /* that has had its effect; a later recall counts */
     buf_put_u32(&publication->box, (uint32_t)encoded.size);
     buf_put(&publication->box, encoded);
     publication->box_items++;
@@ -123,16 +124,16 @@ static uint64_t items_keep(struct buf *out, struct bytes items, outbox_takes_bac
 }
 
 enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
- uint64_t *dropped) {
+                          uint64_t *dropped) {
     struct outbox *outbox = outbox_of(engine);
     struct buf value = {0}, kept = {0};
     enum err err = OK;
     *dropped = 0;
     if (batch) {
-    outbox->settled = outbox->next;
-    outbox_recent_free(&outbox->recent);
-    outbox_again(engine);
-}
+        outbox->settled = outbox->next;
+        outbox_recent_free(&outbox->recent);
+        outbox_again(engine);
+    }
     for (uint64_t number = outbox->first; number < outbox->next && err == OK; number++) {
         struct outbox_record record;
         char name[OUTBOX_NAME_BYTES];

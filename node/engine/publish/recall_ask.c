@@ -148,7 +148,8 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
         struct page_head head;
         struct item item;
         struct bytes encoded;
-        if (each->version.passed_on || (found.err = store_item(engine->store, each->cursor, &head, &item, &encoded)) != OK) continue;
+        if (each->version.passed_on || (found.err = store_item(engine->store, each->cursor, &head, &item, &encoded)) != OK)
+            continue;
         if (statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
         const bool ours = memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
         const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
@@ -180,8 +181,9 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
     const struct versions_found found = versions_add(recalling, id);
     const int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     if (found.err != OK)
-        return server_refuse(client, found.err, "the versions of %.*s cannot be read: %s; nothing was recalled. See `comity status`",
-                             shown, id.data, err_text(found.err));
+        return server_refuse(client, found.err,
+                             "the versions of %.*s cannot be read: %s; nothing was recalled. See `comity status`", shown, id.data,
+                             err_text(found.err));
     /* The agency's other nodes would recall all earlier versions, whatever their labels. */
     if (found.own && found.hidden && orders_wanted(engine))
         return server_refuse(client, ERR_DENIED, "this %s may not recall %.*s: ask the node's operator",
@@ -213,7 +215,9 @@ static void target_end(struct recalling *recalling, const struct target *target)
     const struct object_name name = {engine->agency_id, bytes_of(target->id, target->id_bytes)};
     const struct ending_reason reason = {recalling->ask->reason, recalling->source};
     const enum recall_cause cause = recalling->ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE;
-    const enum end_kind kind = cause == RECALL_BY_ERASURE ? END_ERASED : cause != recalling->ask->cause ? END_DROPPED : END_RECALLED;
+    const enum end_kind kind = cause == RECALL_BY_ERASURE       ? END_ERASED
+                               : cause != recalling->ask->cause ? END_DROPPED
+                                                                : END_RECALLED;
     struct end end = ends_now(engine, name, kind, target->modified_ms);
     if (kind != END_DROPPED) end.said = target->said;
     if (target->cursor == 0) {
@@ -221,7 +225,7 @@ static void target_end(struct recalling *recalling, const struct target *target)
         return;
     }
     end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */
-    ends_add(engine, recalling->batch, name, &end);
+    ends_share(engine, recalling->batch, name, &end, bytes_of(NULL, 0));
     ending_one(engine, recalling->batch, name, target->cursor, cause, reason);
 }
 

@@ -88,8 +88,8 @@ static bool item_take(struct engine *engine, struct client *client, struct decid
     unsigned versions = 0;
     if (!types_take(page, item->type) || !ids_take(page, item->id) || !sight_allows(&deciding->sight, view)) return true;
     if (page->versions != 0) {
-        versions = versions_of(engine, view->cursor, item, page->labels, &page->scope) &
-                   (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
+        versions =
+            versions_of(engine, view->cursor, item, page->labels, &page->scope) & (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
         if ((versions & page->versions & ~(unsigned)PAGE_RECORD_COPIED) == 0) return true;
     }
     if (page->count == page->limit || page->bytes > CONTROL_PAGE_BYTES_MAX) return false;

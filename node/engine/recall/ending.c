@@ -8,11 +8,13 @@
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/table/generate.h"
+#include "node/engine/memory/memory.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 
-SCHEMA(ending_job, IS(1), FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), UINT(cursor), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE),
-       STR(reason, 0, RECALL_REASON_BYTES_MAX), RECORD(source, secrecy));
+SCHEMA(ending_job, IS(1), FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), UINT(cursor),
+       UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE), STR(reason, 0, RECALL_REASON_BYTES_MAX), RECORD(source, secrecy));
 
 static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
     return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
@@ -24,18 +26,21 @@ static enum recall_cause cause_of(enum end_kind kind) {
 
 static struct ending_reason reason_of(const char *text) { return (struct ending_reason){.text = bytes_of_text(text)}; }
 
+static void job_write(struct engine *engine, struct buf *out, struct object_name name, uint64_t cursor, enum recall_cause cause,
+                      struct ending_reason reason) {
+    struct ending_job job = {.id = name.id, .cursor = cursor, .cause = cause, .reason = reason.text, .source = reason.source};
+    memcpy(job.author, name.author, AGENCY_ID_BYTES);
+    const enum err err = ending_job_write(out, &job);
+    if (err != OK) engine_fail(engine, "the end of an object cannot be stored: %s", err_text(err));
+}
+
 void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
                 struct ending_reason reason) {
-    struct ending_job job = {.id = name.id, .cursor = cursor, .cause = cause, .reason = reason.text, .source = reason.source};
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    memcpy(job.author, name.author, AGENCY_ID_BYTES);
-    const enum err err = ending_job_write(&value, &job);
+    job_write(engine, &value, name, cursor, cause, reason);
     ending_job_name(key, ending_of(engine)->next++);
-    if (err == OK)
-        store_batch_meta(batch, key, bytes_of_buf(&value));
-    else
-        engine_fail(engine, "the end of an object cannot be stored: %s", err_text(err));
+    store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
     engine_wake_at(engine, 0);
 }
@@ -47,10 +52,17 @@ void ending_again(struct engine *engine, struct store_batch *batch, struct objec
 
 void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct ending_reason reason) {
-    ends_add(engine, batch, name, end);
+    const bool own = is_own(engine, name.author), whole = end->written_ms == END_ALL;
+    struct buf hint = {0};
+    if (end->kind == END_IMPLIED || (end->kind == END_EXPIRED && !own)) {
+        ends_add(engine, batch, name, end);
+    } else {
+        job_write(engine, &hint, name, 0, cause_of(end->kind), reason);
+        ends_share(engine, batch, name, end, bytes_of_buf(&hint));
+        buf_free(&hint);
+    }
     if (end->kind == END_IMPLIED) return;
-    const bool whole = end->written_ms == END_ALL;
-    if (is_own(engine, name.author) && (whole || end->modified_ms > 0))
+    if (own && (whole || end->modified_ms > 0))
         orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text);
     ending_again(engine, batch, name, end->kind, reason);
 }
@@ -74,8 +86,9 @@ static bool has_older(struct held_versions held, const struct held_version *curr
 
 static void expiry_follows(struct engine *engine, struct store_batch *batch, struct object_name name, const struct version *last) {
     struct end end = ends_now(engine, name, END_EXPIRED, last->modified_ms);
-    end.written_ms = last->written_ms; /* the same version may be published again with a later end */
-    if (end.at_ms <= last->written_ms) end.at_ms = last->written_ms + 1;
+    /* The same version may be published again with a later end. And it is for each node's own clock to end the last one. */
+    end.written_ms = last->written_ms - (last->written_ms > 0);
+    if (end.at_ms < last->written_ms) end.at_ms = last->written_ms;
     ending_put(engine, batch, name, &end, reason_of("expired"));
 }
 
@@ -98,7 +111,8 @@ void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t c
     struct share_facts facts;
     struct item inside;
     const uint64_t recalled_ms = ending_of(engine)->recall_written_ms;
-    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE), expired = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE),
+               expired = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
     /* Whoever passed an object on takes back its own copy only. An erasure has ended the older versions itself. */
     if (!expired && cause != TOMBSTONE_GROUP && (cause != TOMBSTONE_RECALL || recalled_ms == 0 || passed_on)) return;
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
@@ -109,8 +123,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t c
     if (!found || !found->current || !has_older(held, found)) return;
     const struct held_version last = *found;
     const struct object_name name = {last.author, item->id};
-    if (expired)
-        expiry_follows(engine, batch, name, &last.version);
+    if (expired) expiry_follows(engine, batch, name, &last.version);
     /* Each list is meant for its own recipients, so its versions of a value do not replace those of other lists. */
     else if (item->modified_ms > 0 && !generate_made(last.author, item))
         removal_follows(engine, batch, name, &last, cause == TOMBSTONE_RECALL ? recalled_ms : 0);
@@ -142,10 +155,27 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
     struct share_facts facts;
     struct item inside;
     if (end_table_of(engine)->count == 0) return;
-    const bool passed_on = bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &inside, object->item->text) == OK;
+    const bool passed_on =
+        bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &inside, object->item->text) == OK;
     const struct item *item = passed_on ? &inside : object->item;
     const struct object_name name = {passed_on ? facts.object.entry.agency_id : object->head->agency_id, item->id};
     /* Its block's date may not be stored yet. The job knows it, and may find nothing to do. */
     const struct end *end = standing_removal(ends_of(engine, name), &(struct version){.modified_ms = item->modified_ms}, true);
-    if (end) ending_again(engine, batch, name, end->kind, reason_of("it had ended before it was sent"));
+    if (end) ending_again(engine, batch, name, end->kind, reason_of("its author has withdrawn it"));
+}
+
+/* --- ends that a sibling made --- */
+
+void ending_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    struct ending *ending = ending_of(engine);
+    struct ending_job job;
+    if (!ends_learn(engine, fact)) return;
+    if (ending_job_read(&job, fact->hint)) {
+        const struct ending_reason reason = {job.reason, job.source};
+        ending_one(engine, batch, (struct object_name){job.author, job.id}, 0, job.cause, reason);
+        return;
+    }
+    if (ending->searches == 0) store_batch_meta(batch, META_ENDING_SEARCH, bytes_of_text("1"));
+    ending->searches = ending->search_at > 0 ? 2 : 1;
+    engine_wake_at(engine, 0);
 }

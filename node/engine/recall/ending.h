@@ -2,7 +2,8 @@
    recalls those that this node wrote and removes the others, also if they arrive later or the node restarts in between. Every way
    of ending an object goes through here.
 
-   Meta key "secret/ending/NUMBER": a struct ending_job, written with the end and deleted when nothing is left to do. */
+   Meta key "secret/ending/NUMBER": a struct ending_job, written with the end and deleted when nothing is left to do.
+   "ending-search": a sibling's end has come without its object's id, so that all stored ids are compared with the ends. */
 #ifndef NODE_ENDING_H
 #define NODE_ENDING_H
 
@@ -38,14 +39,16 @@ struct ending {
     struct buf finished; /* their numbers */
     /* While a RECALL entry is carried out: the date of its replacement block. Otherwise 0. */
     uint64_t recall_written_ms;
-    bool fence_due; /* hidden versions have returned, so consumers must start over */
+    uint64_t search_at; /* the cursor that the search has reached */
+    unsigned searches;  /* 1: one is under way; 2: another has to follow */
+    bool fence_due;     /* hidden versions have returned, so consumers must start over */
 };
 MODULE_STATE(ending);
 
 /* Ends the versions of this agency's object up to `modified_ms`, at all of its nodes and readers. */
 void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,
                 struct bytes reason);
-/* The same for any end of any author's object. */
+/* The same for any end of any author's object. Siblings are told, unless they come to the same end by themselves. */
 void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct ending_reason reason);
 /* Carries out the ends that the object has already. */
@@ -62,6 +65,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t c
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice);
 void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void ending_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
 
 /* --- ending_work.c --- */
 enum err ending_load(struct engine *engine) MUST_USE;

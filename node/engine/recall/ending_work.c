@@ -10,15 +10,17 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/walk.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define JOBS_MAX 4096 /* in one step */
-#define RETRY_MS 10000
-#define SOON_MS  50
+#define JOBS_MAX     4096 /* in one step */
+#define SEARCH_ITEMS 4096 /* in one round */
+#define RETRY_MS     10000
+#define SOON_MS      50
 
 void ending_job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t number) {
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_ENDING "%016" PRIx64, number);
@@ -51,7 +53,8 @@ static bool is_due(struct engine *engine, const struct ending_job *job, const st
     if (job->cursor != 0) return held->cursor == job->cursor;
     if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return false;
     const bool by_author = is_here(engine, held->version.node_id);
-    const struct end *end = standing_removal(ends_of(engine, (struct object_name){job->author, job->id}), &held->version, by_author);
+    const struct end *end =
+        standing_removal(ends_of(engine, (struct object_name){job->author, job->id}), &held->version, by_author);
     return end && (end->kind == END_ERASED || !revocation_hides(engine, held->node_id, held->seq));
 }
 
@@ -232,6 +235,28 @@ static void own_end(struct engine *engine) {
     engine_wake_at(engine, 0);
 }
 
+/* --- the search for the objects of ends that came without an id --- */
+
+static void search_go_on(struct engine *engine) {
+    struct ending *ending = ending_of(engine);
+    struct object_view view;
+    if (ending->search_at == 0) engine_settle(engine); /* what arrives from now on is compared on arrival */
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct walk walk = {.engine = engine, .after = ending->search_at, .past_damage = true, .items_max = SEARCH_ITEMS};
+    const uint64_t jobs = ending->next;
+    if (!batch) return;
+    while (walk_next(&walk, &view)) ending_arrived(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
+    walk_leave(&walk);
+    ending->search_at = walk.done ? 0 : walk.after;
+    ending->searches -= walk.done;
+    if (ending->searches == 0) store_batch_meta_delete(batch, META_ENDING_SEARCH);
+    if (ending->searches == 0 || ending->next > jobs)
+        store_commit(engine->store, batch, 0);
+    else
+        store_batch_free(batch);
+    engine_wake_at(engine, 0);
+}
+
 /* --- a round --- */
 
 static void fence_set(struct engine *engine) {
@@ -248,6 +273,7 @@ void ending_work(struct engine *engine) {
     if (ending->retry_ms > now_ms) engine_wake_at(engine, ending->retry_ms);
     if (ending->retry_ms != 0 && ending->retry_ms <= now_ms && !ending->task.active)
         ending->retry_ms = ending->failed = ending->removed = ending->recalled = 0;
+    if (ending->searches > 0) search_go_on(engine);
     if (ending->fence_due && !recalls_of(engine)->writing) fence_set(engine);
     if (ending->removed < ending->next && !recalls_of(engine)->writing) {
         if (store_terms_ready(engine->store)) others_remove(engine);
@@ -276,7 +302,10 @@ static bool job_load(void *context, const char *key, struct bytes value) {
 
 enum err ending_load(struct engine *engine) {
     struct ending *ending = ending_of(engine);
+    struct buf flag = {0};
     ending->next = 1;
+    ending->searches = store_meta(engine->store, META_ENDING_SEARCH, &flag) != ERR_NOT_FOUND;
+    buf_free(&flag);
     const enum err err = store_meta_each(engine->store, META_ENDING, job_load, ending);
     if (ending->next == 1) ending->removed = ending->recalled = 1;
     return err;

@@ -64,7 +64,8 @@ static uint64_t page_marks(struct engine *engine, const struct page *page, uint6
 }
 
 /* Removes the expired items of the page at `cursor`. False: this batch has already changed the page. */
-static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor, uint64_t now_ms) {
+static bool page_expire(struct engine *engine, struct store_batch *batch, struct touched *touched, uint64_t cursor,
+                        uint64_t now_ms) {
     struct recall_place place;
     struct page page;
     struct over over = {0};

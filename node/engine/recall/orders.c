@@ -5,6 +5,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/memory/memory_sync.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -80,8 +81,9 @@ bool orders_wanted(const struct engine *engine) {
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
                  enum recall_cause cause, struct bytes reason) {
     struct order held, order = {object_id, modified_ms, cause, engine_wall_ms(engine), reason, {0}};
+    if (memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET | MEMORY_UNLINKED, NULL) == 0) return;
     size_t at = find(engine, object_id, &held);
-    if (!orders_wanted(engine) || (at != SIZE_MAX && held.modified_ms >= modified_ms)) return;
+    if (at != SIZE_MAX && held.modified_ms >= modified_ms) return;
     if (keep(engine, batch, at, &order) != OK)
         engine_notice(engine, "a recall was not sent to this agency's other nodes: recall the object there as well");
 }
@@ -91,11 +93,22 @@ void orders_each(const struct engine *engine, order_visit *visit, void *context)
     for (size_t i = 0; i < records->count; i++) visit(context, records_at(records, i), records_at(records, i));
 }
 
+/* Not if an earlier release gave the order, or stored it here. */
+static bool has_end(struct engine *engine, const struct order *order) {
+    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, order->object_id});
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
+        if (end->at_ms >= order->given_ms && end->modified_ms >= order->modified_ms) return true;
+    return false;
+}
+
 /* The end is dated like the order, so that it leaves alone what was published again on purpose since. */
 static void end_put(struct engine *engine, struct store_batch *batch, const struct order *order) {
     const struct object_name name = {engine->agency_id, order->object_id};
-    const struct end end = {order->cause == RECALL_BY_ERASURE ? END_ERASED : order->cause == RECALL_BY_EXPIRY ? END_EXPIRED : END_RECALLED,
-                            order->modified_ms, END_ALL, order->given_ms + 1, order->cause == RECALL_BY_EXPIRY ? 0 : END_SAID_NOTHING};
+    const struct end end = {order->cause == RECALL_BY_ERASURE  ? END_ERASED
+                            : order->cause == RECALL_BY_EXPIRY ? END_EXPIRED
+                                                               : END_RECALLED,
+                            order->modified_ms, END_ALL, order->given_ms + 1,
+                            order->cause == RECALL_BY_EXPIRY ? 0 : END_SAID_NOTHING};
     const struct bytes reason = order->reason.size <= RECALL_REASON_BYTES_MAX ? order->reason : bytes_of(NULL, 0);
     ends_add(engine, batch, name, &end);
     /* The reason may mention objects whose labels this node does not know. */
@@ -119,21 +132,13 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
         told = held;
         told.done = bytes_of_buf(&done);
     }
-    if (!same) end_put(engine, batch, &told);
+    if (!same && !has_end(engine, &told)) end_put(engine, batch, &told);
     enum err err = done.failed ? ERR_MEMORY : keep(engine, batch, at, &told);
     buf_free(&done);
     return err;
 }
 
 /* --- carrying out orders at this node --- */
-
-/* An order that an earlier release stored here has made no end yet. */
-static bool has_end(struct engine *engine, const struct order *order) {
-    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, order->object_id});
-    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
-        if (end->at_ms >= order->given_ms && end->modified_ms >= order->modified_ms) return true;
-    return false;
-}
 
 /* Reports the orders as carried out once this node has nothing left to recall. */
 bool orders_pump(struct engine *engine) {

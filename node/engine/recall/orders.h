@@ -1,7 +1,6 @@
-/* orders: when one node of this agency recalls an object, the other nodes recall the copies that they published. An order names one
-   object and goes to all nodes (node/engine/sharing/common_records.h). Each node recalls its own copies and reports that. The
-   recall is complete when every node has carried out the order; a node that is offline does so when it returns. Meta key
-   "secret/order/NUMBER". */
+/* orders: the end of an object, for siblings that the agency's memory does not reach: those of release 0.3.0 or earlier, and those
+   without a link to this node. An order names one object and goes to all nodes in the log (node/engine/sharing/common_records.h).
+   Each node recalls its own copies and reports that. Meta key "secret/order/NUMBER". */
 #ifndef NODE_ORDERS_H
 #define NODE_ORDERS_H
 
@@ -13,8 +12,8 @@
 
 struct engine;
 
-/* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or the
-   agency has no other node. */
+/* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or
+   all of them get the end over their link. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
                  enum recall_cause cause, struct bytes reason);
 

@@ -131,9 +131,9 @@ struct recalls {
     uint64_t items_expired;
     /* Number of this node's last RECALL entry. The next recall waits until it is stored, because both may change the same pages. */
     uint64_t made_seq;
-    struct recall_task expired;                /* the task that recalls this node's expired objects */
-    struct records orders; /* orders.h: objects that the other nodes of this agency must recall too */
-    bool orders_due;       /* some recall orders from the agency's other nodes may still be pending here */
+    struct recall_task expired; /* the task that recalls this node's expired objects */
+    struct records orders;      /* orders.h: objects that the other nodes of this agency must recall too */
+    bool orders_due;            /* some recall orders from the agency's other nodes may still be pending here */
     /* this node's recall orders (objects that the agency's other nodes must recall too) have changed, and must be sent to those
        nodes */
     bool orders_told;

@@ -1,5 +1,4 @@
 /* The choice of an object's current version agrees with versions_superseded, and its cost is linear in the number of versions. */
-#include "node/engine/objects/newest.h"
 #include "node/engine/objects/versions.h"
 
 #include "node/engine/runtime/runtime.h"

@@ -47,7 +47,10 @@ static const struct story STORIES[] = {
      {VERSION(1, 10, 100, 1, 1, GREEN), VERSION(2, 10, 900, 1, 9, GREEN)},
      {{END_ERASED, 10, END_ALL, END_ALL, 0}},
      NONE},
-    {"a later version of an erased object is new data", {VERSION(1, 11, 900, 1, 9, GREEN)}, {{END_ERASED, 10, END_ALL, END_ALL, 0}}, 1},
+    {"a later version of an erased object is new data",
+     {VERSION(1, 11, 900, 1, 9, GREEN)},
+     {{END_ERASED, 10, END_ALL, END_ALL, 0}},
+     1},
     {"an expired version is published again with a later end",
      {VERSION(1, 5, 50, 1, 1, GREEN), VERSION(2, 10, 150, 1, 3, GREEN)},
      {{END_EXPIRED, 10, 100, 200, 0}},
@@ -65,7 +68,10 @@ static const struct story STORIES[] = {
      {{END_RECALLED, 20, END_ALL, 300, 0}, {END_AGAIN, 0, 400, 401, 0}, {END_RECALLED, 10, END_ALL, 500, 0}},
      NONE},
     {"the newest version was recalled", {VERSION(1, 10, 100, 1, 1, GREEN)}, {{END_IMPLIED, 19, END_ALL, 300, 0}}, NONE},
-    {"it was deleted alone", {VERSION(1, 10, 100, 1, 1, GREEN)}, {{END_IMPLIED, 19, END_ALL, 300, 0}, {END_ALONE, 0, 0, 300, 0}}, 1},
+    {"it was deleted alone",
+     {VERSION(1, 10, 100, 1, 1, GREEN)},
+     {{END_IMPLIED, 19, END_ALL, 300, 0}, {END_ALONE, 0, 0, 300, 0}},
+     1},
     {"another was recalled after that",
      {VERSION(1, 10, 100, 1, 1, GREEN)},
      {{END_IMPLIED, 19, END_ALL, 300, 0}, {END_ALONE, 0, 0, 300, 0}, {END_IMPLIED, 29, END_ALL, 500, 0}},
@@ -98,7 +104,8 @@ static void test_every_order(void **state) {
             permute(versions, story->versions, count, sizeof *versions, order % factorial(count));
             permute(ends, story->ends, end_count, sizeof *ends, order / factorial(count));
             const size_t current = standing_current((struct ends){ends, end_count}, versions, count);
-            if ((current == SIZE_MAX ? NONE : versions[current].index) != story->current) fail_msg("%s, order %zu", story->name, order);
+            if ((current == SIZE_MAX ? NONE : versions[current].index) != story->current)
+                fail_msg("%s, order %zu", story->name, order);
         }
     }
 }
