@@ -284,15 +284,12 @@ static void holder_add(struct verdict_reader *reader, struct question *question,
 
 /* Adds the objects with the value, the newest first. False: one that was not read could make the verdict stronger. */
 static bool holders_add(struct verdict_reader *reader, struct question *question) {
-    static struct query_newest newest;
     static struct buf copy;
     struct object_view view;
     uint64_t *cursors;
     size_t count;
     const enum err err = overrules_holders(reader->engine, question->value, &cursors, &count);
-    const bool many = count > ATTACHED_READS && question->reads > ATTACHED_READS;
     size_t left = count;
-    if (many) query_newest_begin(&newest);
     for (; err == OK && left > 0; left--) {
         if (cursors[left - 1] == question->known) continue;
         if (question->verdict->reason == VERDICT_REPORTED &&
@@ -304,7 +301,7 @@ static bool holders_add(struct verdict_reader *reader, struct question *question
         const size_t work = READ_WORK + view.item.observable_count;
         question->work -= work < question->work ? work : question->work;
         if (question->exact && !claim_possible(&view.item)) continue;
-        if (many ? query_newest_other(&newest, reader->engine, &view) : versions_superseded(reader->engine, &view)) continue;
+        if (versions_superseded(reader->engine, &view)) continue;
         holder_add(reader, question, &view);
     }
     free(cursors);
