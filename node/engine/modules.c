@@ -23,6 +23,7 @@
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/matters/matters.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/misp/catch_up.h"
 #include "node/engine/misp/feed_ask.h"
 #include "node/engine/nodes/ledger_look.h"
@@ -99,10 +100,14 @@ static const struct memory_kind fact_kinds[] = {
     {0},
 };
 
-static enum err memory_open(struct engine *engine) { return memory_load(engine, fact_kinds); }
+static enum err memory_open(struct engine *engine) {
+    memory_of(engine)->kinds = fact_kinds;
+    return OK;
+}
 
 /* All modules, in the order in which they are called. To add a module, add a folder and a row here. */
 static const struct module list[] = {
+    {.name = "readers of epochs", STATE(sent_epochs), .work = sent_work},
     {.name = "memory",
      STATE(memory),
      .load = memory_open,

@@ -16,6 +16,8 @@
 #include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/preshared.h"
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/upkeep.h"
 #include "node/engine/ownlog/publisher.h"
@@ -101,6 +103,19 @@ static bool position_unmarked(const struct engine *engine) {
     return !tombstones_marked(tombstones_of(engine)) && memcmp(own->nodes[0].id, engine->node_id, NODE_ID_BYTES) != 0;
 }
 
+/* What the node that last used this store kept for itself becomes facts of the agency's memory, before a new node drops it. */
+static enum err memory_begin(struct engine *engine) {
+    uint8_t *former = memory_sync_of(engine)->former;
+    struct buf before = {0};
+    enum err err = store_meta(engine->store, META_OWN_NODE, &before);
+    memcpy(former, before.size == NODE_ID_BYTES ? before.data : engine->node_id, NODE_ID_BYTES);
+    buf_free(&before);
+    if (err == OK || err == ERR_NOT_FOUND) err = memory_load(engine);
+    if (err == OK) err = sent_import(engine, former);
+    if (err == OK) memory_work(engine);
+    return err;
+}
+
 /* A directory with a new key has a new log. What is stored under the numbers of the old log's entries does not apply to it. */
 static enum err own_node_check(struct engine *engine) {
     struct buf before = {0};
@@ -149,6 +164,7 @@ static enum err core_open(struct engine *engine, const struct card *own) {
         err = genesis_take(engine, own);
     if (err == OK) err = logs_load_all(engine);
     if (err == OK) own_card_complete(engine);
+    if (err == OK) err = memory_begin(engine);
     if (err == OK) err = own_node_check(engine);
     if (err == OK) err = store_meta_each(engine->store, META_AUDIENCE, audience_take, engine);
     return err;

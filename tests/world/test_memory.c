@@ -161,8 +161,30 @@ static void test_restored(void **state) {
     world_close(world);
 }
 
+static bool why_says(struct world *world, size_t node, const char *id, const char *to, const char *words) {
+    return strstr(world_must(world, node, "why %s %s --json", id, to), words) != NULL;
+}
+
+/* `why` tells at every node who was sent an object, and names the node that knows while this one cannot. */
+static void test_who_was_sent(void **state) {
+    struct world *world = *state = world_open(3, 4505);
+    char id[64];
+    const size_t second = joined(world);
+    world_run(world, MINUTE);
+    world_cut(world, A, second);
+    world_publish(world, A, "told.example", "amber", "b");
+    world_run(world, 2 * MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, second, "told.example"));
+    assert_true(why_says(world, second, id, "b", "\"sent_known_at\""));
+    world_heal(world, A, second);
+    world_run(world, 3 * MINUTE);
+    assert_true(why_says(world, second, id, "b", "\"sent\":\"yes\""));
+    assert_true(why_says(world, second, id, "c", "\"sent\":\"no\""));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_table), world_test(test_siblings), world_test(test_repair),
-                                       world_test(test_restored)};
+                                       world_test(test_restored), world_test(test_who_was_sent)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -55,6 +55,10 @@ static void decision_put(void *context, struct bytes decision) {
     buf_put_text(out, "\n  inputs\n");
     document_each(decision, "inputs", input_put, context);
     sent_put(out, document_string(decision, "sent"), telling->to, allow);
+    if (document_string(decision, "sent_known_at").size == 0) return;
+    buf_put_text(out, "This node does not know whether it was sent there: ask this agency's node ");
+    put_safe(out, document_string(decision, "sent_known_at"));
+    buf_put_text(out, ".\n");
 }
 
 static enum err text_put(struct buf *out, struct bytes document) {

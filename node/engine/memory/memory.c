@@ -140,6 +140,15 @@ enum err memory_put(struct engine *engine, struct store_batch *batch, const stru
     return err;
 }
 
+enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
+                           const struct schema *schema, const void *record) {
+    struct buf value = {0};
+    enum err err = schema_write(&value, schema, record);
+    if (err == OK) err = memory_put(engine, batch, &(struct memory_fact){.kind = kind, .key = key, .value = bytes_of_buf(&value)});
+    buf_free(&value);
+    return err;
+}
+
 enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, bool *changed) {
     *changed = false;
     if (fact->until_ms != 0 && fact->until_ms < clock_earliest_ms(engine) / DAY_MS * DAY_MS) return OK;
@@ -277,8 +286,7 @@ static bool load_visit(void *context, const struct memory_fact *fact) {
     return true;
 }
 
-enum err memory_load(struct engine *engine, const struct memory_kind *kinds) {
-    memory_of(engine)->kinds = kinds;
+enum err memory_load(struct engine *engine) {
     memory_of(engine)->until_ms = UINT64_MAX;
     return names_walk(engine, META_FACT, META_FACT, load_visit, memory_of(engine));
 }

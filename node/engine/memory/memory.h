@@ -39,6 +39,9 @@ struct memory_kind {
    this round of the loop; with a null batch, or one that is freed, in the next round. Never waits, so handlers may call it.
    ERR_RANGE: a size is over its limit. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) MUST_USE;
+/* The same for a value that is a table of fields, without an end. */
+enum err memory_put_record(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key,
+                           const struct schema *schema, const void *record) MUST_USE;
 /* Appends the value, unless `value` is null. ERR_NOT_FOUND; ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err memory_get(const struct engine *engine, uint8_t kind, struct bytes key, struct buf *value) MUST_USE;
 
@@ -83,7 +86,8 @@ typedef bool memory_visit_place(void *context, struct bytes place, const struct 
 enum err memory_places(const struct engine *engine, struct bytes prefix, struct bytes from, memory_visit_place *visit,
                        void *context) MUST_USE;
 
-enum err memory_load(struct engine *engine, const struct memory_kind *kinds) MUST_USE;
+/* Called before the modules load. The row in modules.c sets `kinds`. */
+enum err memory_load(struct engine *engine) MUST_USE;
 void memory_free(struct engine *engine);
 void memory_work(struct engine *engine);
 bool memory_busy(const struct engine *engine);

@@ -68,7 +68,8 @@ bool memory_awaited(const struct engine *engine) {
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
         const uint8_t *node_id = sibling_at(engine, i);
         const unsigned lags = node_id ? lags_of(engine, node_id) : 0;
-        const uint64_t until_ms = lags & MEMORY_UNLINKED ? engine->started_monotonic_ms + REACH_MS
+        const bool lost = node_id && memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) == 0;
+        const uint64_t until_ms = lags & MEMORY_UNLINKED ? engine->started_monotonic_ms + (lost ? 0 : REACH_MS)
                                                          : memory_sync_of(engine)->siblings[i].moved_ms + SILENT_MS;
         if ((lags & (MEMORY_UNHEARD | MEMORY_OLDER)) == MEMORY_UNHEARD && engine_monotonic_ms(engine) < until_ms) return true;
     }

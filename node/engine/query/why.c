@@ -3,6 +3,7 @@
 #include "node/control/requests_objects.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/memory/sent.h"
 #include "node/base/moment.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/quarantine.h"
@@ -94,38 +95,58 @@ static void held_put(struct engine *engine, const struct quarantine_verdict *hel
         snprintf(verdict->reason, sizeof verdict->reason, "it waits: %s", why);
 }
 
+/* The kinds of keys of the weakest epoch that has carried the block's objects. */
+static unsigned strength_of(struct engine *engine, const struct page_head *head) {
+    struct sent_readers readers = {0};
+    struct recall_row row = {.recall.replacement = head->seq};
+    unsigned strength = STRENGTH_ALL;
+    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) return slots_of_block(engine, head->seq);
+    for (uint64_t block = 0; row.recall.replacement > block;) {
+        block = row.recall.replacement;
+        strength &= sent_readers(engine, head->node_id, block, &readers) == OK ? readers.strength : STRENGTH_X25519;
+        if (recall_row_get(engine, head->node_id, block, &row) != OK) break;
+    }
+    sent_readers_free(&readers);
+    return strength;
+}
+
 /* "waits": this node will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are those that protect
    the weakest epoch that carries the object. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    struct item item;
     const uint64_t modified_ms = view->item.modified_ms;
-    uint64_t cursors[WHY_HITS_MAX];
-    struct buf nodes = {0};
-    uint64_t block = 0;
+    struct sent sent = {.state = ""};
+    enum sent_state best = SENT_NO;
+    uint64_t *cursors = NULL;
+    size_t count = 0;
     bool waits = false;
     unsigned strength = STRENGTH_ALL;
-    if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return (struct sent){.state = ""};
-    if (memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        return (struct sent){"", "not known here: another node of this agency sealed it", 0};
-    size_t hits = store_find_id(engine->store, id, cursors, WHY_HITS_MAX);
-    for (size_t i = 0; i < hits; i++) {
+    if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
+    if (store_find_id_all(engine->store, id, &cursors, &count) != OK) best = SENT_UNKNOWN;
+    for (size_t i = 0; i < count; i++) {
         struct page_head head;
         struct bytes encoded;
+        struct item item;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id) ||
-            item.modified_ms != modified_ms || memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+            item.modified_ms != modified_ms || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
+        const enum sent_state state = sent_block(engine, head.node_id, head.seq, agency_id);
+        const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         waits = waits || owed_has(engine, agency_id, cursors[i]);
-        strength &= slots_of_block(engine, head.seq);
-        buf_clear(&nodes);
-        if (block == 0 && agency && recall_block_readers(engine, head.seq, &nodes) == OK &&
-            exchange_is_reader(agency, bytes_of_buf(&nodes)))
-            block = head.seq;
+        strength &= strength_of(engine, &head);
+        if (state > best) best = state;
+        if (state == SENT_UNKNOWN) hex_encode(sent.ask, bytes_of(head.node_id, 4));
+        if (state == SENT_YES && here && sent.block == 0) sent.block = head.seq;
     }
-    buf_free(&nodes);
-    if (block == 0) strength &= sealing_agency(engine, agency_id);
-    return (struct sent){block != 0 ? "yes" : waits ? "waits" : "no", strength_name(strength), block};
+    free(cursors);
+    if (best == SENT_UNKNOWN) {
+        sent.sealed_with = "not known here: another node of this agency sealed it";
+        return sent;
+    }
+    sent.ask[0] = 0;
+    sent.state = best == SENT_YES ? "yes" : waits ? "waits" : "no";
+    sent.sealed_with = strength_name(best == SENT_YES ? strength : strength & sealing_agency(engine, agency_id));
+    return sent;
 }
 
 /* Runs the policy on the object for the target, and fills in its inputs and verdict. `object` points into `marks`. Returns the kind
@@ -178,12 +199,13 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
     if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
-    pack_write_map(out, 8);
+    pack_write_map(out, sent->ask[0] ? 9 : 8);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),
                   KEY("exit", policy_exit_name(exit) ? policy_exit_name(exit) : "unknown"), KEY("allow", verdict.allow),
                   KEY("rule", verdict.rule), KEY("reason", verdict.reason));
     put_inputs(out, &verdict, &object, &facts, sent, bytes_of_buf(&stopped), stopped_count);
     document_put_text(out, "sent", sent->state);
+    if (sent->ask[0]) document_put_text(out, "sent_known_at", sent->ask);
     buf_free(&stopped);
 }
 

@@ -1,4 +1,5 @@
 #include "node/control/requests_sharing.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/permission_row.h"
@@ -132,9 +133,8 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
 static enum err version_find(const struct asking *asking, struct permit *grant, enum tlp *tlp) {
     struct item item;
     struct engine *engine = asking->engine;
-    const struct agency *grantee = engine_agency(engine, grant->grantee);
     uint64_t cursors[256];
-    struct buf proof = {0}, nodes = {0};
+    struct buf proof = {0};
     struct permission_row row;
     enum err result = ERR_NOT_FOUND;
     bool asked = false;
@@ -150,19 +150,13 @@ static enum err version_find(const struct asking *asking, struct permit *grant, 
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, grant->object_id) ||
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
-        /* Check whether the agency that is to get the permission has received this version of the object. That is possible only for
-           blocks that this node wrote, because no other node has a block's list of readers. */
-        buf_clear(&nodes);
-        bool here = !asked && grantee && memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
-        if (here && recall_block_readers(engine, head.seq, &nodes) != OK) here = false;
-        if (!asked && (!here || !exchange_is_reader(grantee, bytes_of_buf(&nodes)))) continue;
+        if (!asked && sent_block(engine, head.node_id, head.seq, grant->grantee) != SENT_YES) continue;
         *tlp = item.tlp;
         result = prove_item(engine, cursors[i], &proof, &facts);
         if (result == OK && asked && memcmp(facts.leaf, grant->leaf, HASH_BYTES) != 0) result = ERR_NOT_FOUND;
         if (result == OK) memcpy(grant->leaf, facts.leaf, HASH_BYTES);
     }
     buf_free(&proof);
-    buf_free(&nodes);
     return result;
 }
 

@@ -2,7 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/renewal.h"
-#include "node/engine/objects/recall_rows.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
@@ -84,13 +84,13 @@ void renewals_note(struct engine *engine, const struct publication *publication)
 /* Appends the ids of those recipients of the current publication that can read this node's earlier block `seq`, whose items are
    being published again unchanged. */
 static enum err readers_find(struct engine *engine, const struct renewals *renewals, uint64_t seq, struct buf *out) {
-    struct buf nodes = {0};
-    const enum err err = recall_block_readers(engine, seq, &nodes);
+    struct sent_readers readers = {0};
+    const enum err err = sent_readers(engine, engine->node_id, seq, &readers);
     for (size_t at = 0; err == OK && at < renewals->agencies.size; at += AGENCY_ID_BYTES) {
         const struct agency *agency = engine_agency(engine, renewals->agencies.data + at);
-        if (agency && exchange_is_reader(agency, bytes_of_buf(&nodes))) buf_put_raw(out, agency->id, AGENCY_ID_BYTES);
+        if (agency && sent_to_agency(engine, &readers, agency->id)) buf_put_raw(out, agency->id, AGENCY_ID_BYTES);
     }
-    buf_free(&nodes);
+    sent_readers_free(&readers);
     return err == OK ? buf_result(out) : err;
 }
 
