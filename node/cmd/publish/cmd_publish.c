@@ -322,6 +322,7 @@ static enum outcome settle(struct work *work) {
     struct misp_losses *losses = &work->losses;
     enum err err = OK;
     if (losses->memory && work->folder && work->complete) err = misp_losses_feed(losses, misp_folder_manifest(work->folder));
+    if (err == OK) err = misp_losses_end(losses);
     enum outcome outcome = err != OK    ? command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(err))
                            : work->lint ? OUTCOME_SUCCESS
                                         : misp_side_settle(&work->misp, work->invocation);
@@ -449,6 +450,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     still_recalled_free(&work->recalled);
     misp_side_free(&work->misp);
     misp_memory_free(work->losses.memory);
+    buf_free(&work->losses.missed);
     stixcheck_free(work->sound.check);
     misp_folder_close(work->folder);
     free(work);

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define MISSED_BYTES (UUID_BYTES + 1) /* an attribute, and whether another event has it */
+
 uint64_t misp_losses_source(const char *folder) {
     char *whole = realpath(folder, NULL);
     uint8_t hash[HASH_BYTES];
@@ -27,6 +29,11 @@ static void attribute_gone(struct misp_losses *losses, const uint8_t uuid[static
         misp_id(id, (enum misp_form)form, bytes_of_text(text));
         losses->gone(losses->context, id);
     }
+}
+
+static void attribute_missed(struct misp_losses *losses, const uint8_t uuid[static UUID_BYTES]) {
+    buf_put_raw(&losses->missed, uuid, UUID_BYTES);
+    buf_put_u8(&losses->missed, false);
 }
 
 static void keep(struct misp_losses *losses, const uint8_t event[static UUID_BYTES], size_t attributes) {
@@ -102,7 +109,7 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     }
     for (size_t i = 0; err == OK && missing > 0 && i < before->count; i++)
         if (!bsearch(before->attributes[i], now.attributes, now.count, UUID_BYTES, uuid_compare))
-            attribute_gone(losses, before->attributes[i]);
+            attribute_missed(losses, before->attributes[i]);
     if (err == OK) err = misp_memory_put(losses->memory, &now);
     free(now.attributes);
     return err;
@@ -125,6 +132,7 @@ static void on_event(void *context, const struct misp_remembered *event) {
     const struct misp_manifest *manifest = sweep->manifest;
     char uuid[UUID_CHARS + 1];
     uuid_text(uuid, event->uuid);
+    if (event->source != sweep->losses->source) return;
     sweep->had++;
     if (manifest->event_count > 0 &&
         bsearch(uuid, manifest->events, manifest->event_count, sizeof *manifest->events, listed_compare))
@@ -138,7 +146,7 @@ static void on_event(void *context, const struct misp_remembered *event) {
 
 enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest *manifest) {
     struct sweep sweep = {.losses = losses, .manifest = manifest};
-    misp_memory_each(losses->memory, losses->source, on_event, &sweep);
+    misp_memory_each(losses->memory, on_event, &sweep);
     bool doubt = doubtful(losses, sweep.had, sweep.had - sweep.gone_count);
     for (size_t i = 0; i < sweep.gone_count; i++) {
         const struct misp_remembered *event = misp_memory_find(losses->memory, sweep.gone[i]);
@@ -147,10 +155,40 @@ enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest
             keep(losses, event->uuid, event->count);
             continue;
         }
-        for (size_t k = 0; k < event->count; k++) attribute_gone(losses, event->attributes[k]);
+        for (size_t k = 0; k < event->count; k++) attribute_missed(losses, event->attributes[k]);
         misp_memory_forget(losses->memory, sweep.gone[i]);
         losses->events++;
     }
     free(sweep.gone);
     return sweep.failed ? ERR_MEMORY : OK;
+}
+
+/* --- all events --- */
+
+static void moved_note(void *context, const struct misp_remembered *event) {
+    const struct buf *missed = context;
+    for (size_t i = 0; i < event->count; i++) {
+        uint8_t *found = bsearch(event->attributes[i], missed->data, missed->size / MISSED_BYTES, MISSED_BYTES, uuid_compare);
+        if (found) found[UUID_BYTES] = true;
+    }
+}
+
+enum err misp_losses_end(struct misp_losses *losses) {
+    struct buf *missed = &losses->missed;
+    const enum err err = buf_result(missed);
+    size_t kept = 0;
+    if (err == OK && missed->size > 0) {
+        qsort(missed->data, missed->size / MISSED_BYTES, MISSED_BYTES, uuid_compare);
+        for (size_t at = 0; at < missed->size; at += MISSED_BYTES) {
+            if (kept > 0 && uuid_compare(missed->data + kept - MISSED_BYTES, missed->data + at) == 0) continue;
+            memmove(missed->data + kept, missed->data + at, MISSED_BYTES);
+            kept += MISSED_BYTES;
+        }
+        missed->size = kept;
+        misp_memory_each(losses->memory, moved_note, missed);
+    }
+    for (size_t at = 0; at < kept; at += MISSED_BYTES)
+        if (!missed->data[at + UUID_BYTES]) attribute_gone(losses, missed->data + at);
+    buf_free(missed);
+    return err;
 }

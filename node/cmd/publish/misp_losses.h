@@ -25,6 +25,7 @@ struct misp_losses {
     bool certain;
     misp_losses_gone *gone;
     void *context;
+    struct buf missed; /* attributes that have left their events; some may have moved to others */
     bool repeated;   /* the MISP event compared last has the same timestamp as at its previous publication */
     uint64_t events; /* number of events that are gone from the feed, and are recalled */
     /* numbers of events and attributes that are not recalled, because so much vanished at once that the export may be broken */
@@ -44,5 +45,7 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
 /* Call after reading all events of the feed: events that are no longer in its manifest count as gone. Fails only with
    ERR_MEMORY. */
 enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest *manifest) MUST_USE;
+/* Call last: reports the attributes that have left an event and are in no other. Fails only with ERR_MEMORY. */
+enum err misp_losses_end(struct misp_losses *losses) MUST_USE;
 
 #endif

@@ -175,12 +175,12 @@ void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UU
     shard->changed = true;
 }
 
-void misp_memory_each(struct misp_memory *memory, uint64_t source, misp_memory_visit *visit, void *context) {
+void misp_memory_each(struct misp_memory *memory, misp_memory_visit *visit, void *context) {
     for (size_t i = 0; i < SHARDS; i++) {
         struct shard *shard = shard_of(memory, i);
         /* iterate backwards: if the visitor removes its event, the last event, which was visited already, takes that place */
         for (size_t k = shard->count; k > 0; k--)
-            if (shard->events[k - 1].source == source) visit(context, &shard->events[k - 1]);
+            visit(context, &shard->events[k - 1]);
     }
 }
 

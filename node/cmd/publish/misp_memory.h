@@ -27,9 +27,9 @@ const struct misp_remembered *misp_memory_find(struct misp_memory *memory, const
 enum err misp_memory_put(struct misp_memory *memory, const struct misp_remembered *event) MUST_USE;
 void misp_memory_forget(struct misp_memory *memory, const uint8_t uuid[static UUID_BYTES]);
 
-/* Called for every event of a feed; the visitor may remove the event that it is given. */
+/* Called for every event; the visitor may remove the event that it is given. */
 typedef void misp_memory_visit(void *context, const struct misp_remembered *event);
-void misp_memory_each(struct misp_memory *memory, uint64_t source, misp_memory_visit *visit, void *context);
+void misp_memory_each(struct misp_memory *memory, misp_memory_visit *visit, void *context);
 
 /* Writes the changed files to disk. Returns the errors of dir_write. */
 enum err misp_memory_save(struct misp_memory *memory) MUST_USE;
