@@ -12,6 +12,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/sharing/history.h"
+#include "node/engine/objects/held.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -97,6 +98,13 @@ static bool full(const struct fetch_state *take) {
     return take->count >= take->limit || take->bytes > CONTROL_PAGE_BYTES_MAX || take->looked >= LOOKED_MAX;
 }
 
+enum taking { TAKE_NO_MATCH, TAKE_REFUSED, TAKE_GIVE };
+
+static enum taking judge(const struct fetch_state *take, const struct sight *sight, const struct object_view *view) {
+    if (!selection_matches(&take->selection, sight, view)) return TAKE_NO_MATCH;
+    return sight_allows(sight, view) ? TAKE_GIVE : TAKE_REFUSED;
+}
+
 /* --- withdrawals --- */
 
 /* Do others still assert the same, as far as this consumer may know? */
@@ -133,6 +141,16 @@ struct tombstone_walk {
     bool stopped; /* the turn or the answer is full */
 };
 
+/* Does the consumer get another version in place of the withdrawn one? One that it may not see leaves it with nothing. */
+static bool is_replaced(struct engine *engine, const struct fetch_state *take, const struct tombstone_row *row) {
+    const struct held_version *current = held_current(held_versions(engine, bytes_of_text(row->id)), row->author);
+    struct object_view view;
+    struct sight sight;
+    if (!current || object_view_at(engine, &view, current->cursor) != OK) return false;
+    sight_open(&sight, engine, take->exit, take->selection.labels, &take->scope);
+    return judge(take, &sight, &view) == TAKE_GIVE;
+}
+
 static bool on_gone(void *context, const struct tombstone_row *row) {
     struct tombstone_walk *walk = context;
     struct fetch_state *take = &fetch_client_of(walk->client)->take;
@@ -144,7 +162,7 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
     bool seen = row->cursor <= take->seen && selection_label(&take->selection, row->tlp) && ((row->exits >> take->exit) & 1);
     seen = seen && scope_takes(&take->scope, bytes_of(row->group, row->grouped ? HASH_BYTES : 0));
     if (seen && selection_may_match(walk->engine, &take->selection, row, walk->now_ms)) {
-        bool held = !tombstones_for_good(walk->engine, row, take->selection.labels, &take->scope);
+        bool held = is_replaced(walk->engine, take, row);
         if (!held || take->keeps) tombstone_put(walk->engine, walk->client, row, held ? CONTROL_VERSION_HELD : 0);
     }
     take->at.gone = row->number;
@@ -152,13 +170,6 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
 }
 
 /* --- objects --- */
-
-enum taking { TAKE_NO_MATCH, TAKE_REFUSED, TAKE_GIVE };
-
-static enum taking judge(const struct fetch_state *take, const struct sight *sight, const struct object_view *view) {
-    if (!selection_matches(&take->selection, sight, view)) return TAKE_NO_MATCH;
-    return sight_allows(sight, view) ? TAKE_GIVE : TAKE_REFUSED;
-}
 
 /* The consumer may not have the newest version of an object. If it may hold an earlier version, send it a withdrawal of that
    version. */

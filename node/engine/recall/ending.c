@@ -77,11 +77,11 @@ void ending_add(struct engine *engine, struct store_batch *batch, struct bytes i
 
 /* --- an older version never becomes current again --- */
 
-/* Has the object a shown version besides its current one? */
-static bool has_older(struct held_versions held, const struct held_version *current) {
+/* Appends the cursors of the object's other shown versions. */
+static void others_list(struct buf *out, struct held_versions held, const struct held_version *current) {
     for (const struct held_version *other = held.list; other < held.list + held.count; other++)
-        if (other != current && other->shown && memcmp(other->author, current->author, AGENCY_ID_BYTES) == 0) return true;
-    return false;
+        if (other != current && other->shown && memcmp(other->author, current->author, AGENCY_ID_BYTES) == 0)
+            buf_put_u64(out, other->cursor);
 }
 
 static void expiry_follows(struct engine *engine, struct store_batch *batch, struct object_name name, const struct version *last) {
@@ -94,39 +94,48 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
 
 /* A reader only hides the older versions: it cannot know yet what else their author recalls. */
 static void removal_follows(struct engine *engine, struct store_batch *batch, struct object_name name,
-                            const struct held_version *last, uint64_t at_ms) {
+                            const struct held_version *last, enum tombstone_cause cause) {
     struct end end = ends_now(engine, name, END_IMPLIED, last->version.modified_ms - 1);
     const uint64_t now_ms = end.at_ms;
-    if (at_ms != 0) end.at_ms = at_ms;
+    if (cause == TOMBSTONE_RECALL) end.at_ms = ending_of(engine)->recall_written_ms;
     if (!standing_in_force(ends_of(engine, name), &end)) return;
     if (is_own(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
         end.kind = END_RECALLED;
         end.at_ms = now_ms;
     }
+    /* A consumer may have one of them, and never have seen the last. */
+    const struct held_versions held = held_versions(engine, name.id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->shown && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
+            standing_ended((struct ends){&end, 1}, &each->version))
+            tombstones_hidden(engine, batch, each->cursor, cause);
     ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
 }
 
 void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item,
                     enum tombstone_cause cause) {
+    struct ending *ending = ending_of(engine);
     struct share_facts facts;
     struct item inside;
-    const uint64_t recalled_ms = ending_of(engine)->recall_written_ms;
-    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE),
-               expired = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
-    /* Whoever passed an object on takes back its own copy only. An erasure has ended the older versions itself. */
-    if (!expired && cause != TOMBSTONE_GROUP && (cause != TOMBSTONE_RECALL || recalled_ms == 0 || passed_on)) return;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
+    if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
     const struct held_versions held = held_rivals(engine, item->id);
     const struct held_version *found = held_at(held, item->modified_ms, cursor);
-    if (!found || !found->current || !has_older(held, found)) return;
+    const size_t before = ending->uncovered.size;
+    if (found && found->current) others_list(&ending->uncovered, held, found);
+    if (!found || ending->uncovered.size == before) return;
     const struct held_version last = *found;
     const struct object_name name = {last.author, item->id};
-    if (expired) expiry_follows(engine, batch, name, &last.version);
-    /* Each list is meant for its own recipients, so its versions of a value do not replace those of other lists. */
-    else if (item->modified_ms > 0 && !generate_made(last.author, item))
-        removal_follows(engine, batch, name, &last, cause == TOMBSTONE_RECALL ? recalled_ms : 0);
+    /* Whoever passed an object on takes back its own copy only. And each list is meant for its own recipients, so its version of a
+       value does not replace those of other lists. */
+    const bool alone = (passed_on && cause == TOMBSTONE_RECALL) || item->modified_ms == 0 || generate_made(last.author, item);
+    if (cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION)
+        expiry_follows(engine, batch, name, &last.version);
+    else if (!alone)
+        removal_follows(engine, batch, name, &last, cause);
 }
 
 static bool has_implied(struct ends ends) {

@@ -41,6 +41,7 @@ struct ending {
     uint64_t recall_written_ms;
     uint64_t search_at; /* the cursor that the search has reached */
     unsigned searches;  /* 1: one is under way; 2: another has to follow */
+    struct buf uncovered; /* cursors of older versions that may become current when a removal is on disk */
     bool fence_due;     /* hidden versions have returned, so consumers must start over */
 };
 MODULE_STATE(ending);

@@ -259,7 +259,14 @@ static void search_go_on(struct engine *engine) {
 
 /* --- a round --- */
 
+/* Consumers have passed the older version, so they must start over to get it. */
 static void fence_set(struct engine *engine) {
+    struct ending *ending = ending_of(engine);
+    struct object_view view;
+    for (size_t at = 0; at + 8 <= ending->uncovered.size && !ending->fence_due; at += 8)
+        ending->fence_due = object_view_at(engine, &view, get_be64(ending->uncovered.data + at)) == OK;
+    buf_free(&ending->uncovered);
+    if (!ending->fence_due) return;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     tombstones_fence(engine, batch, (1u << POLICY_EXIT_END) - 1);
@@ -274,7 +281,7 @@ void ending_work(struct engine *engine) {
     if (ending->retry_ms != 0 && ending->retry_ms <= now_ms && !ending->task.active)
         ending->retry_ms = ending->failed = ending->removed = ending->recalled = 0;
     if (ending->searches > 0) search_go_on(engine);
-    if (ending->fence_due && !recalls_of(engine)->writing) fence_set(engine);
+    if ((ending->fence_due || ending->uncovered.size > 0) && !recalls_of(engine)->writing) fence_set(engine);
     if (ending->removed < ending->next && !recalls_of(engine)->writing) {
         if (store_terms_ready(engine->store)) others_remove(engine);
         engine_wake_at(engine, now_ms + SOON_MS);
@@ -314,4 +321,5 @@ enum err ending_load(struct engine *engine) {
 void ending_free(struct engine *engine) {
     recall_task_free(&ending_of(engine)->task);
     buf_free(&ending_of(engine)->finished);
+    buf_free(&ending_of(engine)->uncovered);
 }

@@ -21,7 +21,6 @@
 #define KEY_BYTES  40
 #define TICK_ROWS  16384       /* approximate number of rows deleted in one tick */
 #define ROWS_BYTES (32 * 1024) /* size of a chunk of rows */
-#define HITS_MAX   256
 #define LIFE_ROWS  (1ull << 32) /* row numbers in one life of a store */
 /* Node marks, in the lower half of a life's number. The first node of an agency starts without a mark. */
 #define LIFE_MARKS (1ull << 16)
@@ -173,29 +172,18 @@ static void group_put(struct tombstone_row *row, const struct item *item) {
     if (row->grouped) memcpy(row->group, marks.group.data, HASH_BYTES);
 }
 
-void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
-                     const struct item *item, enum tombstone_cause cause) {
-    struct share_facts facts;
-    struct item original;
-    struct tombstone_row row = {.cursor = cursor, .time_ms = engine_wall_ms(engine), .cause = cause};
+static void row_add(struct engine *engine, struct store_batch *batch, const struct withdrawn *object, const struct permit *grant,
+                    enum tombstone_cause cause) {
+    const struct item *item = object->item;
+    struct tombstone_row row = {.cursor = object->cursor, .time_ms = engine_wall_ms(engine), .cause = cause, .tlp = item->tlp};
     struct buf *rows = &tombstones_of(engine)->rows;
-    const uint8_t *author = head->agency_id;
-    if (bytes_equal_text(item->type, SHARE_TYPE)) {
-        if (share_read(&facts, &original, item->text) != OK) return;
-        item = &original;
-        author = facts.object.entry.agency_id;
-    }
-    if (owed_is_copy(engine, cursor)) return;
-    modules_withdrawn(engine, batch, &(struct withdrawn){head, author, cursor, item});
-    if (statement_is(item->type)) return;
-    row.tlp = item->tlp;
-    row.exits = tombstones_exits(engine, head, item, author, item == &original && facts.permitted ? &facts.grant : NULL);
+    row.exits = tombstones_exits(engine, object->head, item, object->author, grant);
     if (row.exits == 0) return; /* no exit showed it */
-    row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, cursor, item, author);
+    row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, object->cursor, item, object->author);
     group_put(&row, item);
     uint8_t event[UUID_CHARS];
     row.of_event = uuid_parse(row.event, property_event(item->text, event));
-    memcpy(row.author, author, AGENCY_ID_BYTES);
+    memcpy(row.author, object->author, AGENCY_ID_BYTES);
     memcpy(row.type, item->type.data, item->type.size);
     memcpy(row.id, item->id.data, item->id.size);
     size_t at = rows->size;
@@ -204,6 +192,30 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     if (!rows->failed) put_be16(rows->data + at, (uint16_t)(rows->size - at - 2));
     tombstones_of(engine)->next++;
     if (rows->size >= ROWS_BYTES || rows->failed) rows_put(engine, batch);
+}
+
+void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
+                     const struct item *item, enum tombstone_cause cause) {
+    struct share_facts facts;
+    struct item original;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
+    if (owed_is_copy(engine, cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
+    const struct withdrawn object = {head, passed_on ? facts.object.entry.agency_id : head->agency_id, cursor, passed_on ? &original : item};
+    modules_withdrawn(engine, batch, &object);
+    if (!statement_is(object.item->type)) row_add(engine, batch, &object, passed_on && facts.permitted ? &facts.grant : NULL, cause);
+}
+
+void tombstones_hidden(struct engine *engine, struct store_batch *batch, uint64_t cursor, enum tombstone_cause cause) {
+    struct object_view view;
+    struct buf copy = {0};
+    struct page_head head;
+    struct bytes encoded;
+    const char *why;
+    if (store_item(engine->store, cursor, &head, &view.item, &encoded) == OK) buf_put(&copy, encoded); /* other pages are read */
+    if (copy.size > 0 && object_view_of(engine, &view, &head, cursor, bytes_of_buf(&copy), &why) == OK)
+        row_add(engine, batch, &(struct withdrawn){&head, view.author, cursor, &view.item},
+                view.via && view.facts.permitted ? &view.facts.grant : NULL, cause);
+    buf_free(&copy);
 }
 
 void tombstones_seal(struct engine *engine, struct store_batch *batch) {
@@ -284,19 +296,6 @@ enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit 
     key_of(key, after + 1);
     enum err err = store_meta_from(engine->store, META_TOMBSTONES, key, rows_visit, &walk);
     return err == OK ? walk.err : err;
-}
-
-bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope) {
-    struct object_view other;
-    uint64_t cursors[HITS_MAX];
-    size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
-    for (size_t i = 0; i < count; i++) {
-        if (cursors[i] == row->cursor || object_view_at(engine, &other, cursors[i]) != OK) continue;
-        /* An earlier version that the consumer may not have does not take the place of the one that it had. */
-        if (cursors[i] < row->cursor && !item_within(&other.item, labels, scope)) continue;
-        if (memcmp(other.author, row->author, AGENCY_ID_BYTES) == 0 && bytes_equal_text(other.item.id, row->id)) return false;
-    }
-    return true;
 }
 
 /* --- deleting old rows --- */

@@ -147,6 +147,8 @@ unsigned tombstones_exits(struct engine *engine, const struct page_head *head, c
 void tombstones_seal(struct engine *engine, struct store_batch *batch);
 /* call if the batch with the new withdrawal records was not committed */
 void tombstones_dropped(struct engine *engine);
+/* Like tombstones_note for a version that is about to be hidden, and stays in its page. */
+void tombstones_hidden(struct engine *engine, struct store_batch *batch, uint64_t cursor, enum tombstone_cause cause);
 /* call when the batch with the new withdrawal records is on disk */
 void tombstones_stored(struct engine *engine);
 /* Called once a minute: deletes old withdrawal records. `heard`: the last record that all subscriptions have received. */
@@ -169,9 +171,6 @@ enum err revocation_load(struct engine *engine) MUST_USE;
 /* Visits the withdrawal records on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
-/* True if the withdrawn object is gone for good, because no other version of it by the same author is stored. Earlier versions with
-   a label outside `labels`, or in a group outside `scope`, are ignored. */
-bool tombstones_for_good(struct engine *engine, const struct tombstone_row *row, unsigned labels, const struct scope *scope);
 
 /* Serializes a withdrawal record. No side effects; exported for tests. */
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row);
