@@ -9,6 +9,8 @@
 #include "node/engine/recall/narrow.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/publish/sender.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/publish/outbox.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -57,6 +59,28 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     }
 }
 
+/* Taking back always passes. Is the item, which the policy refuses, a version by which this agency revokes or ends an object? */
+static bool takes_back(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
+    if ((flags & CONTROL_ITEM_GENERATED) || !(item->revoked || lifetime_over(item, engine_wall_ms(engine)))) return false;
+    const struct held_version *current = held_current(held_versions(engine, item->id), engine->agency_id);
+    return current && current->version.modified_ms < item->modified_ms + item->revoked &&
+           !sender_displaces(engine, &publication->user, item);
+}
+#define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
+
+static void take_back(struct engine *engine, struct publication *publication, const struct item *item) {
+    const struct object_name name = {engine->agency_id, item->id};
+    const struct end end = ends_now(engine, name, END_RECALLED, item->modified_ms);
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) {
+        engine_fail(engine, "out of memory for a publication");
+        return;
+    }
+    const char *reason = item->revoked ? "its author has revoked it" : "its author has ended it";
+    ending_put(engine, batch, name, &end, (struct ending_reason){.text = bytes_of_text(reason)});
+    outbox_commit(engine, publication, batch);
+}
+
 static void again_allow(struct engine *engine, const struct item *item) {
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
@@ -91,13 +115,21 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, ERR_DENIED, "id.taken", "this token may not publish under this id: give the object an id of its own");
         return;
     }
+    if (!decision->allow && !is_new && takes_back(engine, publication, item, flags)) {
+        take_back(engine, publication, item);
+        *verdict = ENDS;
+        return;
+    }
     const bool ended = ends_bar(engine, item, flags & CONTROL_ITEM_GENERATED);
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags);
     if (is_new) publisher_known_none(engine);
     *carriage = decision->carriage;
     verdict->rule = decision->rule;
-    if (!decision->allow)
+    /* A version that has taken its object back stays in its file. */
+    if (!decision->allow && ended && (item->revoked || lifetime_over(item, engine_wall_ms(engine))))
+        *verdict = ITEMS_KNOWN;
+    else if (!decision->allow)
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
     else if (known)
         *verdict = ITEMS_KNOWN;
@@ -131,6 +163,7 @@ void items_lint(struct engine *engine, struct publication *publication, struct b
     }
     const struct verdict *decision = items_decide(engine, publication, &item);
     refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
+    if (!decision->allow && takes_back(engine, publication, &item, flags)) *verdict = ENDS;
     if (!decision->allow) return;
     publisher_find(engine, &item);
     items_look(engine, publication, &item, flags, verdict);
@@ -194,7 +227,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
     owing_note(publication);
     if (verdict->err != OK) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
-    if (publication->lacks.size > 0) return OK;
+    if (publication->lacks.size > 0 || verdict->ends) return OK;
     struct buf version = {0};
     if ((flags & CONTROL_ITEM_GENERATED) && publisher_of(engine)->before != 0) version_begin(engine, &version, &item, encoded);
     err = item_put(engine, publication, &item, version.size > 0 ? bytes_of_buf(&version) : encoded, flags, carriage, verdict);

@@ -11,6 +11,7 @@ struct item_verdict {
     /* the item is an unchanged indicator that all recipients already have; publishing it again says that its source still lists
        it */
     bool repeats;
+    bool ends; /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
 };
 #define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 /* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */

@@ -51,6 +51,7 @@ bool outbox_crowded(struct engine *engine) { return outbox_of(engine)->bytes > F
 enum err outbox_item(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                      struct item_verdict *verdict) {
     items_judge(engine, publication, encoded, flags, verdict);
+    if (verdict->ends) return OK;
     /* A known item that is now published for everybody is marked as such when it leaves the outbox. */
     if (verdict->err != OK && !publication->unmarked) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
     buf_put_u8(&publication->box,
