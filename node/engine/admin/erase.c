@@ -16,11 +16,11 @@
 #include "node/engine/publish/recall_ask.h"
 #include "node/engine/objects/object.h"
 #include "gossip/statements/inquiry.h"
+#include "node/engine/objects/walk.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define HITS_MAX       4096
 #define CANDIDATES_MAX 16
 #define ROWS_MAX       20000
 #define RETRY_MS       50
@@ -82,6 +82,7 @@ static void named_find(struct erasing *erasing) {
     struct item item;
     struct pack_reader cursors = pack_reader_of(erasing->asked.cursors.values);
     struct buf words = {0};
+    const struct read_mark mark = store_read_mark(erasing->engine->store);
     for (uint32_t i = 0; i < erasing->asked.cursors.count && erasing->err == OK; i++) {
         struct page_head head;
         struct bytes encoded;
@@ -89,22 +90,17 @@ static void named_find(struct erasing *erasing) {
         bool held = !(cursor & CASE_CURSOR) && store_item(erasing->engine->store, cursor, &head, &item, &encoded) == OK;
         if (held && ledger_words(&item, &words).size > 0) item_add(erasing, &head, cursor, &item);
     }
+    erasing->err = store_read_since(erasing->engine->store, mark);
     buf_free(&words);
 }
 
 static void held_find(struct erasing *erasing, struct observable asked) {
-    static uint64_t cursors[HITS_MAX];
-    struct item item;
-    struct store *store = erasing->engine->store;
-    size_t hits = ledger_asked_find(store, asked, cursors, HITS_MAX);
-    if (store_find_result(store) != OK) erasing->err = store_find_result(store);
-    for (size_t i = 0; i < hits && erasing->err == OK; i++) {
-        struct page_head head;
-        struct bytes encoded;
-        if (store_item(store, cursors[i], &head, &item, &encoded) != OK) continue;
-        if (statement_is(item.type) || !ledger_asked_tells(&item, asked)) continue;
-        item_add(erasing, &head, cursors[i], &item);
-    }
+    struct walk walk = {.engine = erasing->engine, .depth = WALK_STORED};
+    struct object_view view;
+    walk_find(&walk, asked);
+    while (walk_next(&walk, &view))
+        if (!statement_is(view.item.type) && ledger_asked_tells(&view.item, asked)) item_add(erasing, &view.head, view.cursor, &view.item);
+    erasing->err = walk_end(&walk);
 }
 
 /* The content of an erased photograph is in other objects. */

@@ -80,7 +80,9 @@ bool recall_place_find(struct engine *engine, const uint8_t node_id[static NODE_
 bool recall_page_next(struct engine *engine, const struct recall_place *place, uint64_t *cursor, struct page *page) {
     const uint64_t end = place->cursor + place->items;
     enum err err = *cursor < end ? store_page_from(engine->store, *cursor, page) : ERR_NOT_FOUND;
-    if (err == ERR_NOT_FOUND || page->head.item_count == 0 || page->head.cursor >= end) return false;
+    if (err != OK && err != ERR_NOT_FOUND && page->head.item_count == 0)
+        page->head = (struct page_head){.cursor = *cursor, .item_count = 1}; /* its extent is unknown, so go on item by item */
+    if (err == ERR_NOT_FOUND || page->head.cursor >= end) return false;
     if (err != OK) page->plain = bytes_of(NULL, 0);
     *cursor = page->head.cursor + page->head.item_count;
     return true;

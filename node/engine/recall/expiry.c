@@ -12,6 +12,7 @@
 
 #define EXPIRY_EVERY_MS 1000
 #define EXPIRY_BACK_MS  60000
+#define EXPIRY_DAMAGE_MS 600000 /* a page that cannot be read is tried again after this time */
 
 /* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */
 struct touched {
@@ -70,7 +71,9 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     struct page page;
     struct over over = {0};
     const struct recall *marked = &over.marked;
-    if (store_page_at(engine->store, cursor, &page) != OK) return true; /* gone already */
+    const enum err err = store_page_at(engine->store, cursor, &page);
+    if (err != OK && err != ERR_NOT_FOUND) store_batch_due_page(batch, now_ms + EXPIRY_DAMAGE_MS, cursor);
+    if (err != OK) return true;
     for (size_t i = 0; i < touched->count; i++)
         if (touched->pages[i] == page.head.cursor) return false;
     const struct page_head head = page.head;

@@ -12,6 +12,7 @@
 #include "node/engine/recall/recall_secrecy.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -402,6 +403,7 @@ static enum err block_recall(struct engine *engine, struct recall_task *task, si
     uint32_t walk = 0, index;
     if (!making) return ERR_MEMORY;
     *making = (struct making){.engine = engine, .task = task};
+    const struct read_mark mark = store_read_mark(engine->store);
     enum err err = OK;
     if (!today(engine, task->items[task->at].holder, &making->block, &making->place)) goto out; /* all its items are gone */
     for (size_t i = task->at; i < until; i++)
@@ -411,10 +413,12 @@ static enum err block_recall(struct engine *engine, struct recall_task *task, si
     bool whole = err == OK && task->cause == RECALL_BY_EXPIRY && making->body.expires_ms <= engine_wall_ms(engine);
     if (err != OK || whole || gossip_recalled(engine->gossip, engine->node_id, making->block)) goto out;
     err = items_sort(making);
+    if (err == OK) err = store_read_since(engine->store, mark); /* what cannot be read must not be recalled with the rest */
     /* Items that expired by their own date have left the pages, here and at every reader. */
     bool due = making->id_count > 0 || (task->cause == RECALL_BY_EXPIRY && making->stays.size > 0);
     if (err == OK && due) err = entries_draft(making);
 out:
+    if (err == OK && making->recall.replacement == 0) err = store_read_since(engine->store, mark);
     buf_free(&making->ids);
     buf_free(&making->stays);
     buf_free(&making->asked), buf_free(&making->alike);

@@ -61,6 +61,7 @@ struct recall_waiting {
     bool traced;
     /* the items of the block that is being recalled have only just arrived at this node, and may not be on disk yet */
     bool came;
+    uint64_t again_ms; /* some of the block could not be read: the monotonic time of the next attempt; otherwise 0 */
     bool withdrawn;
     bool begun; /* the erasure of the recalled items from the store's files has begun, or this recall leaves nothing to erase */
     uint64_t round;

@@ -9,6 +9,7 @@
 #include "node/store/keys.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/objects/object.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,6 +18,7 @@
    receipt for each step. Only one commit that changes pages is in progress at a time. */
 
 #define SOON_MS      50
+#define DAMAGE_MS    1000 /* between attempts to read a recalled block */
 #define UNKNOWN_EACH 64 /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
 
 /* --- pages --- */
@@ -104,7 +106,8 @@ bool withdraw_waits(const struct engine *engine) {
     const struct recalls *recalls = recalls_of(engine);
     if (recalls->writing) return true;
     for (size_t i = 0; i < recalls->count; i++)
-        if (!recalls->waiting[i].withdrawn && memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
+        if (!recalls->waiting[i].withdrawn && recalls->waiting[i].again_ms == 0 &&
+ memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
     return false;
 }
 
@@ -283,6 +286,27 @@ static void payloads_before(struct engine *engine, struct store_batch *batch, co
     }
 }
 
+/* Reads the recall's row, and the pages from which it removes items. */
+static bool is_readable(struct engine *engine, const struct recall_waiting *waiting) {
+    const struct read_mark mark = store_read_mark(engine->store);
+    struct recall_place place;
+    struct recall_row row;
+    struct recall marked;
+    struct page page;
+    const bool found = recall_row_get(engine, waiting->node_id, waiting->block, &row) == OK &&
+                       recall_place_find(engine, waiting->node_id, waiting->block, &place);
+    if (store_read_since(engine->store, mark) != OK) return false;
+    if (!found) return true;
+    marks_of(&place, &row.recall, false, &marked);
+    for (uint32_t i = 0; i < place.items; i++) {
+        const enum err err = recall_marked(&marked, i) ? store_page_at(engine->store, place.cursor + i, &page) : ERR_NOT_FOUND;
+        if (err != OK && err != ERR_NOT_FOUND) return false;
+        if (err == OK) i = page.head.item_first + page.head.item_count - 1u;
+    }
+    return true;
+}
+
+/* Removes the recalled items. If some cannot be read, it removes the others; the recall then stays open, and sends no receipt. */
 static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     struct recall_place place;
     struct recall marked;
@@ -290,7 +314,11 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     uint64_t cursor;
     uint32_t items;
     struct recall_waiting copy = *waiting; /* the list may move */
-    waiting->withdrawn = true;
+    const bool whole = is_readable(engine, waiting);
+    waiting->withdrawn = whole;
+    waiting->traced |= !whole;
+    waiting->again_ms = whole ? 0 : engine_monotonic_ms(engine) + DAMAGE_MS;
+    if (!whole && copy.again_ms != 0) return;
     if (recall_row_get(engine, copy.node_id, copy.block, &row) != OK) return;
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = copy.node_id, .block = copy.block, .by = row.by}};
     /* The core read the clock a moment earlier, so it may still have treated the recall as future-dated. */
@@ -305,18 +333,25 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     row.reader = recall_reads(engine, copy.node_id, copy.block);
     if (recall_place_find(engine, copy.node_id, copy.block, &place)) {
         /* If the replacement arrived first and has its own pages, all items of this block are removed. */
-        bool all = place.own && row.recall.replacement != 0 &&
+        bool all = whole && place.own && row.recall.replacement != 0 &&
                    store_block(engine->store, copy.node_id, row.recall.replacement, &cursor, &items);
         marks_of(&place, &row.recall, all, &marked);
         relayed_receipt_withdrawn(engine, batch, copy.node_id, copy.block, row.agency_id, &place, &marked);
         const uint64_t written = row.recall.replacement != 0 ? row.recall.replacement : row.by;
         ending_of(engine)->recall_written_ms = object_written_ms(engine, copy.node_id, written, row.noted_ms);
-        row.count = withdraw_items(engine, batch, &place, &marked, TOMBSTONE_RECALL);
+        row.count += withdraw_items(engine, batch, &place, &marked, TOMBSTONE_RECALL);
         ending_of(engine)->recall_written_ms = 0;
         holds_recalled(engine, batch, copy.node_id, copy.block, place.holder, &marked);
         prove_withdraw(engine, batch, copy.node_id, place.holder, copy.block);
         if (all) store_batch_block_delete(batch, copy.node_id, copy.block);
         if (!all) recall_alias_ahead(engine, batch, copy.node_id, &place, &row.recall);
+    }
+    if (!whole) {
+        recall_row_put(batch, copy.node_id, copy.block, &row);
+        withdraw_commit(engine, batch);
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall of %s stays open, because a page cannot be read: see `comity status`",
+                     engine_agency_name(engine, row.agency_id));
+        return;
     }
     modules_recalled(engine, batch, copy.node_id, &row.recall);
     row.state = RECALL_WITHDRAWN;
@@ -509,6 +544,10 @@ void withdraw_pump(struct engine *engine) {
     for (size_t i = 0; i < recalls->count && !recalls->writing && !engine->stopping; i++) {
         struct recall_waiting *waiting = &recalls->waiting[i];
         if (waiting->withdrawn || waiting->ticket != 0) continue;
+        if (waiting->again_ms > engine_monotonic_ms(engine)) {
+            engine_wake_at(engine, waiting->again_ms);
+            continue;
+        }
         if (recall_waits(engine, waiting)) {
             if (!waiting->traced) metered(engine, waiting, trace);
             continue;
@@ -518,6 +557,7 @@ void withdraw_pump(struct engine *engine) {
             break;
         }
         metered(engine, waiting, withdraw);
+        if (recalls->waiting[i].again_ms != 0) engine_wake_at(engine, recalls->waiting[i].again_ms);
     }
     round_begin(engine);
     round_finish(engine);

@@ -52,6 +52,7 @@ static const char *publish(struct test *test, unsigned number, unsigned timestam
     struct misp_event event = {.uuid = uuid_of(uuid, number), .timestamp = bytes_of_text(time), .attributes = attributes};
     for (unsigned i = from; i < until; i++) attributes[event.attribute_count++].uuid = uuid_of(uuids[i - from], i);
     assert_int_equal(misp_losses_event(&test->losses, &event), OK);
+    assert_int_equal(misp_losses_end(&test->losses), OK);
     buf_put_u8(&test->gone, 0);
     return (const char *)test->gone.data;
 }
@@ -62,8 +63,18 @@ static const char *feed(struct test *test, const unsigned *numbers, size_t count
     for (size_t i = 0; i < count; i++) (void)uuid_of(events[i].uuid, numbers[i]);
     buf_clear(&test->gone);
     assert_int_equal(misp_losses_feed(&test->losses, &manifest), OK);
+    assert_int_equal(misp_losses_end(&test->losses), OK);
     buf_put_u8(&test->gone, 0);
     return (const char *)test->gone.data;
+}
+
+static void moved(void **state) {
+    struct test *test = *state;
+    assert_string_equal(publish(test, 1, 100, 10, 14), "");
+    assert_string_equal(publish(test, 2, 150, 13, 16), "");
+    again(test);
+    assert_string_equal(publish(test, 1, 200, 10, 12), " 0012");
+    assert_string_equal(publish(test, 2, 250, 14, 16), " 0013");
 }
 
 static void attributes(void **state) {
@@ -129,7 +140,7 @@ static int teardown(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(attributes, setup, teardown),
+    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(attributes, setup, teardown), cmocka_unit_test_setup_teardown(moved, setup, teardown),
                                        cmocka_unit_test_setup_teardown(events, setup, teardown)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
