@@ -191,9 +191,9 @@ MUTANTS = [
     ("test_trust_files", "an introduction pins a removed agency", "if (!admission->removed || admission->chosen) return err;",
      "if (admission->name) return err;"),
     # recall
-    ("test_ends", "what was recalled comes back when it is only restamped", "(generated || says_the_same(engine, end, item))",
+    ("test_barred", "what was recalled comes back when it is only restamped", "(generated || says_the_same(engine, end, item))",
      "(generated || (!item && says_the_same(engine, end, item)))"),
-    ("test_ends", "an older version of what was recalled comes back", "    if (standing_removal(ends, &version, true)) return true;",
+    ("test_barred", "an older version of what was recalled comes back", "    if (standing_removal(ends, &version, true)) return true;",
      "    (void)version;"),
     ("test_standing", "of several ends the oldest counts", "    return reaches(end, other->modified_ms, other->written_ms);",
      "    return true;"),

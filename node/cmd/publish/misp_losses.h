@@ -26,8 +26,8 @@ struct misp_losses {
     misp_losses_gone *gone;
     void *context;
     struct buf missed; /* attributes that have left their events; some may have moved to others */
-    bool repeated;   /* the MISP event compared last has the same timestamp as at its previous publication */
-    uint64_t events; /* number of events that are gone from the feed, and are recalled */
+    bool repeated;     /* the MISP event compared last has the same timestamp as at its previous publication */
+    uint64_t events;   /* number of events that are gone from the feed, and are recalled */
     /* numbers of events and attributes that are not recalled, because so much vanished at once that the export may be broken */
     uint64_t kept_events, kept;
     /* number of attributes that have vanished from MISP events although the events' timestamps did not change, which suggests a

@@ -179,8 +179,7 @@ void misp_memory_each(struct misp_memory *memory, misp_memory_visit *visit, void
     for (size_t i = 0; i < SHARDS; i++) {
         struct shard *shard = shard_of(memory, i);
         /* iterate backwards: if the visitor removes its event, the last event, which was visited already, takes that place */
-        for (size_t k = shard->count; k > 0; k--)
-            visit(context, &shard->events[k - 1]);
+        for (size_t k = shard->count; k > 0; k--) visit(context, &shard->events[k - 1]);
     }
 }
 

@@ -99,7 +99,8 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     struct object_view view;
     walk_find(&walk, asked);
     while (walk_next(&walk, &view))
-        if (!statement_is(view.item.type) && ledger_asked_tells(&view.item, asked)) item_add(erasing, &view.head, view.cursor, &view.item);
+        if (!statement_is(view.item.type) && ledger_asked_tells(&view.item, asked))
+            item_add(erasing, &view.head, view.cursor, &view.item);
     erasing->err = walk_end(&walk);
 }
 

@@ -10,8 +10,8 @@
 /* Expired objects are removed automatically. Rows sorted by time name the page or payload that expires next, so the work is
    proportional to the amount that expires. Each pass does a bounded part of the work. */
 
-#define EXPIRY_EVERY_MS 1000
-#define EXPIRY_BACK_MS  60000
+#define EXPIRY_EVERY_MS  1000
+#define EXPIRY_BACK_MS   60000
 #define EXPIRY_DAMAGE_MS 600000 /* a page that cannot be read is tried again after this time */
 
 /* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */

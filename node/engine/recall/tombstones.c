@@ -19,8 +19,8 @@
 #include <string.h>
 
 #define KEY_BYTES  40
-#define TICK_ROWS  16384       /* approximate number of rows deleted in one tick */
-#define ROWS_BYTES (32 * 1024) /* size of a chunk of rows */
+#define TICK_ROWS  16384        /* approximate number of rows deleted in one tick */
+#define ROWS_BYTES (32 * 1024)  /* size of a chunk of rows */
 #define LIFE_ROWS  (1ull << 32) /* row numbers in one life of a store */
 /* Node marks, in the lower half of a life's number. The first node of an agency starts without a mark. */
 #define LIFE_MARKS (1ull << 16)
@@ -200,9 +200,11 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     struct item original;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
     if (owed_is_copy(engine, cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
-    const struct withdrawn object = {head, passed_on ? facts.object.entry.agency_id : head->agency_id, cursor, passed_on ? &original : item};
+    const struct withdrawn object = {head, passed_on ? facts.object.entry.agency_id : head->agency_id, cursor,
+                                     passed_on ? &original : item};
     modules_withdrawn(engine, batch, &object);
-    if (!statement_is(object.item->type)) row_add(engine, batch, &object, passed_on && facts.permitted ? &facts.grant : NULL, cause);
+    if (!statement_is(object.item->type))
+        row_add(engine, batch, &object, passed_on && facts.permitted ? &facts.grant : NULL, cause);
 }
 
 void tombstones_hidden(struct engine *engine, struct store_batch *batch, uint64_t cursor, enum tombstone_cause cause) {

@@ -19,7 +19,7 @@
 
 #define SOON_MS      50
 #define DAMAGE_MS    1000 /* between attempts to read a recalled block */
-#define UNKNOWN_EACH 64 /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
+#define UNKNOWN_EACH 64   /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
 
 /* --- pages --- */
 
@@ -107,7 +107,8 @@ bool withdraw_waits(const struct engine *engine) {
     if (recalls->writing) return true;
     for (size_t i = 0; i < recalls->count; i++)
         if (!recalls->waiting[i].withdrawn && recalls->waiting[i].again_ms == 0 &&
- memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0) return true;
+            memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
+            return true;
     return false;
 }
 
@@ -349,7 +350,8 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     if (!whole) {
         recall_row_put(batch, copy.node_id, copy.block, &row);
         withdraw_commit(engine, batch);
-        engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall of %s stays open, because a page cannot be read: see `comity status`",
+        engine_event(engine, LOG_RECALL_FAILED, NULL,
+                     "a recall of %s stays open, because a page cannot be read: see `comity status`",
                      engine_agency_name(engine, row.agency_id));
         return;
     }

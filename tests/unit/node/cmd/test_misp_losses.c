@@ -140,7 +140,8 @@ static int teardown(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(attributes, setup, teardown), cmocka_unit_test_setup_teardown(moved, setup, teardown),
+    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(attributes, setup, teardown),
+                                       cmocka_unit_test_setup_teardown(moved, setup, teardown),
                                        cmocka_unit_test_setup_teardown(events, setup, teardown)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
