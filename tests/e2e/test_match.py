@@ -207,8 +207,10 @@ def lookups(place):
     a.publish_good([indicator("command", pattern="[process:command_line = '%s']" % command)], "TLP:GREEN", [b])
     empty = ["198.51.%d.0/24" % number for number in range(200)]
     wanted = [("203.0.113.0/24", 3), ("203.0.113.64/26", 2), ("two.example", 0), ("one.example", 1), ("C2: one[.]example", 1),
-              (command, 1), *((each, 0) for each in empty), ("2001:db8::/32", 1), ("203.0.113.8-9", 2), ("a mutex", 0)]
-    lines = [value for value, _ in wanted[:2]] + ["two.example, one.example"] + [value for value, _ in wanted[4:]]
+              (command, 1), *((each, 0) for each in empty), ("2001:db8::/32", 1), ("203.0.113.8-9", 2), ("a mutex", 0),
+              ("https://map.example/route/two.example,one.example", 0), ("http://a.example/1", 0), ("http://b.example/2", 0)]
+    lines = [value for value, _ in wanted[:2]] + ["two.example, one.example"] + [value for value, _ in wanted[4:-2]]
+    lines.append("http://a.example/1,http://b.example/2")
     for form, data in (("UTF-8", "\n".join(lines).encode()), ("packed UTF-16", gzip.compress("\r\n".join(lines).encode("utf-16")))):
         rows = a("search", "--stdin", "--json", input=data).values
         check_equal([(row["value"], row["count"]) for row in rows], wanted, "counts in the order of the lines, from " + form)

@@ -213,6 +213,12 @@ static void test_search_names(void **unused) {
     assert_int_equal(world_ask(world, B, "search rented"), 1); /* a word in a description is neither a value nor a person */
     assert_int_equal(world_ask(world, B, "search known"), 1);  /* a word in the text of a request is not found either */
     world_must(world, B, "search rented --texts");
+    world_must(world, B, "search Mueller"); /* one word is enough in an alert about a person */
+    world_must(world, B, "publish %s --tlp green --to a",
+               world_file(world, "malware.json",
+                          "{\"type\":\"malware\",\"spec_version\":\"2.1\",\"id\":\"malware--00000000-0000-4000-8000-000000000002\","
+                          "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\",\"name\":\"Nightjar\",\"is_family\":true}"));
+    world_must(world, B, "search nightjar"); /* and so is an object's whole name */
     /* Addresses are indexed, so texts are scanned only on request. */
     assert_non_null(strstr(world_must(world, B, "search shop.example"), "(--texts)"));
     assert_null(strstr(world_must(world, B, "search shop.example --texts"), "2 objects"));

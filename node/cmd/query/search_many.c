@@ -12,6 +12,7 @@
 #include "node/control/verdict_told.h"
 #include "node/formats/text/term.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -232,11 +233,24 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     return outcome == OUTCOME_SUCCESS && within_network(candidates[0]) ? network_add(many, candidates[0]) : outcome;
 }
 
+/* A URL may have commas and other names in it, and scripts expect one answer for it. It ends where a separator is followed by a scheme. */
+static bool one_url(struct bytes line) {
+    size_t schemes = 0;
+    for (size_t at = 0, word = 0; at < line.size; at++) {
+        if (line.data[at] <= ' ') return false;
+        const bool scheme = at > word && line.size - at >= 3 && memcmp(line.data + at, "://", 3) == 0;
+        if (scheme && (word == 0 || strchr(",;|", line.data[word - 1])) && (schemes++ > 0 || word > 0)) return false;
+        if (!isalpha(line.data[at])) word = at + 1;
+    }
+    return schemes == 1 && line.size <= ITEM_VALUE_BYTES_MAX;
+}
+
 static enum outcome line_ask(struct many *many, struct bytes line) {
     many->line++;
     if (line.size > 0 && line.data[line.size - 1] == '\r') line.size--;
     if (line.size == 0) return OUTCOME_SUCCESS;
     if (pasted_read(&many->pasted, line) != OK) return no_memory(many);
+    if (many->pasted.count > 1 && one_url(line)) many->pasted.count = 0;
     enum outcome outcome = lookup_ask(many, line, many->pasted.count);
     const char *value = (const char *)many->pasted.values.data;
     for (size_t i = 0; i < many->pasted.count && outcome == OUTCOME_SUCCESS; i++, value += strlen(value) + 1)

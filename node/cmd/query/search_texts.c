@@ -1,5 +1,6 @@
 #include "node/cmd/query/search_texts.h"
 
+#include "gossip/statements/alert.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
 #include "node/control/requests_sharing.h"
@@ -9,6 +10,8 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/json/jsonpick.h"
+
+#include <strings.h>
 
 #define SHOWN_MAX 1000 /* the most results shown; with more, the search words are too common */
 
@@ -44,10 +47,26 @@ static bool called_so(const struct person_wanted *wanted, const struct item *ite
     return false;
 }
 
+/* Any word of such an alert may be the person's name. */
+static bool alert_about_person(const struct item *item) {
+    static const char *const kinds[] = {"wanted", "missing", "identify", "unidentified-remains", "warning"};
+    uint8_t room[32];
+    for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < sizeof kinds / sizeof *kinds; i++)
+        if (bytes_equal_text(jsonpick_string(item->text, "alert_kind", room, sizeof room), kinds[i])) return true;
+    return false;
+}
+
+/* True if the search text is the object's whole name, such as a malware's. */
+static bool named_exactly(const char *value, const struct item *item) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes name = jsonpick_string(item->text, "name", room, sizeof room);
+    return name.size > 0 && name.size == strlen(value) && strncasecmp((const char *)name.data, value, name.size) == 0;
+}
+
 /* Does the match count as found? A mere word in a text does not, nor a namesake with another date of birth. */
 static bool counts(const struct person_wanted *wanted, struct particular_match match, const struct item *item) {
     if (!wanted->named && (wanted->evident || person_record_type(item->type)) && wanted->identifier_count > 0) return true;
-    return match.birth != BIRTH_DIFFERS && (full_name(wanted) || match.own_name || called_so(wanted, item));
+    return match.birth != BIRTH_DIFFERS && (full_name(wanted) || match.own_name || called_so(wanted, item) || alert_about_person(item));
 }
 
 /* Adds the closeness to the line that answer_json has just written. */
@@ -68,7 +87,7 @@ static enum err object_take(void *context, const struct answer *answer) {
     const struct particular_match match = ledger_match(&search->wanted, &answer->item, &scratch);
     buf_free(&scratch);
     search->found++;
-    search->persons += counts(&search->wanted, match, &answer->item);
+    search->persons += counts(&search->wanted, match, &answer->item) || named_exactly(search->value, &answer->item);
     search->namesakes += match.birth == BIRTH_DIFFERS;
     buf_put_u64(&search->shown, answer->cursor);
     if (search->client->invocation->json) {
