@@ -268,6 +268,11 @@ def all_releases(place):
     recall(nodes, share(nodes, "before"))
     for node in nodes[:2]:
         held, former = sorted(node.feed_ids()), node.program
+        listed = node("export", "list", "--quiet").out
+        check_equal(node("match", "-", input=listed).code, OK, "its own program finds its values in a log")
+        for words in (["match", "-"], ["export", "misp"]):
+            early = comity(*words, "--dir", node.dir, input=listed)
+            check(early.code > 1, "before the restart, this version's %s fails, and gives no wrong answer" % words[0], early)
         node.stop()
         node.program = COMITY
         check_equal(node("ledger", "verify").code, OK, "this version reads the ledger of %s" % node.name)
