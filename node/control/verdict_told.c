@@ -6,8 +6,8 @@
 #include "node/formats/json/json_out.h"
 
 /* A node of 0.2.0 sends the count alone. That must not be read as "nobody reports it", so all fields are needed. */
-SCHEMA(told_verdict, UINT(count), UINT(verdict.reason, 0, VERDICT_REASON_END - 1), UINT(verdict.reasons),
-            CHARS(verdict.detail), UINT(score, 0, 100));
+SCHEMA(told_verdict, UINT(count), UINT(verdict.reason, 0, VERDICT_REASON_END - 1), UINT(verdict.reasons), CHARS(verdict.detail),
+       UINT(score, 0, 100));
 
 void verdict_json(struct json_out *json, enum verdict_reason reason) {
     if (reason == VERDICT_UNREPORTED) return;

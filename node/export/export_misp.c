@@ -126,12 +126,6 @@ static void source_note(const struct export *work, struct misp_events *state, co
     if (source && bytes_equal_text(event->author, source) && event->said_s > keeper->source_s) keeper->source_s = event->said_s;
 }
 
-/* A rule or a composite value cannot block, but this file is a copy of its author's event, in which it was meant for detection. */
-static bool keeps_to_ids(enum verdict_reason reason) {
-    return reason == VERDICT_REPORTED || reason == VERDICT_PATTERN || reason == VERDICT_CONJUNCTION ||
-           reason == VERDICT_UNBLOCKABLE;
-}
-
 static bool attribute_put(struct export *work, struct misp_events *state, const struct answer *answer,
                           const struct misp_back *back) {
     struct misp_made *event = misp_made_of(work, state, answer, back);
@@ -149,7 +143,7 @@ static bool attribute_put(struct export *work, struct misp_events *state, const 
                                      .item = &answer->item,
                                      .tlp = answer->tlp,
                                      .back = back,
-                                     .to_ids = keeps_to_ids(answer->verdict.own),
+                                     .to_ids = misp_keeps_to_ids(answer->verdict.own),
                                      .time_s = (updated_ms ? updated_ms : moment_of(answer)) / 1000};
     misp_written_value(&attribute, 0, NULL);
     attribute_write(work, &text, &attribute);

@@ -3,6 +3,7 @@
 #ifndef NODE_MISP_WRITE_H
 #define NODE_MISP_WRITE_H
 
+#include "node/assess/verdict.h"
 #include "node/export/misp_tags.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/misp/misp_back.h"
@@ -64,5 +65,11 @@ void misp_write_creator_ids(struct json_out *json, struct bytes author);
 unsigned misp_distribution(enum tlp tlp, unsigned wanted);
 /* Parses the leading digits of a MISP timestamp, which are seconds since 1970. Returns 0 if there are none. */
 uint64_t misp_seconds(struct bytes text);
+
+/* Does an attribute that came from MISP keep to_ids? A rule or a composite value cannot block, but its author meant it for detection. */
+static inline bool misp_keeps_to_ids(enum verdict_reason reason) {
+    return reason == VERDICT_REPORTED || reason == VERDICT_PATTERN || reason == VERDICT_CONJUNCTION ||
+           reason == VERDICT_UNBLOCKABLE;
+}
 
 #endif

@@ -217,7 +217,8 @@ static void test_search_names(void **unused) {
     world_must(world, B, "publish %s --tlp green --to a",
                world_file(world, "malware.json",
                           "{\"type\":\"malware\",\"spec_version\":\"2.1\",\"id\":\"malware--00000000-0000-4000-8000-000000000002\","
-                          "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\",\"name\":\"Nightjar\",\"is_family\":true}"));
+                          "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-01T00:00:00.000Z\",\"name\":"
+                          "\"Nightjar\",\"is_family\":true}"));
     world_must(world, B, "search nightjar"); /* and so is an object's whole name */
     /* Addresses are indexed, so texts are scanned only on request. */
     assert_non_null(strstr(world_must(world, B, "search shop.example"), "(--texts)"));

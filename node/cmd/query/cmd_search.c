@@ -309,8 +309,10 @@ const struct command cmd_search = {
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
         "word order or script, with one typing error or with other vowels; each result says how close it is. A date of birth may\n"
         "follow the name. Telephone numbers, IBANs, wallets, plates, VINs and document numbers are found however they are spaced.\n"
-        "Exit 0 means that an object has the value or this name, or that a person was found: a full name in any text, or one word in\n"
-        "an alert about a person or in the name of an identity, threat actor or account.\n" "Other matches in texts are shown, and give exit 0 only with --texts.\n"
+        "Exit 0 means that an object has the value or this name, or that a person was found: a full name in any text, or one word "
+        "in\n"
+        "an alert about a person or in the name of an identity, threat actor or account.\n"
+        "Other matches in texts are shown, and give exit 0 only with --texts.\n"
         "One line says which data was not searched. --json prints one object per line.\n"
         "If part of the store cannot be read, what was found is printed and the exit code is 5; --stdin prints ? in place of 0.",
     .arguments_max = 1,

@@ -66,7 +66,8 @@ static bool named_exactly(const char *value, const struct item *item) {
 /* Does the match count as found? A mere word in a text does not, nor a namesake with another date of birth. */
 static bool counts(const struct person_wanted *wanted, struct particular_match match, const struct item *item) {
     if (!wanted->named && (wanted->evident || person_record_type(item->type)) && wanted->identifier_count > 0) return true;
-    return match.birth != BIRTH_DIFFERS && (full_name(wanted) || match.own_name || called_so(wanted, item) || alert_about_person(item));
+    return match.birth != BIRTH_DIFFERS &&
+           (full_name(wanted) || match.own_name || called_so(wanted, item) || alert_about_person(item));
 }
 
 /* Adds the closeness to the line that answer_json has just written. */

@@ -16,12 +16,13 @@
 
 SCHEMA(misp_row, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s), UINT(bytes),
        UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale));
-SCHEMA(misp_head, FIXED(uuid), FIXED_OR_EMPTY(extends), FIXED(author), UINT(kind, MISP_EVENT_ORIGINAL, MISP_EVENT_RELEASED),
-       UINT(part), UINT(number), UINT(arrived_s), UINT(made_s), UINT(changed_s), UINT(source_s), UINT(top), UINT(due_s),
-       UINT(touched_from), UINT(touched_to), UINT(tlp, 0, TLP_RED), UINT(labels_before), UINT(labels_ever),
-       BITS(grouped_ever, stale), UINT(labels), UINT(bytes), UINT(cursor_low), UINT(cursor_high), UINT(sample), UINT(prune_s));
-SCHEMA(misp_catalogue_state, UINT(cursor), UINT(tombstone), UINT(terms), UINT(again), UINT(again_end), UINT(compared_s),
-       UINT(changed_s), UINT(used_s), UINT(events), BOOL(of_export));
+SCHEMA_WITH(misp_head, 24, NULL, FIXED(uuid), FIXED_OR_EMPTY(extends), FIXED(author),
+            UINT(kind, MISP_EVENT_ORIGINAL, MISP_EVENT_RELEASED), UINT(part), UINT(number), UINT(arrived_s), UINT(made_s),
+            UINT(changed_s), UINT(source_s), UINT(top), UINT(due_s), UINT(touched_from), UINT(touched_to), UINT(tlp, 0, TLP_RED),
+            UINT(labels_before), UINT(labels_ever), BITS(grouped_ever, stale), UINT(labels), UINT(bytes), UINT(cursor_low),
+            UINT(cursor_high), UINT(sample), UINT(prune_s), UINT(listed_s));
+SCHEMA_WITH(misp_catalogue_state, 10, NULL, UINT(cursor), UINT(tombstone), UINT(terms), UINT(again), UINT(again_end),
+            UINT(compared_s), UINT(changed_s), UINT(used_s), UINT(events), BOOL(of_export), UINT(listed_s));
 
 static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
 

@@ -88,6 +88,7 @@ struct misp_head {
     uint64_t number;    /* the MISP event's serial number, from 1, in the order in which events were added to the catalogue */
     uint64_t arrived_s; /* when the event's first object arrived */
     uint64_t made_s, changed_s;
+    uint64_t listed_s; /* its timestamp in the feed, which no other event has; 0: changed_s is used */
     /* the latest timestamp with which the agency's own MISP published the event with this UUID through Comity; 0: it has not */
     uint64_t source_s;
     /* For this part of a MISP event that may be split: the cursor of the object that arrived last among the part's objects,
@@ -135,6 +136,7 @@ struct misp_catalogue_state {
     uint64_t again, again_end;
     uint64_t compared_s; /* when the last pass began that compares all objects with the catalogue again */
     uint64_t changed_s;  /* the latest timestamp of any event in the MISP catalogue */
+    uint64_t listed_s;   /* the latest listed_s of any event */
     uint64_t used_s, events;
     bool of_export;
 };

@@ -6,10 +6,20 @@
 
 #include <string.h>
 
-#define DELETED_BYTES 230 /* the size assumed for a deleted attribute's JSON text */
-#define SPARE_BYTES   200 /* bytes added to an attribute's estimated JSON size for its UUID, timestamp and former labels */
+#define DELETED_BYTES  230  /* the size assumed for a deleted attribute's JSON text */
+#define LISTED_AHEAD_S 3600 /* the most by which an event's timestamp runs ahead of the clock */
+#define SPARE_BYTES    200  /* bytes added to an attribute's estimated JSON size for its UUID, timestamp and former labels */
+
+/* OpenCTI's connector takes an event only if it is later than the last one that it took, so events that change together get
+   different timestamps. They lie two seconds apart, since event_time_s may add one. */
+static void event_list(struct comparing *comparing, struct misp_head *event) {
+    struct misp_catalogue_state *state = &comparing->catalogue->state;
+    const uint64_t next_s = state->listed_s + 2, latest_s = comparing->stamp + LISTED_AHEAD_S;
+    event->listed_s = state->listed_s = next_s < comparing->stamp ? comparing->stamp : next_s < latest_s ? next_s : latest_s;
+}
 
 static void row_changed(struct comparing *comparing, struct misp_head *event, struct misp_row *row) {
+    if (event->changed_s <= comparing->catalogue->shown_s) event_list(comparing, event);
     row->fresh = row->fresh && row->changed_s > comparing->catalogue->shown_s;
     row->changed_s = event->changed_s = comparing->catalogue->state.changed_s = comparing->stamp;
     event->rows_changed = true;
@@ -163,7 +173,7 @@ static void attributes_put(struct comparing *comparing) {
                                         .bytes = attribute_bytes(comparing, attribute),
                                         .index = (uint16_t)i,
                                         .tlp = object->item.tlp,
-                                        .to_ids = offer_blocks(offer, i)};
+                                        .to_ids = offer_to_ids(offer, i)};
         struct misp_head *part = row_put(comparing, first, &place, &attribute, wanted);
         if (!part) return;
         part->labels_ever |= (uint8_t)(1u << wanted.tlp);

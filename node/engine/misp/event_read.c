@@ -36,7 +36,7 @@ bool event_published(const struct misp_head *event, const struct misp_audience *
 uint64_t event_time_s(const struct misp_head *event, const struct misp_audience *audience) {
     if (audience->api) return event->changed_s;
     if (!audience->others && event->source_s > 0) return event->source_s;
-    return event->changed_s + (audience->published && !is_public(event));
+    return (event->listed_s ? event->listed_s : event->changed_s) + (audience->published && !is_public(event));
 }
 
 static void facts_write(struct json_out *json, const struct misp_head *event, const struct misp_back *said) {
@@ -123,6 +123,11 @@ void event_members(struct json_out *json, struct offer *offer, struct misp_head 
     json_out_key(json, "publish_timestamp");
     json_out_digits(json, event_time_s(event, audience));
     json_out_keys(json, KEY("sharing_group_id", "0"));
+    /* MISP always sends these, and Splunk's app fails without them. */
+    json_out_key(json, "RelatedEvent");
+    json_out_raw(json, bytes_of_text("[]"));
+    json_out_key(json, "Galaxy");
+    json_out_raw(json, bytes_of_text("[]"));
 }
 
 /* --- its attributes --- */

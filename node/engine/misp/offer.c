@@ -111,17 +111,23 @@ uint64_t offer_judge(struct offer *offer) {
     const uint64_t now_ms = offer->sight.facts.context.now_ms;
     struct claim claim;
     claim_read(&claim, &object->item);
-    if (!verdict_weigh(&offer->reader, object, &claim, offer->reasons))
-        memset(offer->reasons, VERDICT_UNREPORTED, object->item.observable_count);
+    memset(offer->reasons, VERDICT_UNREPORTED, object->item.observable_count);
+    offer->strongest = verdict_of_report(&offer->reader, object, offer->reasons);
     const uint64_t next_ms = claim.from_ms > now_ms ? claim.from_ms : claim.until_ms > now_ms ? claim.until_ms : 0;
     return (next_ms + 999) / 1000;
 }
 
-bool offer_blocks(const struct offer *offer, size_t index) {
+bool offer_to_ids(const struct offer *offer, size_t index) {
     if (!offer->back) return verdict_word_of(offer->reasons[index]) == VERDICT_BLOCK;
-    for (size_t i = 0; i < offer->object.view.item.observable_count; i++)
-        if (verdict_word_of(offer->reasons[i]) == VERDICT_BLOCK) return true;
-    return false;
+    if (offer->strongest == VERDICT_REPORTED) return true;
+    /* MISP makes a rule of each half of domain|ip, and puts any name into its zones. */
+    const struct item *item = &offer->object.view.item;
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const enum verdict_reason reason = (enum verdict_reason)offer->reasons[i];
+        if (reason == VERDICT_UNBLOCKABLE && item->observables[i].kind == OBSERVABLE_DOMAIN) return false;
+        if (reason != VERDICT_MENTIONED && !misp_keeps_to_ids(reason)) return false;
+    }
+    return misp_keeps_to_ids(offer->strongest);
 }
 
 bool offer_never_blocked(const struct offer *offer, size_t index) {

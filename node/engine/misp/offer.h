@@ -39,6 +39,7 @@ struct offer {
     const struct misp_back *back; /* the original MISP attribute from which `object` was converted; null: none */
     /* for each value of `object`, the reason for the verdict that this object alone supports (enum verdict_reason) */
     uint8_t reasons[ITEM_OBSERVABLES_MAX];
+    enum verdict_reason strongest; /* of these, or the reason of a pattern without values */
     /* the cursor of the loaded `object`, once offer_shown_at has found that the reader of the MISP feed may see the object and has
        asked for such objects; else 0 */
     uint64_t shown;
@@ -79,11 +80,11 @@ size_t offer_count(const struct offer *offer);
 bool offer_wanted(const struct offer *offer, size_t index);
 /* Returns the loaded object's MISP attribute number `index`, without UUID, to_ids and timestamp. Valid until the next call. */
 struct misp_written offer_attribute(struct offer *offer, size_t index);
-/* Computes the verdicts on the values of the loaded object, which must be its newest version; offer_blocks uses them to set the
+/* Computes the verdicts on the values of the loaded object, which must be its newest version; offer_to_ids uses them to set the
    MISP flag to_ids. Returns the time, in seconds, at which the verdicts change just because time passes; 0: never. */
 uint64_t offer_judge(struct offer *offer);
-/* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block". */
-bool offer_blocks(const struct offer *offer, size_t index);
+/* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block", or if it came from MISP for detection and nothing speaks against any of its values. */
+bool offer_to_ids(const struct offer *offer, size_t index);
 bool offer_never_blocked(const struct offer *offer, size_t index); /* a value of the attribute is on a never-block list */
 
 /* The MISP event to which a stored object belongs. */

@@ -248,7 +248,7 @@ bool search_attribute(struct search *search, const struct misp_row *row) {
     if (!event_read_attribute(search->offer, row, search->uuid, attribute)) return false;
     if (search->rejudge) {
         (void)offer_judge(search->offer);
-        attribute->to_ids = offer_blocks(search->offer, row->index);
+        attribute->to_ids = offer_to_ids(search->offer, row->index);
         if (!misp_accepts(query->to_ids, attribute->to_ids)) return false;
     }
     attribute->labels_before = 0;

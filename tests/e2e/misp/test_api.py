@@ -82,7 +82,7 @@ def searches(place):
              ({"value": HASH, "type": "sha1"}, []), ({"category": "Payload delivery"}, [HASH]),
              ({"type": "md5&&url"}, [HASH, url]), ({"type": "md5,url"}, [HASH, url]), ({"tags": "!tlp:amber&&!tlp:green"}, []),
              ({"value": "http://drop.example/a b/c"}, [url]),
-             ({"to_ids": 0}, [pair, "google.com", "seen.example"]), ({"to_ids": [0, 1]}, everything),
+             ({"to_ids": 0}, ["google.com", "seen.example"]), ({"to_ids": [0, 1]}, everything),
              ({"type": "domain", "enforceWarninglist": True}, ["amber.example", "listed.example", "seen.example"]),
              ({"tags": "campaign:%"}, event), ({"tags": ["tlp:amber"]}, ["amber.example"]),
              ({"tags": {"AND": ["stage:one", "tlp:green"]}}, [url]), ({"tags": ["!tlp:green"], "eventid": []}, ["amber.example"]),
@@ -92,6 +92,7 @@ def searches(place):
              ({"returnFormat": "json", "withAttachments": 0, "includeContext": 0, "deleted": False, "org": None}, everything)]
     for body, wanted in table:
         check_equal(tool.values(**body), wanted, "the attributes for %s" % json.dumps(body))
+    check_equal({(len(each["RelatedEvent"]), len(each["Galaxy"])) for each in tool.events()}, {(0, 0)}, "events have these, as in MISP")
     check_equal((low.values(value="amber.example"), len(low.values())), ([], 7), "a token sees nothing above its label")
     for path, wanted in (("value:listed.example", ["listed.example"]), ("value:http://drop.example/a%2520b/c/type:url", [url]),
                          ("json/type:md5||url/limit:5/", [HASH, url])):

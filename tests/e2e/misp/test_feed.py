@@ -157,6 +157,25 @@ def to_ids(place):
 
 @story
 @virtual
+def meant_for_detection(place):
+    """Composites and rules keep their author's to_ids, unless a value is one to spare. No two events have one timestamp."""
+    a, b = place.mesh("agency.a", "agency.b")
+    misp = Subscriber(folder_reader(b))
+    kept = {"45.83.64.7|8443": "ip-dst|port", "pair.example|45.83.64.8": "domain|ip", "rule a {condition: filesize == 9}": "yara"}
+    spared = {"8.8.8.8|53": "ip-dst|port", "microsoft.com|45.83.64.9": "domain|ip"}
+    latest = 0
+    for wave in (kept, spared):
+        for value, kind in wave.items():
+            a.publish_good(event("About " + value, [attribute(value, type=kind)]), None, [b])
+        must(lambda: set(wave) <= set(misp.fetch().holds()), 20, "the attributes arrive", misp.holds)
+        later = {int(row["timestamp"]) for row in misp.manifest.values() if int(row["timestamp"]) > latest}
+        check_equal(len(later), len(wave), "a reader that takes only later events gets each one")
+        latest = max(later)
+    check_equal(misp.detects(), sorted(kept), "to_ids")
+
+
+@story
+@virtual
 def events_have_a_meaning(place):
     """One for a report, a publication, or a day's single values; large ones are split; two catalogues name them alike."""
     a, b = place.mesh("agency.a", "agency.b")
