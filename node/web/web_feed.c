@@ -315,9 +315,7 @@ static enum err subscription_check(const struct web_request *request, const char
     return err;
 }
 
-/* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
-static bool selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {
-    const char *name = argument(request, "subscription"), *text = argument(request, "filter");
+bool web_filter_good(struct web_request *request, const char *text, enum MHD_Result *result) {
     struct filter *filter = NULL;
     struct filter_problem problem;
     enum err err = text ? filter_parse(&filter, bytes_of_text(text), &problem) : OK;
@@ -328,9 +326,16 @@ static bool selection_read(struct web_request *request, struct web_taking *takin
                                                 problem.column, problem.text);
         return false;
     }
+    return true;
+}
+
+/* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
+static bool selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {
+    const char *name = argument(request, "subscription"), *text = argument(request, "filter");
+    if (!web_filter_good(request, text, result)) return false;
     if (text) snprintf(taking->filter, sizeof taking->filter, "%s", text);
     taking->proof = request->user.proof;
-    err = web_scope(request->web, &request->user, &taking->scope);
+    enum err err = web_scope(request->web, &request->user, &taking->scope);
     if (err == OK && !name) return true;
     if (err == OK) err = fields_name_valid(bytes_of_text(name)) ? subscription_check(request, name) : ERR_NOT_FOUND;
     if (err == OK) {

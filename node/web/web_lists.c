@@ -1,6 +1,7 @@
 /* web_lists: stored values as plain lists and CSV, for firewalls and resolvers that pull: GET /lists/KIND.txt and KIND.csv, where
    KIND is ipv4, domain, url, ... or all. Supports ETag, so that a client with the current list gets no body, and gzip for clients
-   that accept it. KIND.txt has the values to block, and KIND.jsonl?after=POSITION the changes to them. */
+   that accept it. KIND.txt has the values to block, and KIND.jsonl?after=POSITION the changes to them. Lists and tables take
+   ?filter=, and are then made anew for each request. */
 #include "node/base/clock.h"
 #include "node/control/protocol.h"
 #include "node/export/export.h"
@@ -64,7 +65,12 @@ static void etag_of(char out[static ETAG_MAX], const struct buf *body) {
 }
 
 struct list_work {
-    struct export *export; /* null: only see whether there is news */
+    const char *filter;    /* null: none */
+    struct export *export; /* takes the objects */
+    /* or else the values of kinds that are asked for, of the indicators among them; with neither, only news is looked for */
+    unsigned kinds;
+    struct export_rows values;
+    struct arena arena;
     enum err err;
     bool news, withdrawn;
 };
@@ -80,10 +86,21 @@ static enum err sink_write(void *context, struct bytes text) {
     return buf_result(out);
 }
 
+static void values_keep(struct list_work *work, const struct item *item) {
+    for (size_t i = 0; work->err == OK && !item->revoked && bytes_equal_text(item->type, "indicator") && i < item->observable_count;
+         i++) {
+        const struct observable value = item->observables[i];
+        if (!(work->kinds & EXPORT_KIND(value.kind))) continue;
+        const struct export_row row = {.value = {value.kind, arena_copy(&work->arena, value.value)}};
+        work->err = row.value.value.size == value.value.size ? export_rows_add(&work->values, &row) : ERR_MEMORY;
+    }
+}
+
 static bool on_record(void *context, const struct web_record *record) {
     struct list_work *work = context;
     work->news = true;
     work->withdrawn |= (record->versions & CONTROL_VERSION_GONE) != 0;
+    if (work->kinds && !(record->versions & CONTROL_VERSION_GONE)) values_keep(work, record->item);
     if (!work->export || work->err != OK || (record->versions & CONTROL_VERSION_GONE)) return true;
     struct answer answer = {.cursor = record->cursor,
                             .author = record->author,
@@ -115,8 +132,9 @@ static enum err objects_take(struct web_request *request, struct list_work *work
     struct web_taking *taking = calloc(1, sizeof *taking);
     enum err err = taking ? OK : ERR_MEMORY;
     if (!taking) return err;
-    *taking =
-        (struct web_taking){.proof = request->user.proof, .table = true, .limit = work->export ? TAXII_LIMIT_MAX : 1, .end = *end};
+    const bool all = work->export || work->kinds;
+    *taking = (struct web_taking){.proof = request->user.proof, .table = true, .limit = all ? TAXII_LIMIT_MAX : 1, .end = *end};
+    if (work->filter) snprintf(taking->filter, sizeof taking->filter, "%s", work->filter);
     *sure = true;
     do {
         err = web_take(request->web, taking, token_labels_any(&request->user.token), on_record, work);
@@ -125,30 +143,31 @@ static enum err objects_take(struct web_request *request, struct list_work *work
         if (until_ms != 0 && (end->until_ms == 0 || until_ms < end->until_ms)) end->until_ms = until_ms;
         end->at = taking->end.at;
         *sure = *sure && !taking->end.reset && taking->end.terms == end->terms;
-    } while (err == OK && taking->end.more && !taking->end.reset && (work->export || !work->news));
-    if (err == OK && taking->end.reset && work->export) err = ERR_BUSY;
+    } while (err == OK && taking->end.more && !taking->end.reset && (all || !work->news));
+    if (err == OK && taking->end.reset && all) err = ERR_BUSY;
     free(taking);
     return err != OK ? err : work->err;
 }
 
 /* Sets list->etag. Writes no body if the client has the table. */
-static enum err table_make(struct web_request *request, const struct export_options *options, struct known_list *list) {
+static enum err table_make(struct web_request *request, const struct export_options *options, const char *filter,
+                           struct known_list *list) {
     struct list_work work = {0};
     bool sure = false;
     *list = (struct known_list){.kinds = options->kinds_wanted};
     memcpy(list->token, request->user.token.hash, HASH_BYTES);
-    if (known_find(list, request) && (list->end.until_ms == 0 || options->now_ms < list->end.until_ms) &&
+    if (!filter && known_find(list, request) && (list->end.until_ms == 0 || options->now_ms < list->end.until_ms) &&
         objects_take(request, &work, &list->end, &sure) == OK && sure && !work.news) {
         known_add(list);
         return OK;
     }
     list->end = (struct fetch_end){0};
-    work = (struct list_work){.export = export_new(options)};
+    work = (struct list_work){.filter = filter, .export = export_new(options)};
     enum err err = work.export ? objects_take(request, &work, &list->end, &sure) : ERR_MEMORY;
     if (err == OK) err = export_finish(work.export);
     export_free(work.export);
     etag_of(list->etag, options->sink.context);
-    if (err == OK && sure && !work.withdrawn) known_add(list);
+    if (err == OK && sure && !work.withdrawn && !filter) known_add(list);
     return err;
 }
 
@@ -214,7 +233,7 @@ static enum err values_make(struct web_request *request, const struct export_opt
     enum err err = web_blocklist_ask(&reply, request, kinds, held ? list->position : 0);
     const bool same = held && !reply.told.more && reply.told.position == list->position;
     if (err == OK && !same && !reply.told.reset) err = web_blocklist_ask(&reply, request, kinds, 0);
-    if (err == OK && !same) err = web_blocklist_export(&reply, options);
+    if (err == OK && !same) err = web_blocklist_export(&reply, options, NULL);
     if (err == OK && !same) {
         *list = (struct known_list){.kinds = kinds, .position = reply.told.position};
         etag_of(list->etag, options->sink.context);
@@ -222,6 +241,29 @@ static enum err values_make(struct web_request *request, const struct export_opt
     }
     web_blocklist_free(&reply);
     return err;
+}
+
+/* The values to block that an indicator names which passes the filter. Sets list->etag. */
+static enum err filtered_make(struct web_request *request, const struct export_options *options, const char *filter,
+                              struct known_list *list) {
+    struct list_work work = {.filter = filter, .kinds = kinds_of(options)};
+    struct web_blocklist reply = {0};
+    struct fetch_end end = {0};
+    bool sure;
+    enum err err = objects_take(request, &work, &end, &sure);
+    if (err == OK) err = export_rows_sort(&work.values);
+    if (err == OK) err = web_blocklist_ask(&reply, request, work.kinds, 0);
+    if (err == OK) err = web_blocklist_export(&reply, options, &work.values);
+    etag_of(list->etag, options->sink.context);
+    web_blocklist_free(&reply);
+    export_rows_free(&work.values);
+    arena_free(&work.arena);
+    return err;
+}
+
+static const char *argument(const struct web_request *request, const char *name) {
+    const char *value = MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, name);
+    return value && *value ? value : NULL;
 }
 
 static enum MHD_Result changes_send(struct web_request *request, const struct export_options *options) {
@@ -247,9 +289,19 @@ enum MHD_Result web_list(struct web_request *request, const char *file) {
                          "There is no list %.60s; valid values: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and "
                          "text, as .txt, .csv and .jsonl",
                          file);
-    if (strcmp(strchr(file, '.'), ".jsonl") == 0) return changes_send(request, &options);
+    const char *filter = argument(request, "filter");
+    const bool changes = strcmp(strchr(file, '.'), ".jsonl") == 0;
+    enum MHD_Result result;
+    /* A firewall with little room must not get everything because a parameter of the feeds was passed over. */
+    if (argument(request, "limit") || argument(request, "subscription") || (changes && filter))
+        return web_error(request, MHD_HTTP_BAD_REQUEST,
+                         "Lists take neither limit nor subscription: select with filter, on .txt or .csv");
+    if (!web_filter_good(request, filter, &result)) return result;
+    if (changes) return changes_send(request, &options);
     const bool csv = options.format == &export_csv;
-    const enum err err = csv ? table_make(request, &options, &list) : values_make(request, &options, &list);
+    const enum err err = csv      ? table_make(request, &options, filter, &list)
+                         : filter ? filtered_make(request, &options, filter, &list)
+                                  : values_make(request, &options, &list);
     if (err != OK) return list_failed(request, &body, err);
     return list_send(request, &body, csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8", list.etag);
 }

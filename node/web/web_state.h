@@ -264,6 +264,8 @@ void web_feeds_free(struct web *web);
 /* Something is new, or a token was revoked; `quiet`: nothing is, and a sign of life is due. */
 void web_feeds_wake(struct web *web, bool quiet);
 enum MHD_Result web_feed_lines(struct web_request *request);
+/* Checks the parameter `filter`, which may be null. False: the request has been answered. */
+bool web_filter_good(struct web_request *request, const char *text, enum MHD_Result *result);
 enum MHD_Result web_feed_events(struct web_request *request);
 
 /* --- web_lists.c --- */
