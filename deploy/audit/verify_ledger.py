@@ -178,6 +178,10 @@ def single_keys(pairs):
         raise ValueError("a key stands twice")
     return dict(pairs)
 
+def withheld(line):
+    """The exporter says that it may not see the details. Only acts and disclosures can name a case."""
+    return line.get("withheld") is True and line["packed"] is None and line["kind"] in ("act", "out")
+
 def unexplained(rows, since, until):
     """The numbers of rows from `since` to `until` that lack their details although no erasure accounts for that (LEDGER.md)."""
     outside = lambda line: line["time"] < (since or "") or (until and line["time"] >= until)
@@ -186,7 +190,7 @@ def unexplained(rows, since, until):
         return []  # an erasure after `until` comes without the list of its rows
     erased = {each for line in erasures for each in (line["details"] or {}).get("rows", [])}
     last_erasure = erasures[-1]["number"] if erasures else 0  # an earlier search may have lost its salt by it
-    return [line["number"] for line in rows if line["packed"] is None and line["number"] not in erased
+    return [line["number"] for line in rows if line["packed"] is None and line["number"] not in erased and not withheld(line)
             and not outside(line) and not (line["kind"] == "look" and line["number"] < last_erasure)]
 
 def numbered(lines, start):
@@ -236,6 +240,10 @@ def main():
         "BROKEN" if faults else "whole", len(rows), escaped(signers.name), agency.hex(), told)]))
     if not faults:
         print("signed by node %s: rows %d to %d, at %s by its clock" % (node.hex(), rows[0]["number"], last["signed"], moment(last["time_ms"])))
+    kept = [str(line["number"]) for line in rows if withheld(line)]
+    if kept:
+        print("WITHHELD: the details of %d of the rows (%s), because the exporter claims to lack the right to see them. `comity ledger export` has them."
+              % (len(kept), ", ".join(kept[:20] + ["..."] * (len(kept) > 20))))
     print("claimed by the exporter, not signed: " + ", ".join("%s %s" % (key, shown(first.get(key))) for key in ("name", "exported", "since", "until")))
     print("\n".join(signers.limits + ["NOT CHECKED: earlier and later rows, details that were left out, and the ledgers of the agency's other nodes."]))
     sys.exit(1 if faults else 0)

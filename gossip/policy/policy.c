@@ -76,6 +76,7 @@ const struct policy_rule policy_rules[] = {
     {"hit.label", rule_hit_label, LOOK_AGREEMENTS | LOOK_LABEL, ANY},
     {"hit.purpose", rule_hit_purpose, LOOK_AGREEMENTS | LOOK_PURPOSES, ANY},
     {"agreement.missing", rule_agreement_missing, LOOK_AGREEMENTS, ANY},
+    {"reader.third-country", rule_third_country, LOOK_DATA | LOOK_READER | LOOK_AGREEMENTS, MARKED},
     {"agreement.over", rule_agreement_over, LOOK_AGREEMENTS | LOOK_LEGAL_BASIS | LOOK_NOW, ANY},
     {"agreement.direction", rule_agreement_direction, LOOK_AGREEMENTS, ANY},
     {"agreement.kind", rule_agreement_kind, LOOK_AGREEMENTS | LOOK_TYPE, ANY},
@@ -192,6 +193,8 @@ void policy_decide_without(struct verdict *out, const struct policy_object *obje
         return;
     }
     allow(out, object, reader);
+    if (out->allow && question.excepted)
+        allowed(out, POLICY_RULE_EXCEPTION, out->carriage, "personal data without an agreement, as a recorded single exception");
 }
 
 void policy_decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,

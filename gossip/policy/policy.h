@@ -18,6 +18,9 @@ struct policy_object {
     bool hit;                  /* only a hit on its values would go; the reader's agreements are then those on hit/no-hit */
 };
 
+/* What this agency has decided about a partner; a member has none of these bits. */
+enum policy_standing { STANDING_THIRD_COUNTRY = 1, STANDING_SUSPENDED = 2 };
+
 /* Where it would go. To several agencies: one decision each. Pointers are borrowed; a fact that is not given is not known. */
 struct policy_reader {
     enum policy_exit exit;
@@ -29,6 +32,8 @@ struct policy_reader {
     /* What is declared about the agency. At exits that do not lead to another agency: about this node's own, or the local user. */
     const struct policy_agency *agency;
     bool suspended;          /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
+    unsigned standing;       /* bits of enum policy_standing */
+    bool exception;          /* a person has given grounds for sending personal data to it without an agreement, this once */
     unsigned strength;       /* of an epoch for it: the weakest slot among its nodes and those of this node's agency */
     unsigned strength_there; /* of the weakest slot among its nodes alone */
     const char *keyless;     /* names the nodes without a pre-shared key, if one is required; may be null */
@@ -48,7 +53,8 @@ struct policy_context {
     size_t author_agreement_count;
 };
 
-#define POLICY_REASON_BYTES 320
+#define POLICY_REASON_BYTES   320
+#define POLICY_RULE_EXCEPTION "exception" /* allows what only policy_reader.exception lets go */
 struct verdict {
     bool allow;
     const char *rule;                 /* stable name: "label.missing" */

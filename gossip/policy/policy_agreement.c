@@ -49,9 +49,32 @@ bool rule_agreement_missing(struct policy_question *question) {
                        tlp_name(question->object->tlp), policy_reader_name(question));
 }
 
+/* An exception is made for recipients that a person has named. */
+static bool excepted(struct policy_question *question) {
+    return question->excepted = question->reader->exception && question->reader->named;
+}
+
+/* A reply passes on nothing of the person, and a hit is answered only while an agreement is in force. */
+bool rule_third_country(struct policy_question *question) {
+    const bool transfer =
+        policy_to_agency(question) && question->marks->personal && !question->object->reply && !question->object->hit;
+    return transfer && (question->reader->standing & STANDING_THIRD_COUNTRY) && !any_in_force(question) && !excepted(question) &&
+           policy_deny(question,
+                       "%s is a third country, and gets personal data only under an agreement, or by name with --exception GROUNDS",
+                       policy_reader_name(question));
+}
+
 bool rule_agreement_over(struct policy_question *question) {
     const struct policy_agreement *agreement = policy_to_agency(question) ? first_binding(question) : NULL;
-    return agreement && lapsed(question, agreement) && question->marks->legal_basis.size == 0 &&
+    if (!agreement || !lapsed(question, agreement)) return false;
+    /* These data always have a legal basis, so it shows no decision to send them without an agreement. */
+    if ((question->marks->personal || question->marks->police) && !question->object->reply)
+        return !excepted(question) &&
+               policy_deny(question,
+                           "agreement %s with %s has ended, so personal and police data are refused: sign a new one, or name the "
+                           "recipient and give --exception GROUNDS, which the ledger records",
+                           agreement->id, policy_reader_name(question));
+    return question->marks->legal_basis.size == 0 &&
            policy_deny(question,
                        "agreement %s with %s has ended, so sharing under it is refused: sign a new one, name another legal basis "
                        "with --legal-basis, or end it permanently with `comity agreement terminate %s`",

@@ -44,6 +44,7 @@ struct policy_question {
     const struct policy_exit_limits *limits; /* of the exit; never null once the exit is known */
     struct verdict *verdict;
     unsigned aspects; /* asked of agreements so far */
+    bool excepted;    /* a rule would have denied it, but for the exception */
 };
 
 /* True: the object may not go; the reason is told by policy_deny. */
@@ -157,6 +158,7 @@ bool rule_group_end(struct policy_question *question);
 bool rule_hit_label(struct policy_question *question);
 bool rule_hit_purpose(struct policy_question *question);
 bool rule_agreement_missing(struct policy_question *question);
+bool rule_third_country(struct policy_question *question);
 bool rule_agreement_over(struct policy_question *question);
 bool rule_agreement_direction(struct policy_question *question);
 bool rule_agreement_kind(struct policy_question *question);

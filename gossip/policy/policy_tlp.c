@@ -42,6 +42,9 @@ bool rule_reader_label(struct policy_question *question) {
     if (question->reader->suspended)
         return policy_deny(question, "%s is suspended, because a stolen node pinned it: see `comity grant list`",
                            policy_reader_name(question));
+    if (question->reader->standing & STANDING_SUSPENDED)
+        return policy_deny(question, "%s is suspended: `comity trust resume %s` ends that", policy_reader_name(question),
+                           policy_reader_name(question));
     if (introduced != TLP_NONE && question->object->tlp > introduced)
         return policy_deny(question, "%s was only introduced, and may have labels up to %s: `comity trust accept %s` lifts that",
                            policy_reader_name(question), tlp_name(introduced), policy_reader_name(question));

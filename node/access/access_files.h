@@ -37,6 +37,7 @@ enum access_file {
     ACCESS_STOLEN = 137,
     ACCESS_FACTOR = 138,   /* the secrets of users' one-time codes (node/engine/admin/factors.h) */
     ACCESS_ANSWERER = 139, /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
+    ACCESS_STANDING = 150, /* not a file: a partner's standing (node/engine/sharing/standings.h) */
     ACCESS_PLAIN_END
 };
 

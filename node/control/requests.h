@@ -14,6 +14,8 @@
    body      TABLE(T): the engine decodes a struct T (gossip/codec/schema.h; node/control/bodies.h has the common ones). ANY: the
              function checks it.
    roles     enum principal_role; flags: enum request_flags (node/engine/runtime/request.h)
+   effects   among the flags: DESTROYS, MAY_DESTROY, CORRECTS, WIDENS, DISCLOSES, SIGNS, CLOSES. Every request declares what it can
+             do. The ledger, `two_persons` and the origins of grants hang on that (node/engine/runtime/acting.h).
    NEEDS(X)  among the flags: a console user needs RIGHT_X (node/access/user_rights.h) and a second factor. NEEDS_TO_READ(X): only
              the right. The server checks both; the function only has to keep to the user's label and groups.
 
@@ -25,6 +27,7 @@
 #include "node/control/requests_console.h"
 #include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
+#include "node/control/requests_guards.h"
 #include "node/control/requests_hits.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/requests_login.h"

@@ -4,14 +4,14 @@
 
 VERBS(161, ASK_CASE)
 /* Opens a case, or changes it and opens it again. Reply, as to "close" and "erase": a document {name, state}. */
-VERB(ASK_CASE, "open", "case open", TABLE(ask_case_open), BY_LOGIN, CHANGES | NAME, case_ask_open)
-VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, case_ask_close)
+VERB(ASK_CASE, "open", "case open", TABLE(ask_case_open), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_open)
+VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | OF_CASE, case_ask_close)
 /* The note is the reason. */
-VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, case_ask_erase)
+VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | DESTROYS | OF_CASE, case_ask_erase)
 /* Adds all of the records or none. Reply, once they are on disk: [added, known, the case's label]. */
-VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME, case_ask_add)
+VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_add)
 /* The note is a record's id. Reply: a document {name, removed}. */
-VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME, case_ask_remove)
+VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME | DESTROYS | OF_CASE, case_ask_remove)
 /* Reply: a document {cases: [...]}. */
 VERB(ASK_CASE, "list", "case list", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_list)
 /* Reply: a document with the case, its first records, and the partners' objects that meet them, which then count as seen. */

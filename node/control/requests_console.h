@@ -5,11 +5,14 @@
 VERBS(150, ASK_USER)
 /* "add" creates a console user, and "link" makes a new login link for one. Both reply with [link str], the one-time link, which
    cannot be retrieved later. */
-VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_add)
-VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_link)
+VERB(ASK_USER, "add", "user add", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS, accounts_ask_add)
+VERB(ASK_USER, "link", "user link", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS,
+     accounts_ask_link)
 /* Takes away a user's passphrase, second factor and sessions, and replies like "link". */
-VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_reset)
-VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS), accounts_ask_change)
+VERB(ASK_USER, "reset", "user reset", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS,
+     accounts_ask_reset)
+VERB(ASK_USER, "change", "user change", TABLE(ask_user), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS) | WIDENS,
+     accounts_ask_change)
 /* "remove" deletes a console user, and "end" ends a user's sessions. Both reply with [number of sessions ended]. */
 VERB(ASK_USER, "remove", "user remove", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS),
      accounts_ask_remove)
@@ -28,8 +31,8 @@ VERB(ASK_USER, "salt", "user salt", TABLE(ask_login), BY_WEB, 0, accounts_ask_sa
 VERB(ASK_USER, "login", "user login", TABLE(ask_login), BY_WEB, 0, accounts_ask_login)
 /* A login by one-time link has two steps. "welcome" replies with [name str, salt bin, whether a code is needed]. "passphrase"
    takes the key derived from the new passphrase, and replies with [session bin, device bin, ends_ms uint]. */
-VERB(ASK_USER, "welcome", "user welcome", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_welcome)
-VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, 0, accounts_ask_passphrase)
+VERB(ASK_USER, "welcome", "user welcome", TABLE(ask_welcome), BY_WEB, WIDENS | OWN_ROW, accounts_ask_welcome)
+VERB(ASK_USER, "passphrase", "user passphrase", TABLE(ask_welcome), BY_WEB, WIDENS | OWN_ROW, accounts_ask_passphrase)
 
 /* Counts of the objects that the principal may read, for the last `number` hours (24 to 168) and as many hours before.
    Reply: a document {before, concerns: [{agency, id, list, seen, seen_last_ms, since_ms, tlp, value}...]

@@ -12,7 +12,7 @@ VERB(ASK_HIT, "show", "hit show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS |
    drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more}. */
 VERB(ASK_HIT, "found", "hit found", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_found)
 /* Sets what a case does towards partners. Reply: {cases: as for "status"}. */
-VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN, 0, hit_ask_list)
+VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN, WIDENS | OWN_ROW, hit_ask_list)
 /* Reply: {answering_node, answers_here, building, took_over_today, cases: [{agency, case, left_out, mode, state}], budgets:
    [{agency, kind, budget, left, listed, yield, range}]}. */
 VERB(ASK_HIT, "status", "hit status", TABLE(ask_verb), BY_LOGIN, SHOWS, hit_ask_status)

@@ -16,7 +16,7 @@ REQUEST(138, ASK_SUBJECT, "subject", TABLE(ask_values), BY_LOGIN, SHOWS, ledger_
 REQUEST(155, ASK_DISCLOSED, "ledger objects", TABLE(ask_disclosed), BY_LOGIN, SHOWS, disclosed_ask)
 /* Erases the objects with the given values (own objects are recalled), their copies in the outbox and in TAXII status documents,
    and the details of the given ledger rows. Reply: ANSWER_LEDGER (struct told_erased), then the same as to ASK_RECALL. */
-REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, 0, ledger_erase_ask)
+REQUEST(139, ASK_ERASE, "erase", TABLE(ask_erase), BY_LOGIN, DESTROYS | OWN_ROW, ledger_erase_ask)
 
 /* Ledger checks, searches and erasures at all nodes of this agency. Reply, for each node, this one first: a document {answered,
    here, node, why: the reason for no answer}, then that node's result. Last comes [number of other nodes]. */
@@ -27,10 +27,11 @@ VERB(ASK_NODES, "verify", "nodes verify", TABLE(ask_verb), BY_LOGIN | BY_OFFICER
    ledger rows (ANSWER_LEDGER), and a document {more, texts_read}. */
 VERB(ASK_NODES, "subject", "nodes subject", TABLE(ask_nodes_subject), BY_LOGIN, SHOWS, nodes_ask_subject)
 /* Each node erases the data about a value, and returns a document {erased}. A node that is offline does so when it returns. */
-VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, 0, nodes_ask_erase)
+VERB(ASK_NODES, "erase", "nodes erase", TABLE(ask_noted), BY_LOGIN, DESTROYS | OWN_ROW, nodes_ask_erase)
 /* Starts an erasure that another node of this agency requested and that needed a second person's approval here. Reply: empty, once
    it has begun. */
-REQUEST(165, ASK_ERASE_FOR_NODE, "erase for another node", TABLE(ask_erase_for_node), BY_LOGIN, 0, nodes_ask_erase_here)
+REQUEST(165, ASK_ERASE_FOR_NODE, "erase for another node", TABLE(ask_erase_for_node), BY_LOGIN, DESTROYS | OWN_ROW,
+        nodes_ask_erase_here)
 
 #elif !defined NODE_REQUESTS_LEDGER_H
 #define NODE_REQUESTS_LEDGER_H

@@ -36,13 +36,13 @@ VERB(ASK_QUARANTINE, "undo", "held undo", TABLE(ask_verb_number), BY_LOGIN | BY_
 VERB(ASK_QUARANTINE, "always", "held release always", TABLE(ask_verb_number), BY_LOGIN, 0, quarantine_ask)
 /* Adopts a longer version of this agency's chain (its signed records of keys and nodes), with the nodes' PREKEY entries. Reply:
    [number of records]. */
-REQUEST(92, ASK_CHAIN, "chain", TABLE(ask_chain), BY_LOGIN, 0, own_chain_ask)
+REQUEST(92, ASK_CHAIN, "chain", TABLE(ask_chain), BY_LOGIN, WIDENS | OWN_ROW, own_chain_ask)
 /* Returns the id of the entry with a given number in a node's log, or of the last one stored. Reply: struct told_entry. */
 REQUEST(93, ASK_ENTRY_ID, "entry id", TABLE(ask_entry), BY_LOGIN, 0, own_entry_ask)
 
 /* --- partners --- */
 /* Reads DIR/trust/NAME.card again, or all cards. Reply: [number of agencies]. */
-REQUEST(88, ASK_TRUST_RELOAD, "trust", TABLE(ask_trust), BY_LOGIN, 0, trust_reload_ask)
+REQUEST(88, ASK_TRUST_RELOAD, "trust", TABLE(ask_trust), BY_LOGIN, WIDENS | OWN_ROW, trust_reload_ask)
 /* Returns an agency's chain (its signed records of keys and nodes) in an ANSWER_CARD frame. It may be longer than the one in
    DIR/trust. */
 REQUEST(126, ASK_CARD, "card", TABLE(ask_name), BY_LOGIN, 0, trust_card_ask)
@@ -52,20 +52,21 @@ REQUEST(190, ASK_PREKEYS, "prekeys", TABLE(ask_name), BY_LOGIN, 0, trust_prekeys
 /* Invitations (gossip/statements/invitation.h). Unless a verb says otherwise, the reply is a document on the invitation and the
    invited agency: {code, ends, open, listening, problem, name, title, fingerprint, card, accepted, agreed, used}. */
 VERBS(134, ASK_INVITE)
-VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_make)
+VERB(ASK_INVITE, "make", "invite", TABLE(ask_invite), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN) | WIDENS, invitation_ask_make)
 VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(PIN), invitation_ask_show)
-VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_accept)
+VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN) | WIDENS,
+     invitation_ask_accept)
 VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_end)
 /* Introduces one partner to several others, and them to it. Reply: [number of agencies]. */
-VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME, introduction_ask_send)
+VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME | DISCLOSES, introduction_ask_send)
 /* Lists the agencies that partners introduced and that wait to be accepted. Reply: a document {introductions: [{agency, card,
    fingerprint, introduced_by, note, since}...]}. */
 VERB(ASK_INVITE, "introduced", "introduced", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(PIN), introduction_ask_list)
 /* Accepts an agency that a partner introduced. Reply: empty, once the agency is pinned. */
-VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(PIN),
+VERB(ASK_INVITE, "take", "trust accept", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(PIN) | WIDENS,
      introduction_ask_take)
 /* Sets or removes the key pre-shared with a partner. Reply: empty. */
-VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANGES | NAME, preshared_ask_set)
+VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANGES | NAME | WIDENS, preshared_ask_set)
 /* Lists the pre-shared keys. Reply: a document {preshared: [{agency, held, nodes, holding}...]}, where `holding` is how many of the
    partner's nodes reported the same key. */
 VERB(ASK_INVITE, "preshared-list", "trust psk list", TABLE(ask_verb), BY_LOGIN, 0, preshared_ask_list)
@@ -75,10 +76,10 @@ VERBS(164, ASK_GRANT)
 /* Lists who was granted access. Reply: a document {by, id, kind, made_there, name, node, rights, since, state} for each grant. */
 VERB(ASK_GRANT, "list", "grant list", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_list)
 /* "confirm" keeps a suspended grant of access, and "discard" drops it. Reply: [1 if the grant was a change of the policy]. */
-VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
+VERB(ASK_GRANT, "confirm", "grant confirm", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | WIDENS, grants_ask_decide)
 VERB(ASK_GRANT, "discard", "grant discard", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_decide)
 /* Lets one person do the named actions again, for which the setting `two_persons` required two. Reply: empty. */
-VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, grants_ask_one_person)
+VERB(ASK_GRANT, "one-person", "grant one-person", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | WIDENS, grants_ask_one_person)
 /* Lists the actions that need a second person's approval at this node; they may differ from what the policy file says now. Reply: a
    document {acts}, with the names separated by commas. */
 VERB(ASK_GRANT, "two-persons", "grant two-persons", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_two_persons)

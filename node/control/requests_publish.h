@@ -5,7 +5,8 @@
 /* Begins a publication on this connection. Reply: one ANSWER_AUDIENCE frame with the recipients, [[name str, nodes uint, why
    str?]...]. nodes is 0 for a group member that is not pinned here and gets nothing. `why` says why we cannot encrypt for an agency
    now; it gets the objects later. */
-REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW, publish_ask)
+REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
+        publish_ask)
 /* Begins a dry run of a publication: ANSWER_ITEMS reports the decision on each submitted item (err 0: the item may be published),
    and nothing is published. */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW, publish_ask)
@@ -16,21 +17,22 @@ REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS, NEEDS
    user's answers on the meaning of the item's markings, one a line. Reply: ANSWER_ITEMS [told_item...] for items that are refused
    or already published (ERR_EXISTS; with the rule "recalled" the item was recalled and is not published), then the counts [accepted
    uint, known uint, refused uint]. The reply may come before the items are synced to disk. */
-REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW, publish_items)
+REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES, publish_items)
 /* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
-REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW,
+REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
         publish_commit)
 /* Queues for the named pinned agency the objects that were published for everybody, as far as it lacks them and may have them.
    Reply: [number of objects], once the queue is on disk. */
-REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, 0, owed_ask)
+REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, DISCLOSES | OWN_ROW, owed_ask)
 
 /* Recalls objects. Reply: a document, once the RECALL entries are stored and this node no longer shows the objects. */
-REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW, recall_ask)
+REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | CORRECTS,
+        recall_ask)
 /* Asks which readers have sent receipts for the recall of an object. Reply: one key-value map. */
 REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask)
 /* Lists the objects that this node published after its log forked; with the flag set, publishes them again. Reply: one key-value
    map. */
-REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, 0, forked_ask)
+REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, DISCLOSES | OWN_ROW, forked_ask)
 
 #elif !defined NODE_REQUESTS_PUBLISH_H
 #define NODE_REQUESTS_PUBLISH_H

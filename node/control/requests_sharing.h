@@ -7,16 +7,18 @@ VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0
 VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 0, group_ask_show)
 /* Reply: {purpose, retain_until_ms, tlp_max}: the marks that the agreements with the members demand of the group's tasks. */
 VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN, 0, group_ask_terms)
-VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(GROUPS),
+VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(GROUPS) | WIDENS,
      group_ask_create)
-VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS),
-     group_ask_members)
+VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES, group_ask_members)
 VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS),
      group_ask_members)
-VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES, group_ask_link)
-VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_reply)
+VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES | WIDENS, group_ask_link)
+VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS) | WIDENS,
+     group_ask_reply)
 VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_reply)
-VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_close)
+VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS) | CLOSES,
+     group_ask_close)
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)
@@ -24,39 +26,44 @@ VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agre
    record, in the form in which it is stored. */
 VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES, agreement_ask_copy)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN, 0, agreement_ask_show)
-VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN, CHANGES, agreement_ask_propose)
-VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, agreement_ask_say)
-VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES, agreement_ask_say)
+VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN, CHANGES | SIGNS | WIDENS,
+     agreement_ask_propose)
+VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | SIGNS | WIDENS, agreement_ask_say)
+VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | WIDENS, agreement_ask_say)
 
 VERBS(120, ASK_PERMISSION)
-VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME, permission_ask)
-VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
-     permission_grant)
-VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
-     permission_refuse)
+VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME | DISCLOSES, permission_ask)
+VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES, permission_grant)
+VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(DECIDE) | DISCLOSES, permission_refuse)
 VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
-VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(DECIDE),
-     permission_refuse)
-REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME, reshare_ask)
-REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(SHARE), sighting_ask)
+VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(DECIDE) | DISCLOSES, permission_refuse)
+REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME | DISCLOSES, reshare_ask)
+REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(SHARE) | DISCLOSES, sighting_ask)
 
 VERBS(162, ASK_CORRECT)
 /* Corrects an object of this agency (node/engine/sharing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
    [{agency, through}], recalled, recipients: [{agency, gets, note}]}. */
-VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(SHARE), correction_ask_make)
+VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(SHARE) | CORRECTS | DISCLOSES,
+     correction_ask_make)
 /* Shows an object's latest correction, which then counts as read. The note names the author, and may be empty. */
 VERB(ASK_CORRECT, "show", "correct show", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS, correction_ask_show)
 
 VERBS(123, ASK_REQUEST)
-VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS), inquiry_send)
+VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS) | DISCLOSES,
+     inquiry_send)
 VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
 VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(REQUESTS), inquiry_asker)
-VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS), inquiry_tell)
+VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS) | DISCLOSES,
+     inquiry_tell)
 /* Shows one request for information in full. The requesting agency learns that a person has seen it. */
 VERB(ASK_REQUEST, "5", "request show", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(REQUESTS), inquiry_show)
-VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS),
+VERB(ASK_REQUEST, "6", "request extend", TABLE(ask_request_extend), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS) | DISCLOSES,
      inquiry_extend)
-VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(REQUESTS), alert_seen)
+VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(REQUESTS) | DISCLOSES,
+     alert_seen)
 VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_list)
 
 #elif !defined NODE_REQUESTS_SHARING_H

@@ -40,6 +40,8 @@
 #include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/sharing/standings.h"
 #include "node/engine/sharing/suspensions.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/engine/policy/suspended.h"
@@ -202,6 +204,9 @@ static const struct module list[] = {
      .work = suspensions_work,
      .due_ms = suspensions_due_ms,
      .matters = suspensions_matters},
+    {.name = "standings of partners", .matters = standings_matters},
+    {.name = "the running request", STATE(acting), CLIENT(acting_client)},
+    {.name = "undeclared effects", STATE(undeclared_effects)},
     {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},
     {.name = "acknowledgements", STATE(forgetting), .work = matters_forget},
     {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},

@@ -3,6 +3,7 @@
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/publish/items.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/recipients.h"
@@ -65,6 +66,7 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     publication->named = !ask->to_all;
     publication->everybody = ask->to_all;
     publication->lint = frame->type == FRAME_ASK_LINT;
+    publication->exception = acting_of(engine)->exception;
     room_look(engine);
     const char *why = publication->lint ? NULL : room_barred(engine);
     if (!why && !publication->lint) why = publisher_barred(engine);

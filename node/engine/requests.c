@@ -16,6 +16,16 @@
 #define OWN_ROW              REQUEST_OWN_ROW
 #define OWN_ACCOUNT          REQUEST_OWN_ACCOUNT
 
+#define DESTROYS    REQUEST_DESTROYS
+#define MAY_DESTROY REQUEST_MAY_DESTROY
+#define CORRECTS    REQUEST_CORRECTS
+#define WIDENS      REQUEST_WIDENS
+#define DISCLOSES   REQUEST_DISCLOSES
+#define SIGNS       REQUEST_SIGNS
+#define CLOSES      REQUEST_CLOSES
+#define OF_CASE     REQUEST_OF_CASE
+#define FREE_TEXT   REQUEST_FREE_TEXT
+
 #define ANY          NULL
 #define TABLE(table) table##_schema
 

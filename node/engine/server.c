@@ -5,6 +5,10 @@
 #include "node/engine/admin/factors.h"
 #include "node/engine/admin/recovery.h"
 #include "node/engine/admin/second_person.h"
+#include "node/engine/cases/cases.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/sharing/origins.h"
+#include "node/engine/sharing/two_persons.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/requests.h"
 #include "node/engine/admin/consistency.h"
@@ -159,18 +163,26 @@ static enum err request_good(struct engine *engine, struct client *client, struc
     return shut ? server_refuse(client, ERR_BUSY, "%s", RECOVERY_REASON) : OK;
 }
 
-static enum err carry_out(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request) {
-    const bool user_acts = (client->principal.role & BY_USERS) != 0 && request_acts(request);
-    if ((request->flags & REQUEST_CHANGES) || (user_acts && !(request->flags & REQUEST_OWN_ROW))) {
+/* `confirmed`: a second person has confirmed the request. */
+static enum err carry_out(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request,
+                          bool confirmed) {
+    const bool acts = (request->flags & REQUEST_EFFECTS) || ((client->principal.role & BY_USERS) != 0 && request_acts(request));
+    if ((request->flags & REQUEST_CHANGES) || (acts && !(request->flags & REQUEST_OWN_ROW))) {
         char about[REQUEST_ABOUT_BYTES];
         request_about(about, request, frame->body);
-        ledger_act(engine, NULL, client, request->name, about);
+        ledger_act_of(engine, NULL, client, request->name, about, cases_request_secrecy(engine, request, frame->body));
     }
+    *acting_of(engine) = (struct acting){.request = request,
+                                         .alone = (request->flags & REQUEST_MAY_DESTROY) && !confirmed &&
+                                                  two_persons_in_force(engine, bytes_of_text("erase")),
+                                         .exception = acting_client_of(client)->exception};
     client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS};
     server_turn_begin(client, engine->store);
     const enum err err = request->answer(engine, client, frame);
     server_turn_end(client);
-    return err;
+    const bool held = acting_of(engine)->held;
+    *acting_of(engine) = (struct acting){0};
+    return held ? second_person_hold(engine, client, frame, request, bytes_of_text("erase")) : err;
 }
 
 enum err second_person_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -183,7 +195,7 @@ enum err second_person_ask(struct engine *engine, struct client *client, const s
         struct frame again = {.type = (enum frame_type)act.type, .tag = frame->tag, .body = act.body, .fd = -1};
         const struct request *request = request_find(requests, &again);
         err = request_good(engine, client, &again, request);
-        if (err == OK) err = carry_out(engine, client, &again, request);
+        if (err == OK) err = carry_out(engine, client, &again, request, true);
     }
     buf_free(&kept);
     return err;
@@ -202,7 +214,7 @@ static bool dispatch(struct engine *engine, struct client *client, struct frame 
     if (err == OK) err = request_good(engine, client, frame, request);
     if (err == OK) err = second_person_reason(client, &engine->policy, request);
     if (err == OK) err = second_person_waits(engine, client, frame, request);
-    if (err == OK) err = carry_out(engine, client, frame, request);
+    if (err == OK) err = carry_out(engine, client, frame, request, false);
     server_end(client, frame->tag, err);
     return true;
 }

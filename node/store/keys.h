@@ -296,6 +296,7 @@
 #define META_PIN               "secret/pinned/"
 /* followed by a serial number; stores a grant (a change that widened access), with the node and principal that made it */
 #define META_ORIGIN "secret/grant-origin/"
+#define META_LEDGER_LABELS "ledger-labels" /* the number of the last ledger row from a release whose acts carry no label */
 #define META_TWO_PERSONS "secret/two-persons" /* the actions that need a second person's approval, whatever the policy file says */
 /* the hash of the policy file that this node last sent to, or accepted from, its siblings */
 #define META_POLICY_HASH       "secret/policy-here"

@@ -464,6 +464,28 @@ static void everything_ask(const struct story *story, struct buf *out) {
 
 /* --- the comparison --- */
 
+/* Appends what the node's own user is shown of everything that the tested users may not see. */
+static void secrets_read(struct world *world, struct buf *out) {
+    static const char *const lines[] = {
+        "case show covert-case", "get " ID(4),          "get " ID(6), "get " ID(7), "get " ID(8), "get " ID(a),
+        "get " ALERT(2),         "group show nightfall"};
+    for (size_t i = 0; i < COUNT(lines); i++)
+        buf_put_format(out, "%s: %s\n", lines[i], world_must(world, A, "%s --json", lines[i]));
+    buf_put_u8(out, 0);
+}
+
+/* The requests that write are among those asked, and none changes a secret. */
+static void everything_try(const struct story *story, struct buf *answers) {
+    struct buf before = {0}, after = {0};
+    if (story->secrets) secrets_read(story->world, &before);
+    everything_ask(story, answers);
+    if (!story->secrets) return;
+    secrets_read(story->world, &after);
+    assert_string_equal((const char *)before.data, (const char *)after.data);
+    buf_free(&before);
+    buf_free(&after);
+}
+
 static void story_run(struct story story, struct buf *answers) {
     struct world *world = story.world = world_open(4, 31);
     const char *const policy = "version: 1\nexits:\n  console: {own_records: yes}\n  hook: {own_records: yes}\n";
@@ -478,7 +500,7 @@ static void story_run(struct story story, struct buf *answers) {
     next_period(&story, 25 * HOUR / ASKER_PERIOD_MS);
     world_run(world, 30 * SECOND);
     assert_int_equal(strstr(world_must(world, A, "matter --json"), "problem-recalls") != NULL, story.secrets);
-    everything_ask(&story, answers);
+    everything_try(&story, answers);
     /* Each world has a temporary directory of its own, which the matter about root keys names. */
     const char *dir = world_dir(world, A);
     for (char *at = (char *)answers->data; (at = strstr(at, dir));) memset(at, '_', strlen(dir));

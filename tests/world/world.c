@@ -1,6 +1,7 @@
 #include "tests/world/world.h"
 
 #include "crypto/selftest.h"
+#include "node/engine/runtime/acting.h"
 #include "node/base/dir.h"
 #include "node/base/folder.h"
 #include "node/engine/observed/retro.h"
@@ -181,6 +182,8 @@ struct world *world_open_where(size_t nodes, uint64_t seed, bool (*pins)(size_t 
 
 void world_close(struct world *world) {
     for (size_t i = 0; i < world->node_count; i++) {
+        /* Every story checks that its requests declare their effects; WORLD_LOG=1 names one that does not. */
+        if (world->nodes[i].engine) assert_int_equal(undeclared_effects_of(world->nodes[i].engine)->count, 0);
         node_end(&world->nodes[i]);
         buf_free(&world->nodes[i].allowed);
         if (world->nodes[i].log_fd >= 0) close(world->nodes[i].log_fd);

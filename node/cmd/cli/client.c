@@ -29,11 +29,24 @@ static enum outcome reason_tell(struct client *client) {
     return client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("reason"), asked_text(reason)), NULL, NULL, NULL);
 }
 
+static enum outcome exception_tell(struct client *client) {
+    const struct command_option *option = client->invocation->command->options;
+    while (option && option->name && strcmp(option->name, "exception") != 0) option++;
+    const char *grounds = option && option->name ? command_value(client->invocation, option->name) : NULL;
+    if (!grounds) return OUTCOME_SUCCESS;
+    return client_exchange(client, QUESTION(GUARD, ask_named, asked_text("exception"), asked_text(grounds)), NULL, NULL, NULL);
+}
+
+static enum outcome grounds_tell(struct client *client) {
+    const enum outcome outcome = reason_tell(client);
+    return outcome == OUTCOME_SUCCESS ? exception_tell(client) : outcome;
+}
+
 enum outcome client_open(struct client *client, const struct invocation *invocation) {
     *client = (struct client){.invocation = invocation, .link.channel.fd = -1};
     enum err err = control_connect(&client->link.channel, invocation->dir);
     switch (err) {
-    case OK: return reason_tell(client);
+    case OK: return grounds_tell(client);
     case ERR_CLOSED:
         if (dir_state(invocation->dir) == DIR_MISSING) return setup_absent(invocation, OUTCOME_NOT_RUNNING);
         if (strcmp(invocation->dir, DIR_SYSTEM) == 0)

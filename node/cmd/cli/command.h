@@ -28,6 +28,10 @@ struct command_option {
 #define REASON_OPTION                                                                                                              \
     { "reason", "TEXT", "the reason for the query, which the ledger records" }
 
+/* Of commands that send to other agencies; client_open passes it to the node. */
+#define EXCEPTION_OPTION                                                                                                           \
+    { "exception", "GROUNDS", "send personal data without an agreement this once; the ledger records the grounds" }
+
 struct invocation;
 
 /* One of several things that a command does, as its first argument says. */

@@ -24,7 +24,7 @@ static void line_write(struct exporting *exporting) { private_file_write(&export
 
 static bool row_line(void *context, uint64_t number, const struct disclosure_record *record) {
     struct exporting *exporting = context;
-    ledger_export_row(&exporting->line, &exporting->export, number, record);
+    ledger_export_row(&exporting->line, &exporting->export, number, record, false);
     line_write(exporting);
     return !exporting->out.failed;
 }

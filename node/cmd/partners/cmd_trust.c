@@ -4,6 +4,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/links_known.h"
+#include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/history.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
@@ -251,20 +252,23 @@ struct listing {
     size_t stale; /* cards that are shown as they were pinned */
 };
 
-struct suspension_search {
+struct standing_search {
     const char *name;
-    bool found;
+    bool suspended;        /* by its standing, or after the theft of a node */
+    struct bytes standing; /* empty: not known */
 };
 
-static void suspension_look(void *context, struct bytes node) {
-    struct suspension_search *search = context;
-    search->found |= document_flag(node, "suspended") && bytes_equal_text(document_string(node, "agency"), search->name);
+static void standing_look(void *context, struct bytes node) {
+    struct standing_search *search = context;
+    if (!bytes_equal_text(document_string(node, "agency"), search->name)) return;
+    search->suspended |= document_flag(node, "suspended");
+    search->standing = document_string(node, "standing");
 }
 
-static bool suspended(const struct listing *listing, const char *name) {
-    struct suspension_search search = {.name = name};
-    if (listing->peers.size > 0) document_each(bytes_of_buf(&listing->peers), "nodes", suspension_look, &search);
-    return search.found;
+static struct standing_search standing_of(const struct listing *listing, const char *name) {
+    struct standing_search search = {.name = name};
+    if (listing->peers.size > 0) document_each(bytes_of_buf(&listing->peers), "nodes", standing_look, &search);
+    return search;
 }
 
 static void peers_ask(struct listing *listing) {
@@ -286,9 +290,11 @@ static void list_json(struct listing *listing, const char *name, enum err error,
                   state == LINKS_MISSING ? KEY("unlinked_reason", why) : KEY_NIL("unlinked_reason"));
     struct trust_origin origin;
     trust_origin_read(&origin, listing->dir, name);
+    const struct standing_search found = standing_of(listing, name);
     json_out_keys(json, origin.introducers[0] ? KEY("introduced_by", origin.introducers) : KEY_NIL("introduced_by"),
                   KEY("accepted_by_policy", origin.by_policy),
-                  listing->peers.size > 0 ? KEY("suspended", suspended(listing, name)) : KEY_NIL("suspended"));
+                  listing->peers.size > 0 ? KEY("suspended", found.suspended) : KEY_NIL("suspended"),
+                  found.standing.size > 0 ? KEY("standing", found.standing) : KEY_NIL("standing"));
     json_out_object_end(json);
 }
 
@@ -303,7 +309,11 @@ static void list_text(struct listing *listing, const char *name, enum err error,
     agency_fingerprint(fingerprint, agency->id);
     log_escape(safe, sizeof safe, bytes_of_text(agency->name));
     buf_put_format(out, "%-20s %s  %s\n", name, fingerprint, safe);
-    if (suspended(listing, name))
+    const struct standing_search found = standing_of(listing, name);
+    if (bytes_equal_text(found.standing, "third-country")) buf_put_format(out, "%-20s a third country\n", "");
+    if (bytes_equal_text(found.standing, "suspended"))
+        buf_put_format(out, "%-20s SUSPENDED, and gets no new objects until `comity trust resume`\n", "");
+    else if (found.suspended)
         buf_put_format(out, "%-20s SUSPENDED after the theft of a node, and gets no new objects: `comity grant list`\n", "");
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
@@ -403,12 +413,38 @@ static enum outcome unpin(const struct invocation *invocation) {
     return OUTCOME_SUCCESS;
 }
 
+/* --- standing --- */
+
+static enum err standing_words(struct buf *out, struct bytes document) {
+    const struct bytes standing = document_string(document, "standing");
+    buf_put(out, document_string(document, "name"));
+    if (bytes_equal_text(standing, "suspended"))
+        buf_put_format(out, " is suspended%s. It gets no new objects, hits or answers, but still recalls and revocations.\n",
+                       document_flag(document, "third_country") ? ", and a third country" : "");
+    else if (bytes_equal_text(standing, "third-country"))
+        buf_put_text(out, " is a third country. It gets personal data only under an agreement, or with --exception.\n");
+    else
+        buf_put_text(out, " is a member.\n");
+    if (!bytes_equal_text(standing, "member") && document_number(document, "earlier_nodes") > 0)
+        buf_put_text(out,
+                     "NOT AT ALL NODES: this agency has nodes of an earlier release, which ignore that. See `comity matter`.\n");
+    return buf_result(out);
+}
+
+static enum outcome standing_set(const struct invocation *invocation) {
+    return dealing_print(invocation, FRAME_ASK_GUARD, standing_words);
+}
+
 static const struct command_verb verbs[] = {{"add", "FILE", add},
                                             {"accept", "[NAME]", trust_accept},
                                             {"update", "FILE", update},
                                             {"confirm", "NAME", confirm},
                                             {"list", "", list},
                                             {"card", "NAME", card_newest},
+                                            {"suspend", "NAME", standing_set},
+                                            {"resume", "NAME", standing_set},
+                                            {"third-country", "NAME", standing_set},
+                                            {"member", "NAME", standing_set},
                                             {"remove", "NAME", unpin},
                                             {"psk", "[NAME]", trust_psk},
                                             {0}};
@@ -428,6 +464,7 @@ const struct command cmd_trust = {
     .name = "trust",
     .synopsis = "add FILE --as NAME [--fingerprint FP | --yes] [--with-history] | accept [NAME | FINGERPRINT] [--as NAME] | update "
                 "FILE | confirm NAME | list | card NAME | "
+                "suspend NAME | resume NAME | third-country NAME | member NAME | "
                 "remove NAME | psk [NAME --create FILE | --file FILE | --remove]",
     .summary = "pin an agency's card, update it, list the pinned agencies, or remove one",
     .details =
@@ -440,6 +477,9 @@ const struct command cmd_trust = {
         "`confirm` approves the nodes that a pinned agency has since added. Ask the agency first; `comity matter` names the\n"
         "nodes.\n"
         "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"
+        "`suspend` stops new objects, hits and answers for a partner at all nodes of this agency, until `resume`; it still gets\n"
+        "recalls and revocations. A `third-country` gets personal data only under an agreement or with --exception; `member`,\n"
+        "which every partner is at first, lifts that.\n"
         "`psk` manages a pre-shared key that two agencies exchange on paper or a USB stick. Data sealed between their nodes then\n"
         "stays secret even from an attacker who breaks the mesh's own key exchange. Without arguments, `psk` lists the partners\n"
         "with such a key. With this agency's own name, it sets the secret that the agency's own nodes share (DIR/agency.secret).",

@@ -550,6 +550,7 @@ static const struct command_option options_known[] = {
     {"recall-missing", NULL, "recall everything that is now missing from MISP events or a feed, even if little or nothing is left"},
     {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
     MARKING_OPTIONS,
+    EXCEPTION_OPTION,
     ANSWER_OPTIONS,
     STILL_RECALLED_OPTION,
     {"strict", NULL,

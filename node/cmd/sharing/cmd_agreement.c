@@ -8,8 +8,11 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
 #include "node/control/requests_sharing.h"
+#include "node/identity/passphrase.h"
 
+#include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 /* --- for people --- */
 
@@ -35,6 +38,29 @@ static enum err agreement_words(struct buf *out, struct bytes document) {
                 "clause, from, to, labels up to: label_max, kinds, purposes, passed on: reshare, kept for: retention", NULL);
     if (document_count(document, "equivalences") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "equivalences", "authority, level, counts at: counts_as_authority, as: counts_as_level", NULL);
+    return buf_result(out);
+}
+
+static void party_put(void *context, struct bytes party) {
+    buf_put_text(context, ", ");
+    buf_put(context, document_string(party, "agency"));
+}
+
+static bool opens_more(struct bytes outlook) {
+    return document_count(outlook, "opens") > 0 || document_flag(outlook, "lifts_reshare");
+}
+
+static enum err outlook_words(struct buf *out, struct bytes document) {
+    buf_put_text(out, "The agreement ends for all its parties, also between the others: this agency");
+    document_each(document, "ends_for", party_put, out);
+    buf_put_text(out, ".\n");
+    if (document_count(document, "opens") > 0)
+        buf_put_text(out, "Afterwards the policy file alone decides, and allows what the agreement refuses:\n");
+    print_table(out, document, "opens", "to: agency, label, objects", NULL);
+    if (document_flag(document, "lifts_reshare"))
+        buf_put_text(out, "Afterwards only their labels and marks limit the passing on of the other parties' objects.\n");
+    buf_put_text(out, opens_more(document) ? "To send a partner nothing more, suspend it instead: `comity trust suspend NAME`.\n"
+                                           : "Nothing that is refused now may be sent afterwards.\n");
     return buf_result(out);
 }
 
@@ -94,21 +120,52 @@ static enum outcome one_run(const struct invocation *invocation) {
     return dealing_print(invocation, FRAME_ASK_AGREEMENT, agreement_words);
 }
 
+/* Says on standard error what follows. If more may be sent afterwards, a person at a terminal is asked; a script is not. */
+static enum outcome terminate_run(const struct invocation *invocation) {
+    const struct link_question *question = QUESTION(GUARD, ask_named, asked_text("outlook"), asked_text(invocation->arguments[1]));
+    struct buf outlook = {0}, words = {0};
+    char answer[16] = "";
+    if (command_has(invocation, "dry-run")) return client_print(invocation, question, outlook_words);
+    enum outcome outcome = client_fetch(invocation, question, &outlook);
+    if (outcome == OUTCOME_SUCCESS && outlook_words(&words, bytes_of_buf(&outlook)) == OK)
+        (void)fprintf(stderr, "%.*s", (int)words.size, (const char *)words.data);
+    const bool asks = outcome == OUTCOME_SUCCESS && opens_more(bytes_of_buf(&outlook)) && !invocation->json &&
+                      !command_has(invocation, "yes") && isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
+    if (asks && (terminal_ask("End the agreement? [y/N] ", answer, sizeof answer) != OK || (answer[0] != 'y' && answer[0] != 'Y')))
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "the agreement was not ended");
+    buf_free(&outlook);
+    buf_free(&words);
+    return outcome == OUTCOME_SUCCESS ? one_run(invocation) : outcome;
+}
+
 static enum outcome list_run(const struct invocation *invocation) {
     return dealing_print(invocation, FRAME_ASK_AGREEMENT, list_words);
 }
 
-static const struct command_verb verbs[] = {{"propose", "FILE", propose_run}, {"sign", "ID", one_run},      {"show", "ID", one_run},
-                                            {"list", "", list_run},           {"terminate", "ID", one_run}, {0}};
+static const struct command_verb verbs[] = {{"propose", "FILE", propose_run},
+                                            {"sign", "ID", one_run},
+                                            {"show", "ID", one_run},
+                                            {"list", "", list_run},
+                                            {"terminate", "ID", terminate_run},
+                                            {0}};
+
+static const struct command_option options[] = {
+    {"dry-run", NULL, "terminate: only say for whom the agreement would end, and what could be sent afterwards"},
+    {"yes", NULL, "terminate: do not ask at a terminal"},
+    {0},
+};
 
 const struct command cmd_agreement = {
     .name = "agreement",
-    .synopsis = "propose FILE | sign ID | show ID | list | terminate ID",
+    .synopsis = "propose FILE | sign ID | show ID | list | terminate ID [--dry-run] [--yes]",
     .summary = "manage agreements between agencies: which data may be shared, in which direction, for how long",
     .details =
         "FILE is YAML, as described in comity-agreement(5); - is standard input. Proposing an agreement also signs it. An\n"
         "agreement is in force once all parties have signed it, until one of them ends it. A publication that exceeds it is\n"
-        "refused, and the error names the clause.",
+        "refused, and the error names the clause. After `terminate` the policy file alone decides, which may allow more; the\n"
+        "command says so first.",
     .prints_json = true,
+    .options = options,
+    .options_of_verbs = true,
     .verbs = verbs,
 };

@@ -88,6 +88,7 @@ static const struct command_option options[] = {
     {"urgent", NULL, "send: recipients see the alert first; always the case for the kind imminent-threat"},
     {"until", "TIME", "send: when the alert expires (2026-12-31T12:00:00Z, or 3d from now)"},
     MARKING_OPTIONS,
+    EXCEPTION_OPTION,
     {"verbose", NULL, "list all refusals, not just 20"},
     {"quiet", NULL, "print no notes"},
     {"reason", "TEXT", "list, show, status: the reason, which the ledger records"},

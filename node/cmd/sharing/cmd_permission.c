@@ -127,6 +127,7 @@ static enum outcome share_run(const struct invocation *invocation) {
 static const struct command_option share_options[] = {
     {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
+    EXCEPTION_OPTION,
     {0},
 };
 

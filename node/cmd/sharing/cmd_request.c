@@ -221,6 +221,7 @@ static const struct command_option options[] = {
     {"partly", NULL, "answer: this is a partial answer, and more will follow"},
     {"tlp", "LABEL", "send: the request's label, TLP:AMBER by default; answer: the label for objects without their own"},
     MARKING_OPTIONS,
+    EXCEPTION_OPTION,
     {"format", "FORMAT", "answer: the file's format, as for publish"},
     {"verbose", NULL, "answer: list all refusals, not just 20"},
     {"quiet", NULL, "answer: print no progress and no notes"},

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_pins.h"
+#include "node/engine/sharing/standings.h"
 #include "node/engine/sharing/suspensions.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/formats/json/document_map.h"
@@ -35,6 +36,7 @@ static void row_send(const struct engine *engine, struct client *client, const s
     if (access_kind(row->kind)) rights_describe(&rights, (enum access_file)row->kind, row->text);
     if (row->kind == ACCESS_POLICY && row->origin) policy_difference(&rights, row->earlier, row->text);
     if (row->kind == ACCESS_LIMIT) buf_put_text(&rights, "no longer limited as an introduced agency");
+    if (row->kind == ACCESS_STANDING) buf_put_text(&rights, partner_standing_name(standing_bits(row->text)));
     if (!pack_utf8_valid(bytes_of_buf(&rights))) buf_clear(&rights);
     document_map(&document, KEY("by", row->origin ? row->origin->by : ""), KEY_HEX("id", row->id.data, row->id.size),
                  KEY("kind", origin_kind_name(row->kind)), KEY("made_there", (bool)(row->origin && row->origin->maker)),
@@ -52,8 +54,9 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
     struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text};
     struct origin_row row;
     /* skip a suspended partner: it is already listed among the suspended grants */
-    if (kind == ACCESS_PIN && partner_suspended(engine, key.data)) return;
-    bool created = kind == ACCESS_LIMIT || kind == ACCESS_RIGHTS || (kind == ACCESS_POLICY && text.size == 0);
+    if (kind == ACCESS_PIN && partner_pinned_by_thief(engine, key.data)) return;
+    bool created =
+        kind == ACCESS_LIMIT || kind == ACCESS_STANDING || kind == ACCESS_RIGHTS || (kind == ACCESS_POLICY && text.size == 0);
     for (size_t i = 0; (i = origin_next(engine, i, kind, key, &row)) != SIZE_MAX; i++) {
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
         listed.origin = &row.origin;
@@ -66,7 +69,8 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
 }
 
 static enum err list_go_on(struct engine *engine, struct client *client) {
-    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS, ACCESS_RIGHTS, ACCESS_POLICY, ACCESS_LIMIT};
+    static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS,   ACCESS_RIGHTS,
+                                     ACCESS_POLICY, ACCESS_LIMIT,   ACCESS_STANDING};
     struct access_line line;
     struct suspension held;
     if (suspensions_due(engine) || access_due(engine)) {

@@ -7,6 +7,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_export.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
@@ -22,18 +23,33 @@
 
 /* --- the names of cases --- */
 
-static bool cases_shown(const struct engine *engine, const struct principal *principal) {
-    return principal->role == BY_LOGIN || ((principal->rights & RIGHT_RECORDS) && engine->policy.exits[POLICY_CONSOLE].own_records);
+/* The strictest label among the objects of a row `out`. */
+static enum tlp block_label(struct bytes details) {
+    struct pack_reader reader;
+    enum tlp strictest = TLP_CLEAR, label;
+    if (!ledger_details_find(details, "labels", &reader)) return TLP_RED;
+    for (uint32_t count = pack_read_array(&reader); count > 0 && !pack_failed(&reader); count--)
+        if (tlp_parse(&label, pack_read_str(&reader)) && label > strictest) strictest = label;
+    return strictest;
 }
 
-/* Does the row record a request about a case, or that one waited for a second person? It then names the case. */
-static bool names_case(const struct disclosure_record *record) {
-    static const char *const keys[] = {"act", "about"};
-    for (size_t i = 0; record->details_state == DISCLOSURE_GOOD && i < sizeof keys / sizeof *keys; i++) {
-        struct bytes text = ledger_details_str(bytes_of_buf(&record->details), keys[i]);
-        if (bytes_equal_text(fields_split(&text, ' '), "case")) return true;
-    }
-    return false;
+/* An earlier release wrote the same word first in each act on a case, and no label. */
+static bool earlier_act_on_case(struct bytes details) {
+    struct bytes act = ledger_details_str(details, "act"), about = ledger_details_str(details, "about");
+    return bytes_equal_text(fields_split(&act, ' '), "case") || bytes_equal_text(fields_split(&about, ' '), "case");
+}
+
+/* Does the row name a case that the principal may not know of? */
+static bool case_hidden(const struct engine *engine, const struct principal *principal, uint64_t number,
+                        const struct disclosure_record *record) {
+    if (record->details_state != DISCLOSURE_GOOD) return false;
+    const struct bytes details = bytes_of_buf(&record->details), label = ledger_details_str(details, LEDGER_CASE_LABEL);
+    struct secrecy secrecy = {.closed = SECRECY_OWN_RECORD};
+    struct pack_reader cases;
+    if (label.size > 0 && !tlp_parse(&secrecy.tlp, label)) secrecy.tlp = TLP_RED;
+    if (ledger_details_find(details, "cases", &cases)) secrecy.tlp = block_label(details);
+    if (number <= ledger_of(engine)->unlabelled && earlier_act_on_case(details)) secrecy.tlp = TLP_AMBER;
+    return secrecy.tlp != TLP_NONE && !secrecy_shown(engine, principal, &secrecy);
 }
 
 /* --- rows --- */
@@ -44,7 +60,8 @@ struct reading {
     /* the id of the partner by which the rows are filtered; zeros: no agency is pinned under the given name */
     uint8_t partner[AGENCY_ID_BYTES];
     uint64_t from;
-    bool cases;                  /* the asker may see the names of cases */
+    const struct principal *asker;
+    struct buf shortened;        /* the details of a disclosure, without its cases */
     struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
 };
 
@@ -72,8 +89,12 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
         return true;
     if (row.time_ms < ask->since_ms || (ask->until_ms != 0 && row.time_ms >= ask->until_ms)) return true;
     if (ask->kind.size > 0 && !bytes_equal_text(ask->kind, disclosure_kind_name(row.kind))) return true;
-    const bool told = record->details_state == DISCLOSURE_GOOD && (reading->cases || !names_case(record));
-    const struct bytes details = told ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
+    struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
+    if (case_hidden(reading->engine, reading->asker, number, record)) {
+        buf_clear(&reading->shortened);
+        if (row.kind == DISCLOSURE_OUT) ledger_details_without(&reading->shortened, details, "cases");
+        details = reading->shortened.failed ? bytes_of(NULL, 0) : bytes_of_buf(&reading->shortened);
+    }
     const struct bytes by = details.size > 0 ? ledger_details_str(details, "by") : bytes_of(NULL, 0);
     if (ask->by.size > 0 && (by.size == 0 || !memmem(by.data, by.size, ask->by.data, ask->by.size))) return true;
     if (ask->partner.size > 0 && (details.size == 0 || !concerns_partner(reading, details))) return true;
@@ -114,7 +135,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     if (before == 0 || before > last + 1) before = last + 1;
     reading->engine = engine;
     reading->ask = ask;
-    reading->cases = cases_shown(engine, &client->principal);
+    reading->asker = &client->principal;
     if (!engine_agency_of_name(engine, ask->partner, reading->partner)) memset(reading->partner, 0, sizeof reading->partner);
     for (int i = 0; err == OK && i < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
         err = batch_read(reading, &before, &rows);
@@ -122,6 +143,7 @@ enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, con
     ledger_client_of(client)->look.shown += rows.count;
     if (err == OK) reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
     buf_free(&rows.values);
+    buf_free(&reading->shortened);
     free(reading);
     return err == OK ? OK : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
 }
@@ -132,7 +154,8 @@ struct exporting {
     struct ledger_export export;
     struct disclosure_head head; /* the signed head of the ledger, with which the export ends */
     uint64_t next;
-    bool cases; /* the asker may see the names of cases */
+    const struct engine *engine;
+    const struct principal *asker;
     struct buf text;
 };
 
@@ -143,9 +166,8 @@ static bool head_take(void *context, const struct disclosure_head *head) {
 
 static bool line_take(void *context, uint64_t number, const struct disclosure_record *record) {
     struct exporting *exporting = context;
-    struct disclosure_record shown = *record;
-    if (!exporting->cases && names_case(record)) shown.details_state = DISCLOSURE_MISSING;
-    ledger_export_row(&exporting->text, &exporting->export, number, &shown);
+    ledger_export_row(&exporting->text, &exporting->export, number, record,
+                      case_hidden(exporting->engine, exporting->asker, number, record));
     exporting->next = number + 1;
     return exporting->text.size < PART_BYTES;
 }
@@ -164,7 +186,8 @@ enum err ledger_pages_ask_part(struct engine *engine, struct client *client, con
     const struct ask_ledger_part *ask = frame->record;
     struct exporting exporting = {.export = {ask->since_ms, ask->until_ms ? ask->until_ms : UINT64_MAX, .rows = ask->rows},
                                   .next = ask->next ? ask->next : 1,
-                                  .cases = cases_shown(engine, &client->principal)};
+                                  .engine = engine,
+                                  .asker = &client->principal};
     enum err err = store_disclosure_heads(engine->store, ask->end, head_take, &exporting.head);
     if (err == OK && (ask->end == 0 || exporting.head.number != ask->end || exporting.next > ask->end))
         return server_refuse(client, ERR_NOT_FOUND, "an export ends with a signed row: ask for 'ledger sign' first");

@@ -3,6 +3,7 @@
 #include "node/engine/admin/second_person.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/cases/cases.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
@@ -22,12 +23,11 @@
 
 SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UINT(type), BIN(body));
 
-/* Maps each request that can need a second person to the name of its act in the policy file's setting `two_persons`. Proposing an
-   agreement counts as signing it. */
+/* The words of the policy file's setting `two_persons`, by the effects that they cover. */
 static const struct {
-    const char *word, *request;
-} ACTS[] = {{"sign", "agreement propose"}, {"sign", "agreement sign"},          {"close", "group close"}, {"erase", "erase"},
-            {"erase", "nodes erase"},      {"erase", "erase for another node"}, {"erase", "case erase"}};
+    const char *word;
+    enum request_flags effect;
+} ACTS[] = {{"sign", REQUEST_SIGNS}, {"close", REQUEST_CLOSES}, {"erase", REQUEST_DESTROYS}};
 
 /* The policy's setting `two_persons` lists the acts, such as "erase", that need a second person's approval. Returns those of them
    that this request concerns, separated by commas; empty: the request need not wait for approval. */
@@ -38,7 +38,7 @@ static struct bytes acts_of(const struct engine *engine, const struct request *r
        not in force for that list, the request's handler refuses it. */
     if (strcmp(request->name, "grant one-person") == 0 && ask_named_read(&asked, body)) acts = asked.name;
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
-        if (strcmp(request->name, ACTS[i].request) == 0) acts = bytes_of_text(ACTS[i].word);
+        if (request->flags & ACTS[i].effect) acts = bytes_of_text(ACTS[i].word);
     return acts.size > 0 && two_persons_in_force(engine, acts) ? acts : bytes_of(NULL, 0);
 }
 
@@ -136,9 +136,13 @@ static enum err first_person_check(struct engine *engine, struct client *client,
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) {
     const struct bytes acts = acts_of(engine, request, frame->body);
+    if (acts.size == 0 || confirmed_here(client, request, frame->body)) return OK;
+    return second_person_hold(engine, client, frame, request, acts);
+}
+
+enum err second_person_hold(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request,
+                            struct bytes acts) {
     char number[17], until[MOMENT_TEXT_BYTES], row[REQUEST_ABOUT_BYTES + 64];
-    if (acts.size == 0) return OK;
-    if (confirmed_here(client, request, frame->body)) return OK;
     enum err err = first_person_check(engine, client, frame);
     if (err != OK) return err;
     struct waiting_act act = {.at_ms = engine_wall_ms(engine), .type = frame->type, .body = frame->body};
@@ -153,7 +157,7 @@ enum err second_person_waits(struct engine *engine, struct client *client, const
                                  : "nothing was done: the action cannot be stored for a second person",
                              WAITING_ACTS_MAX);
     snprintf(row, sizeof row, "%s %s", act.name, act.about);
-    ledger_act(engine, NULL, client, "ask for a second person", row);
+    ledger_act_of(engine, NULL, client, "ask for a second person", row, cases_request_secrecy(engine, request, frame->body));
     moment_text(until, act.at_ms + WAITING_MS);
     return server_refuse(
         client, client->principal.role == BY_LOGIN ? ERR_DENIED : ERR_UNCONFIRMED,
@@ -238,8 +242,9 @@ static enum err other_person_check(struct engine *engine, struct client *client,
 /* Who may see the act, and so confirm it. */
 static struct secrecy act_secrecy(const struct waiting_act *act) {
     struct secrecy secrecy = secrecy_of_agency();
-    /* The value to erase may occur in objects of any label. */
-    if (act->type == FRAME_ASK_ERASE || act->type == FRAME_ASK_ERASE_FOR_NODE || act->type == FRAME_ASK_NODES)
+    /* The value to erase may occur in objects of any label, and any object may be on hold. */
+    if (act->type == FRAME_ASK_EVIDENCE || act->type == FRAME_ASK_ERASE || act->type == FRAME_ASK_ERASE_FOR_NODE ||
+        act->type == FRAME_ASK_NODES)
         return secrecy_unknown();
     /* So may a case's records, and its name may be a person's. */
     if (act->type == FRAME_ASK_CASE) {
@@ -275,16 +280,36 @@ static void agreement_words(const struct engine *engine, struct buf *out, struct
     }
 }
 
+/* Says what a change of a case would destroy, beyond the case's name. */
+static void case_words(char out[static REQUEST_ABOUT_BYTES], const struct waiting_act *act) {
+    const size_t used = strlen(out), room = REQUEST_ABOUT_BYTES - used;
+    char until[MOMENT_TEXT_BYTES];
+    struct ask_case_open opened;
+    struct ask_case_add added;
+    struct ask_noted removed;
+    if (strcmp(act->name, "case open") == 0 && ask_case_open_read(&opened, act->body)) {
+        moment_text(until, opened.retain_until_ms);
+        snprintf(out + used, room, " --retain-until %s", until);
+    } else if (strcmp(act->name, "case add") == 0 && ask_case_add_read(&added, act->body)) {
+        snprintf(out + used, room, ": overwrites records, with %u new ones", (unsigned)added.items.count);
+    } else if (strcmp(act->name, "case remove") == 0 && ask_noted_read(&removed, act->body) && matter_word_good(removed.note)) {
+        snprintf(out + used, room, " %.*s", (int)removed.note.size, (const char *)removed.note.data);
+    }
+}
+
 /* Replies with the full act, so that nobody has to confirm an act without being able to read it. */
 static enum err act_answer(const struct engine *engine, struct client *client, const struct frame *frame,
                            const struct waiting_act *act) {
     struct bytes value = {0}, reason = {0};
     struct ask_agreement_propose proposed;
     struct buf document = {0}, text = {0};
+    char about[REQUEST_ABOUT_BYTES];
+    memcpy(about, act->about, sizeof about);
+    case_words(about, act);
     (void)act_erases(&value, &reason, act);
     if (strcmp(act->name, "agreement propose") == 0 && ask_agreement_propose_read(&proposed, act->body))
         agreement_words(engine, &text, proposed.text);
-    document_map(&document, KEY("about", act->about), KEY("at_ms", act->at_ms), KEY("by", act->by), KEY("name", act->name),
+    document_map(&document, KEY("about", about), KEY("at_ms", act->at_ms), KEY("by", act->by), KEY("name", act->name),
                  KEY("reason", reason), KEY("text", bytes_of_buf(&text)), KEY("value", value));
     document.failed |= text.failed;
     buf_free(&text);
@@ -312,7 +337,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     if (!batch) return ERR_MEMORY;
     store_batch_meta_delete(batch, key);
     snprintf(row, sizeof row, "%s %s%sasked for by %s", out->name, out->about, out->about[0] ? ", " : "", out->by);
-    ledger_act(engine, batch, client, refuses ? "refuse as second person" : "confirm as second person", row);
+    const struct secrecy label = out->type == FRAME_ASK_CASE ? cases_named_secrecy(engine, out->body) : (struct secrecy){0};
+    ledger_act_of(engine, batch, client, refuses ? "refuse as second person" : "confirm as second person", row, label);
     store_commit(engine->store, batch, 0);
     store_wait(engine->store);
     struct bytes value, reason;
@@ -364,6 +390,7 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
     if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
     struct matter matter = {.source = act_secrecy(&act)};
     erase_words(act.about, &act);
+    case_words(act.about, &act);
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));

@@ -27,6 +27,10 @@ SCHEMA_FOR(waiting_act);
 enum err second_person_waits(struct engine *engine, struct client *client, const struct frame *frame,
                              const struct request *request) MUST_USE;
 
+/* Stores the request for a second person, because it is one of these `acts` of `two_persons`. Always returns a refusal. */
+enum err second_person_hold(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request,
+                            struct bytes acts) MUST_USE;
+
 /* Keeps an erasure that one person ordered at another node, until a second person confirms it here. */
 struct ask_erase_for_node;
 struct store_batch;

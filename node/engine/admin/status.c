@@ -315,6 +315,7 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
                  KEY("misdeed_ago_s", view.misdeed == OK ? 0 : (monotonic_ms - view.misdeed_ms) / 1000),
                  KEY("misdeeds", view.misdeeds), KEY_HEX("node", view.node_id, NODE_ID_BYTES),
                  KEY("refused_for_s", refused ? (view.refused_until_ms - monotonic_ms) / 1000 : 0),
+                 KEY("standing", partner_standing_name(partner_standing(engine, view.agency_id))),
                  KEY("state", node_state(&view, now_ms, monotonic_ms)), KEY("suspended", partner_suspended(engine, view.agency_id)),
                  KEY("valid_until", until));
 }

@@ -1,5 +1,6 @@
 /* Requests that change cases and their records. Each is answered once the change is on disk. */
 #include "node/engine/cases/cases.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -131,6 +132,17 @@ static bool is_known(const struct engine *engine, const struct case_row *row, co
     return before.tlp == item->tlp && bytes_equal(before.marks, item->marks) && restated_same(before.text, item->text, true);
 }
 
+/* Asks before anything is added, so that a request that has to wait for a second person waits as a whole. */
+static enum err overwriting_check(struct engine *engine, struct case_row row) {
+    struct case_row held;
+    struct item item;
+    enum err err = item_decode(&item, row.body);
+    if (err != OK) return err;
+    own_record_key(row.key, item.id);
+    const bool overwrites = case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
+    return overwrites ? acting_destroys(engine) : OK;
+}
+
 enum err case_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_case_add *ask = frame->record;
     struct case_row row = {.kind = CASE_ROW_RECORD};
@@ -148,6 +160,7 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     for (uint32_t i = 0; i < ask->items.count && err == OK; i++) {
         row.body = pack_read_bin(&items);
         err = record_check(engine, client, &row);
+        if (err == OK) err = overwriting_check(engine, row);
     }
     if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);

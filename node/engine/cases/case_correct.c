@@ -54,10 +54,10 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
     enum err err = buf_result(&ids);
     for (size_t at = 0; at < ids.size && err == OK; at += CASE_ID_BYTES) {
         if (!case_row_find(engine, ids.data + at, CASE_ROW_RECORD, key, &row) || !own_record_of(engine, &row, &record)) continue;
-        const bool same = says_the_same(record.item.text, wrong);
         const struct secrecy secrecy = own_record_secrecy(engine, &record);
-        if (secrecy_shown(engine, &client->principal, &secrecy))
-            document_row(rows, KEY("case", record.file.name), KEY("corrected", same));
+        if (!secrecy_shown(engine, &client->principal, &secrecy)) continue;
+        const bool same = says_the_same(record.item.text, wrong);
+        document_row(rows, KEY("case", record.file.name), KEY("corrected", same));
         if (same && !batch) batch = store_batch_new(engine->store);
         if (same) err = batch ? row_correct(engine, batch, row, *right) : ERR_MEMORY;
     }

@@ -6,7 +6,7 @@
 #include "node/formats/json/document_map.h"
 
 /* Corrects each own record with the object's id that says the same as the text `wrong`. One that says something else may hold more
-   than was published, and stays. Adds a row for each record that the client may see. */
+   than was published, and stays. So does one that the client may not see. Adds a row for each record that it may see. */
 enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
                              struct document_rows *rows) MUST_USE;
 

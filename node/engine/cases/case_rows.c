@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
@@ -258,6 +259,8 @@ enum err case_row_put(struct engine *engine, struct store_batch *batch, const st
     const struct case_entry *held = case_entry_find(engine, row->case_id, row->kind, row->key);
     const uint64_t before_ms = MAX(held ? held->row.changed_ms : 0, erased_ms(engine, row->case_id));
     struct case_row dated = *row;
+    const enum err err = row->kind == CASE_ROW_RECORD && held && held->row.body.size > 0 ? acting_destroys(engine) : OK;
+    if (err != OK) return err;
     dated.changed_ms = MAX(engine_wall_ms(engine), before_ms + 1);
     return has_case(engine, row) ? row_take(engine, batch, dated, 0) : ERR_NOT_FOUND;
 }
@@ -266,12 +269,15 @@ enum err case_row_remove(struct engine *engine, struct store_batch *batch, const
                          uint64_t kind, const uint8_t key[static CASE_KEY_BYTES]) {
     struct case_row row;
     if (!case_row_find(engine, case_id, kind, key, &row)) return ERR_NOT_FOUND;
-    return row_take(engine, batch, removal_of(&row, engine_wall_ms(engine)), 0);
+    const enum err err = kind == CASE_ROW_RECORD ? acting_destroys(engine) : OK;
+    return err == OK ? row_take(engine, batch, removal_of(&row, engine_wall_ms(engine)), 0) : err;
 }
 
 enum err case_rows_erase(struct engine *engine, struct store_batch *batch, const uint8_t case_id[static CASE_ID_BYTES]) {
     const struct case_rows *rows = case_rows_of(engine);
     struct case_row erasure = {.kind = CASE_ROW_ERASURE, .changed_ms = engine_wall_ms(engine)};
+    const enum err err = acting_destroys(engine);
+    if (err != OK) return err;
     memcpy(erasure.case_id, case_id, CASE_ID_BYTES);
     for (size_t i = 0; i < rows->count; i++)
         if (of_case(&rows->entries[i].row, case_id)) erasure.changed_ms = MAX(erasure.changed_ms, rows->entries[i].row.changed_ms);

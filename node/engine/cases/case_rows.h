@@ -64,6 +64,8 @@ enum err case_rows_load(struct engine *engine) MUST_USE;
 void case_rows_free(struct engine *engine);
 void case_rows_work(struct engine *engine);
 
+/* The next three functions ask acting_destroys (node/engine/runtime/acting.h) before a record or a case is lost, and return its
+   error. */
 /* Stores a row that was made here, and sets its time. ERR_NOT_FOUND: there is no such case. ERR_FULL, ERR_RANGE, ERR_MEMORY. */
 enum err case_row_put(struct engine *engine, struct store_batch *batch, const struct case_row *row) MUST_USE;
 /* Removes a row, and the rows that are about it. ERR_NOT_FOUND, ERR_MEMORY. */

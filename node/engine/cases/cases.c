@@ -1,8 +1,10 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/cases/cases.h"
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/file_object.h"
 
@@ -61,11 +63,41 @@ enum err case_asked(struct engine *engine, struct client *client, struct bytes n
         "there is no case of that name: `comity case list` shows the cases, and `comity case open NAME` opens one");
 }
 
+struct secrecy cases_named_secrecy(const struct engine *engine, struct bytes body) {
+    struct pack_reader reader = pack_reader_of(body);
+    struct ask_case_open opened = {0};
+    struct case_file file = {0};
+    (void)pack_read_array(&reader);
+    const bool opens = bytes_equal_text(pack_read_str(&reader), "open") && ask_case_open_read(&opened, body);
+    if (!case_named(engine, pack_read_str(&reader), &file)) file.tlp = opens && opened.tlp != TLP_NONE ? opened.tlp : TLP_AMBER;
+    if (opens) file.tlp = MAX(file.tlp, opened.tlp);
+    return case_secrecy(&file);
+}
+
+struct secrecy cases_request_secrecy(const struct engine *engine, const struct request *request, struct bytes body) {
+    struct secrecy secrecy = {0};
+    struct case_file file;
+    if (request->flags & REQUEST_OF_CASE) return cases_named_secrecy(engine, body);
+    for (size_t at = 0; (request->flags & REQUEST_FREE_TEXT) && case_next(engine, &at, &file);)
+        if (memmem(body.data, body.size, file.name.data, file.name.size)) secrecy_join(&secrecy, case_secrecy(&file));
+    return secrecy;
+}
+
+/* Would the case's records be erased sooner than its present row says? */
+static bool retention_shortened(const struct engine *engine, const uint8_t *case_id, uint64_t until_ms) {
+    struct case_file held;
+    struct case_row row;
+    if (until_ms == 0 || !case_of_id(engine, case_id, &held)) return false;
+    return (held.retain_until_ms == 0 || until_ms < held.retain_until_ms) &&
+           case_row_next(engine, case_id, CASE_ROW_RECORD, &(uint64_t){0}, &row);
+}
+
 enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) {
     struct case_row row = {.kind = CASE_ROW_CASE};
     struct buf body = {0};
     case_id_of(row.case_id, engine, file->name);
     enum err err = case_file_write(&body, file);
+    if (err == OK && retention_shortened(engine, row.case_id, file->retain_until_ms)) err = acting_destroys(engine);
     row.body = bytes_of_buf(&body);
     if (err == OK) err = case_row_put(engine, batch, &row);
     buf_free(&body);
@@ -167,7 +199,8 @@ static void expired_erase(struct engine *engine, uint64_t erase_ms) {
         count++;
     }
     snprintf(about, sizeof about, "%llu cases or own records", (unsigned long long)count);
-    if (count > 0) ledger_act(engine, batch, NULL, "case expire", about);
+    if (count > 0)
+        ledger_act_of(engine, batch, NULL, "case expire", about, (struct secrecy){.tlp = TLP_CLEAR, .closed = SECRECY_OWN_RECORD});
     store_commit(engine->store, batch, 0);
     *case_expiry_of(engine) = (struct case_expiry){0};
 }

@@ -11,6 +11,8 @@
 
 #define CASES_MAX 10000
 
+struct request;
+
 enum case_state { CASE_OPEN = 1, CASE_CLOSED = 2 };
 
 /* Views are valid until the next change of any row. */
@@ -43,6 +45,10 @@ enum err case_asked(struct engine *engine, struct client *client, struct bytes n
 enum err case_put(struct engine *engine, struct store_batch *batch, const struct case_file *file) MUST_USE;
 /* The secrecy of whatever is derived from the case. */
 struct secrecy case_secrecy(const struct case_file *file);
+/* The secrecy of the case that the body of a request FRAME_ASK_CASE names. */
+struct secrecy cases_named_secrecy(const struct engine *engine, struct bytes body);
+/* The secrecy of the cases that a request's row in the ledger names; zeros: it names none. */
+struct secrecy cases_request_secrecy(const struct engine *engine, const struct request *request, struct bytes body);
 /* Writes the name as one word of a shell command. */
 void case_name_quoted(char out[static CASE_NAME_BYTES_MAX + 3], struct bytes name);
 

@@ -164,8 +164,10 @@ static void partners_of_case(const struct engine *engine, const uint8_t *case_id
         if (hit_listing_read(&listing, row.body)) buf_put_raw(ids, listing.agency_id, AGENCY_ID_BYTES);
 }
 
-static enum err listing_set(struct engine *engine, struct client *client, const uint8_t *case_id, enum listing_mode mode,
+static enum err listing_set(struct engine *engine, struct client *client, const struct case_file *file, enum listing_mode mode,
                             const struct buf *named) {
+    const struct secrecy secrecy = case_secrecy(file);
+    const uint8_t *case_id = file->id;
     struct store_batch *batch = store_batch_new(engine->store);
     char by[PRINCIPAL_TEXT_BYTES], hex[2 * CASE_ID_BYTES + 1];
     struct buf about = {0};
@@ -184,7 +186,7 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
         if (err == ERR_NOT_FOUND && mode == LISTING_NONE) err = OK;
     }
     buf_put_u8(&about, 0);
-    ledger_act(engine, batch, client, "hit list", about.failed ? "" : (const char *)about.data);
+    ledger_act_of(engine, batch, client, "hit list", about.failed ? "" : (const char *)about.data, secrecy);
     store_commit(engine->store, batch, 0);
     engine_settle(engine);
     buf_free(&about);
@@ -201,7 +203,7 @@ enum err hit_ask_list(struct engine *engine, struct client *client, const struct
     if (err == OK) err = hit_partners_named(engine, client, &ask->partners, &named);
     if (err == OK && ask->mode != LISTING_NONE) err = listing_check(engine, client, &file, ask->mode, &named);
     if (err == OK && named.size == 0) partners_of_case(engine, file.id, &named);
-    if (err == OK) err = named.failed ? ERR_MEMORY : listing_set(engine, client, file.id, ask->mode, &named);
+    if (err == OK) err = named.failed ? ERR_MEMORY : listing_set(engine, client, &file, ask->mode, &named);
     if (err == OK) {
         modules_catch_up(engine);
         (void)pairs_put(engine, &cases, file.id);

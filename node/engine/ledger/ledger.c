@@ -5,6 +5,8 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
+#include "node/engine/runtime/records.h"
+#include "node/store/keys.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -50,15 +52,22 @@ void ledger_by_put(struct buf *details, const struct principal *principal) {
 }
 
 void ledger_act(struct engine *engine, struct store_batch *batch, const struct client *client, const char *act, const char *about) {
+    ledger_act_of(engine, batch, client, act, about, (struct secrecy){0});
+}
+
+void ledger_act_of(struct engine *engine, struct store_batch *batch, const struct client *client, const char *act,
+                   const char *about, struct secrecy of_case) {
+    const bool labelled = of_case.tlp != TLP_NONE;
     struct store_batch *own = batch ? NULL : store_batch_new(engine->store);
     struct buf details = {0};
     if (!batch && !own) {
         engine_fail(engine, "out of memory for a row of the ledger");
         return;
     }
-    pack_write_map(&details, client ? 5 : 4);
+    pack_write_map(&details, 4u + (client != NULL) + labelled);
     document_keys(&details, KEY("about", about), KEY("act", act));
     if (client) ledger_by_put(&details, &client->principal);
+    if (labelled) document_put_text(&details, LEDGER_CASE_LABEL, tlp_name(of_case.tlp));
     document_keys(&details, KEY("pid", client ? client->pid : (uint64_t)getpid()),
                   KEY("uid", client ? client->uid : (uint64_t)geteuid()));
     row_add(engine, batch ? batch : own, DISCLOSURE_ACT, &details);
@@ -139,7 +148,12 @@ enum err ledger_open(struct engine *engine) {
     uint8_t hash[HASH_BYTES];
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
-    if (store_disclosure_last(engine->store, hash) == 0) begin_row(engine, batch);
+    const uint64_t last = store_disclosure_last(engine->store, hash);
+    if (meta_numbers(engine->store, META_LEDGER_LABELS, &ledger_of(engine)->unlabelled, 1) != OK) {
+        ledger_of(engine)->unlabelled = last;
+        meta_numbers_put(batch, META_LEDGER_LABELS, &last, 1);
+    }
+    if (last == 0) begin_row(engine, batch);
     start_row(engine, batch);
     store_commit(engine->store, batch, 0);
     ledger_of(engine)->signed_ms = engine_monotonic_ms(engine);

@@ -5,6 +5,7 @@
 #define NODE_LEDGER_H
 
 #include "node/control/requests_ledger.h"
+#include "node/control/secrecy.h"
 #include "gossip/records/entry.h"
 #include "gossip/codec/pack.h"
 #include "gossip/policy/policy.h"
@@ -101,6 +102,7 @@ struct ledger_session {
 };
 
 struct ledger {
+    uint64_t unlabelled;             /* the rows up to this number are from releases whose acts carry no label */
     uint8_t policy_hash[HASH_BYTES]; /* hash of the policy file as it was read; zeros if there is no file */
     uint64_t tickets, tickets_durable;
     uint64_t signed_number, signed_ms; /* last ledger row that was signed; monotonic time of the last attempt to sign */
@@ -180,6 +182,10 @@ void ledger_in(struct engine *engine, struct store_batch *batch, const struct pa
 /* Records an administrative act ("trust", "group", ...) and its subject. The actor is the client, or the node itself if `client` is
    null. The row goes into `batch`, or is committed at once if `batch` is null. `about` must not contain an observable's value. */
 void ledger_act(struct engine *engine, struct store_batch *batch, const struct client *client, const char *act, const char *about);
+/* The same for an act that concerns a case: the row carries the case's label under this key. Zeros: it concerns none. */
+#define LEDGER_CASE_LABEL "case_label"
+void ledger_act_of(struct engine *engine, struct store_batch *batch, const struct client *client, const char *act,
+                   const char *about, struct secrecy of_case);
 /* Writes who acted (the field `by`) into the details of a ledger row. */
 void ledger_by_put(struct buf *details, const struct principal *principal);
 

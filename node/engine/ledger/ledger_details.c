@@ -26,6 +26,21 @@ bool ledger_details_find(struct bytes details, const char *key, struct pack_read
     return found && !pack_failed(&reader);
 }
 
+void ledger_details_without(struct buf *out, struct bytes details, const char *key) {
+    struct pack_reader reader = pack_reader_of(details), unused;
+    struct buf scratch = {0};
+    struct json_out drop = json_out_of(&scratch);
+    const uint32_t count = pack_read_map(&reader);
+    pack_write_map(out, count - ledger_details_find(details, key, &unused));
+    for (uint32_t i = 0; i < count && !out->failed; i++) {
+        const uint8_t *field = reader.cursor.at;
+        const bool stays = !bytes_equal_text(pack_read_str(&reader), key);
+        out->failed |= document_json(&drop, &reader) != OK;
+        if (stays && !out->failed) buf_put_raw(out, field, (size_t)(reader.cursor.at - field));
+    }
+    buf_free(&scratch);
+}
+
 uint64_t ledger_details_uint(struct bytes details, const char *key) {
     struct pack_reader reader;
     return ledger_details_find(details, key, &reader) ? pack_read_uint(&reader) : 0;

@@ -25,4 +25,7 @@ void ledger_details_words(struct buf *out, struct bytes details, ledger_name *na
 /* Appends a map {key, values: [text...]} for each key but the hashes that only a proof needs, and returns their number. */
 uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_name *name, void *context);
 
+/* Appends the details without one field. */
+void ledger_details_without(struct buf *out, struct bytes details, const char *key);
+
 #endif

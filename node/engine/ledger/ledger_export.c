@@ -26,13 +26,16 @@ void ledger_export_begin(struct buf *out, const struct ledger_export *export, co
     buf_free(&released);
 }
 
-void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t number, const struct disclosure_record *record) {
+void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t number, const struct disclosure_record *record,
+                       bool withhold) {
     struct disclosure_row row;
     struct json_out json = json_out_of(out);
     bool good = record->row_state == DISCLOSURE_GOOD && disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) == OK;
     if (good && export->rows == 0 && row.time_ms < export->since_ms) return;
     bool told = good && row.time_ms >= export->since_ms && row.time_ms < export->until_ms &&
                 record->details_state == DISCLOSURE_GOOD && !disclosure_unsalted(record);
+    const bool withheld = told && withhold;
+    told &= !withheld;
     json_out_object(&json);
     json_out_keys(&json, KEY("number", number),
                   record->row_state == DISCLOSURE_GOOD ? KEY_HEX("row", record->row, sizeof record->row) : KEY_NIL("row"));
@@ -44,6 +47,7 @@ void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t n
         ledger_put_details(&json, record);
     else
         json_out_null(&json);
+    if (withheld) json_out_keys(&json, KEY("withheld", withheld));
     json_out_object_end(&json);
     json_out_line(&json);
     export->rows++;

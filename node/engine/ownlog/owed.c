@@ -242,7 +242,8 @@ void owed_block(struct engine *engine, struct store_batch *batch, const struct d
     if (draft->copy) owed_add(engine, batch, OWED_COPIES, 0, none, &run, 1);
     if (draft->everybody) owed_add(engine, batch, OWED_EVERYBODY, 0, none, &run, 1);
     for (size_t at = 0; at < draft->away.size; at += AGENCY_ID_BYTES)
-        owed_add(engine, batch, draft->away.data + at, draft->named ? OWED_NAMED : 0, bytes_of_buf(&draft->withheld), &run, 1);
+        owed_add(engine, batch, draft->away.data + at, (draft->named ? OWED_NAMED : 0) | (draft->exception ? OWED_EXCEPTION : 0),
+                 bytes_of_buf(&draft->withheld), &run, 1);
 }
 
 void owed_note(struct publication *publication, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor) {

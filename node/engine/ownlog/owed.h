@@ -31,6 +31,8 @@
 /* flag on objects that an agency must still get: a user has published them again for it, and their later versions were
    considered then */
 #define OWED_ASKED 4
+/* flag on objects that an agency must still get: they were published with an exception for personal data */
+#define OWED_EXCEPTION 64
 /* flag on objects that an agency must still get: they are the history of a group that it has joined */
 #define OWED_HISTORY 8
 /* flag on the rows of a group's history */

@@ -236,6 +236,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_put(&draft->moved, bytes_of_buf(&builder->moved));
             buf_clear(&builder->moved);
             buf_put(&draft->away, bytes_of_buf(&publication->away));
+            draft->exception = publication->exception;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
             if (draft->withheld.failed || draft->narrowed.failed || draft->moved.failed || draft->away.failed)
                 engine_fail(engine, "out of memory for a block");

@@ -53,9 +53,10 @@ struct draft {
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
        agencies. copy: it resends earlier objects to agencies that lack them. */
     bool named, everybody, copy;
-    bool given;  /* the entry has been passed to the gossip core */
-    bool waits;  /* the entry is signed, and waits to be passed to the gossip core */
-    bool joined; /* this new entry of the node's own log must be stored atomically with the entry that follows it */
+    bool exception; /* as in struct publication */
+    bool given;     /* the entry has been passed to the gossip core */
+    bool waits;     /* the entry is signed, and waits to be passed to the gossip core */
+    bool joined;    /* this new entry of the node's own log must be stored atomically with the entry that follows it */
     uint64_t ticket;
 };
 
@@ -131,6 +132,7 @@ struct publication {
     bool lint; /* dry run: report the policy's decisions, but publish nothing */
     enum tlp tlp;
     bool named;
+    bool exception; /* its personal data may go without an agreement (policy_reader.exception), also if they have to wait */
     /* rows: number of agencies in the reply that tells the client the publication's audience (ANSWER_AUDIENCE), including group
        members that we cannot encrypt for */
     size_t recipients, rows;

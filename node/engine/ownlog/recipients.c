@@ -177,7 +177,9 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
     if (!pinned(engine, id, &index))
         return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "has a card that was not accepted");
     if (partner_suspended(engine, id) && !resolving->limits && !resolving->supposed)
-        return fail(resolving, ERR_DENIED, "recipient", step->name, "is suspended: see `comity grant list`");
+        return fail(resolving, ERR_DENIED, "recipient", step->name,
+                    partner_pinned_by_thief(engine, id) ? "is suspended: see `comity grant list`"
+                                                        : "is suspended: `comity trust resume` ends that");
     return put(resolving, set, id);
 }
 

@@ -1,5 +1,6 @@
 #include "node/engine/policy/facts.h"
 
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
@@ -35,7 +36,9 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         memcpy(reader->agency_id, agency_id, AGENCY_ID_BYTES);
         reader->name = engine_agency_name(engine, agency_id);
         reader->agency = policy_settings_agency(&engine->policy, reader->name);
-        reader->suspended = partner_suspended(engine, agency_id);
+        reader->suspended = partner_pinned_by_thief(engine, agency_id);
+        reader->standing = partner_standing(engine, agency_id);
+        reader->exception = acting_of(engine)->exception;
         if (engine_agency_by_policy(engine, agency_id)) reader->label_max = engine->policy.introductions.label_max;
         if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) strength_fill(out, engine);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
@@ -48,6 +51,7 @@ void policy_context_hits(struct policy_facts *out, struct engine *engine, const 
     policy_context_fill(out, engine, POLICY_PUBLISH, agency_id);
     out->reader.strength = out->reader.strength_there = STRENGTH_ALL;
     out->reader.suspended = false;
+    out->reader.standing = 0;
     out->reader.agreement_count = agreements_hit_facts(engine, agency_id, &out->reader.agreements);
 }
 

@@ -1,23 +1,44 @@
-/* suspended: the partners that get no new objects, because they were pinned by a node that was stolen. They keep their links, and
-   still receive revocations and recalls. node/engine/sharing/suspensions.c keeps this list current. */
+/* suspended: the partners' standings, and the partners that get no new objects: because an operator has suspended them, or because
+   a node that was stolen pinned them. They keep their links, and still receive revocations and recalls.
+   node/engine/sharing/suspensions.c keeps this list current. */
 #ifndef NODE_SUSPENDED_H
 #define NODE_SUSPENDED_H
 
-#include "crypto/agency.h"
+#include "gossip/policy/policy.h"
 #include "node/engine/runtime/state.h"
 
 #include <string.h>
 
+#define STANDING_PINNED_BY_THIEF 0x80u /* in this list only, beside the bits of enum policy_standing */
+
 struct suspended_partners {
-    struct buf ids; /* the suspended partners' agency ids, concatenated */
+    struct buf rows; /* each an agency's id and one byte of bits; an agency may have several */
 };
 MODULE_STATE(suspended_partners);
 
+static inline unsigned partner_bits(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct buf *rows = &suspended_partners_of(engine)->rows;
+    unsigned bits = 0;
+    for (size_t at = 0; at < rows->size; at += AGENCY_ID_BYTES + 1)
+        if (memcmp(rows->data + at, agency_id, AGENCY_ID_BYTES) == 0) bits |= rows->data[at + AGENCY_ID_BYTES];
+    return bits;
+}
+
+static inline unsigned partner_standing(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    return partner_bits(engine, agency_id) & ~STANDING_PINNED_BY_THIEF;
+}
+
+static inline bool partner_pinned_by_thief(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    return (partner_bits(engine, agency_id) & STANDING_PINNED_BY_THIEF) != 0;
+}
+
+/* For either reason. */
 static inline bool partner_suspended(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct buf *ids = &suspended_partners_of(engine)->ids;
-    for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES)
-        if (memcmp(ids->data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
+    return (partner_bits(engine, agency_id) & (STANDING_SUSPENDED | STANDING_PINNED_BY_THIEF)) != 0;
+}
+
+static inline const char *partner_standing_name(unsigned standing) {
+    return standing & STANDING_SUSPENDED ? "suspended" : standing & STANDING_THIRD_COUNTRY ? "third-country" : "member";
 }
 
 #endif

@@ -42,12 +42,14 @@ static void decide_each(struct engine *engine, struct publication *publication, 
                         struct policy_facts *facts, struct verdict *out) {
     enum carriage carriage = CARRIAGE_RELAY;
     size_t asked = 0;
+    bool excepted = false;
     memset(publication->decision.clauses, 0, sizeof publication->decision.clauses);
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *id = publication->agencies.data + at;
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         policy_context_fill(facts, engine, POLICY_PUBLISH, id);
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
+        facts->reader.exception = publication->exception;
         /* A missing key must not lose an acknowledged object. The partner's copy waits for the key. */
         if (publication->acknowledged && is_away(publication, id)) {
             facts->reader.strength |= STRENGTH_PRESHARED;
@@ -57,6 +59,7 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
         if (!out->allow) return;
         if (out->carriage == CARRIAGE_DIRECT) carriage = CARRIAGE_DIRECT;
+        if (strcmp(out->rule, POLICY_RULE_EXCEPTION) == 0) excepted = true;
         ledger_clause_add(publication->decision.clauses, out);
         asked++;
     }
@@ -68,6 +71,7 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         carriage = policy_carriage(object->tlp);
     }
     out->carriage = carriage;
+    if (excepted) out->rule = POLICY_RULE_EXCEPTION;
 }
 
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item) {

@@ -66,7 +66,8 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
     struct outbox *outbox = outbox_of(engine);
     struct buf value = {0};
     char name[OUTBOX_NAME_BYTES];
-    struct outbox_record record = {.recipients = publication->named       ? OUTBOX_NAMED
+    const uint8_t named = publication->exception ? OUTBOX_EXCEPTION : OUTBOX_NAMED;
+    struct outbox_record record = {.recipients = publication->named       ? named
                                                  : publication->everybody ? OUTBOX_EVERYBODY
                                                                           : 0,
                                    .tlp = publication->tlp,

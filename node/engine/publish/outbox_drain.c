@@ -180,7 +180,8 @@ static void part_open(struct engine *engine, struct outbox_round *round) {
     if (!outbox_record_read(&record, bytes_of_buf(&round->parts[round->part_at].record)))
         engine_fail(engine, "internal error: a record of the outbox changed in memory");
     round->publication = (struct publication){.tlp = record.tlp,
-                                              .named = record.recipients == OUTBOX_NAMED,
+                                              .named = record.recipients == OUTBOX_NAMED || record.recipients == OUTBOX_EXCEPTION,
+                                              .exception = record.recipients == OUTBOX_EXCEPTION,
                                               .everybody = record.recipients == OUTBOX_EVERYBODY,
                                               .group_set = record.group_set,
                                               .user.uid = record.uid,

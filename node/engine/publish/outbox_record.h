@@ -12,6 +12,7 @@
 enum outbox_recipients {
     OUTBOX_NAMED = 1,
     OUTBOX_EVERYBODY = 2, /* all pinned agencies, none excluded; earlier versions wrote 0 */
+    OUTBOX_EXCEPTION = 3, /* named, and with an exception for personal data */
 };
 
 struct outbox_record {

@@ -28,7 +28,8 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     if (runs.failed)
         engine_fail(engine, "out of memory for the list of objects owed to an agency");
     else
-        owed_add(engine, batch, agency_id, set ? 0 : OWED_ASKED | (publication->named ? OWED_NAMED : 0), word,
+        owed_add(engine, batch, agency_id,
+                 set ? 0 : OWED_ASKED | (publication->named ? OWED_NAMED : 0) | (publication->exception ? OWED_EXCEPTION : 0), word,
                  (const struct span *)(void *)runs.data, runs.size / sizeof(struct span));
     buf_free(&runs);
 }

@@ -108,6 +108,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     if (!readers_resolve(engine, sending)) return false;
     sending->flags = flags;
     publication->named = flags & OWED_NAMED;
+    publication->exception = flags & OWED_EXCEPTION;
     publication->copy = true;
     publication->recipients = memcmp(sending->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);

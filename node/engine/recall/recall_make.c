@@ -123,7 +123,10 @@ static bool all_may_go(struct making *making, const uint8_t *agency_id) {
     struct policy_facts facts;
     struct cursor asked = cursor_of(bytes_of_buf(&making->asked));
     policy_context_fill(&facts, making->engine, POLICY_PUBLISH, agency_id);
-    facts.reader.suspended = false; /* the objects that stay are not new to it */
+    if (facts.reader.standing & STANDING_SUSPENDED) return asked.left == 0;
+    /* The objects that stay are not new to it. */
+    facts.reader.suspended = false;
+    facts.reader.exception = true;
     while (asked.left > 0) {
         size_t at = cursor_u32(&asked);
         struct pack_reader walk = pack_reader_of(bytes_of(making->stays.data + at, making->stays.size - at));

@@ -23,12 +23,26 @@ enum request_flags {
     /* the ledger also records the names that the request is about: all strings at the start of its body, or after its verb, such as
        "add" */
     REQUEST_NAMES = 8,
-    /* The ledger records every request in which a console user acts, as with REQUEST_CHANGES, unless this flag says that the
-       handler writes the row. */
+    /* Effects (acting.h). */
+    REQUEST_DESTROYS = 1 << 4,    /* erases stored objects, own records or evidence */
+    REQUEST_MAY_DESTROY = 1 << 5, /* depending on its body, overwrites own records or brings their erasure forward */
+    REQUEST_CORRECTS = 1 << 6,    /* takes back or replaces what was published, and so never waits for a second person */
+    REQUEST_WIDENS = 1 << 7,      /* gives somebody access, or lifts a limit */
+    REQUEST_DISCLOSES = 1 << 8,   /* sends content to another agency */
+    REQUEST_SIGNS = 1 << 9,       /* binds the agency by an agreement */
+    REQUEST_CLOSES = 1 << 10,     /* ends a group */
+    /* The name in the ledger's row is a case's, or is free text that may mention cases. The row then has their label. */
+    REQUEST_OF_CASE = 1 << 11,
+    REQUEST_FREE_TEXT = 1 << 12,
+    /* The ledger records every request that has an effect or in which a console user acts, as with REQUEST_CHANGES, unless this flag
+       says that the handler writes the row. */
     REQUEST_OWN_ROW = 1 << 13,
     REQUEST_OWN_ACCOUNT = 1 << 14, /* changes nothing but the console user's own account, and so needs no right */
     REQUEST_TO_READ = 1 << 15,     /* only reads, so the right that it needs comes without a second factor */
 };
+#define REQUEST_EFFECTS                                                                                                            \
+    (REQUEST_DESTROYS | REQUEST_MAY_DESTROY | REQUEST_CORRECTS | REQUEST_WIDENS | REQUEST_DISCLOSES | REQUEST_SIGNS |              \
+     REQUEST_CLOSES)
 /* The bits of a request's flags from this one on are the right (enum user_right) that a console user needs for it. */
 #define REQUEST_RIGHT_SHIFT 16
 

@@ -1,3 +1,4 @@
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/process/keyd.h"
 
@@ -29,8 +30,12 @@ void engine_follow_up(struct engine *engine, const struct follow_up *follow_up) 
 }
 
 void engine_settle(struct engine *engine) {
+    /* What follows from earlier commits is the node's own doing, also if a request waits for it. */
+    const struct acting acting = *acting_of(engine);
+    *acting_of(engine) = (struct acting){0};
     store_wait(engine->store);
     engine->completed(engine);
+    *acting_of(engine) = acting;
 }
 
 /* Queues a frame for another process. While that process is down, frames are dropped; requests are repeated once FRAME_PEER reports

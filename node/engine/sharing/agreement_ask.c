@@ -2,6 +2,7 @@
 
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/facts.h"
 #include "node/engine/policy/hit_terms.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
@@ -112,6 +113,68 @@ enum err agreement_ask_show(struct engine *engine, struct client *client, const 
     enum err err = named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
     return err == OK ? known_send(engine, client, frame, known) : err;
 }
+
+/* --- what the end of an agreement opens --- */
+
+/* Asks the policy about an object of this label and type that has no marks. */
+static struct verdict probe(const struct policy_facts *facts, enum tlp tlp, const char *type) {
+    struct verdict verdict;
+    policy_decide(&verdict, &(struct policy_object){.tlp = tlp, .type = bytes_of_text(type)}, &facts->reader, &facts->context);
+    return verdict;
+}
+
+/* Adds a row for each label of which the partner could get more without the agreement. While another one binds, it gets less. */
+static void openings_put(struct engine *engine, struct document_rows *rows, const struct agreement_known *known,
+                         const uint8_t *partner) {
+    struct policy_facts now;
+    policy_context_fill(&now, engine, POLICY_PUBLISH, partner);
+    if (now.reader.agreement_count != 1 || now.reader.agreements->text != &known->agreement) return;
+    now.reader.strength = now.reader.strength_there = STRENGTH_ALL;
+    struct policy_facts then = now;
+    then.reader.agreement_count = 0;
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) {
+        /* No clause lists the first type, and every clause covers the second, which is a message's. */
+        if (!probe(&then, tlp, "").allow || probe(&now, tlp, "").allow) continue;
+        const struct verdict message = probe(&now, tlp, "comity-request");
+        const bool some =
+            message.allow || strcmp(message.rule, "agreement.purpose") == 0 || strcmp(message.rule, "agreement.retention") == 0;
+        document_row(rows, KEY("agency", AGENCY(engine, partner)), KEY("label", tlp_name(tlp)),
+                     KEY("objects", some ? "also of other kinds, purposes and retention" : "all"));
+    }
+}
+
+/* Does the agreement limit what this agency passes on of another party's objects? */
+static bool limits_passing_on(const struct agreement *agreement, int own) {
+    for (size_t i = 0; i < agreement->clause_count; i++)
+        for (int other = 0; other < (int)agreement->party_count; other++)
+            if (other != own && agreement_clause_meets(&agreement->clauses[i], other, own) &&
+                agreement->clauses[i].reshare != AGREEMENT_RESHARE_YES)
+                return true;
+    return false;
+}
+
+enum err agreement_ask_outlook(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows opens = {0}, parties = {0};
+    struct agreement_known *known;
+    enum err err = named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    if (err != OK) return err;
+    const struct agreement *agreement = &known->agreement;
+    const int own = agreement_party(agreement, engine->agency_id);
+    const enum agreement_phase phase = agreement_phase(&known->state, agreement, engine_wall_ms(engine));
+    for (size_t i = 0; i < agreement->party_count; i++) {
+        if ((int)i == own) continue;
+        document_row(&parties, PARTY("agency", (uint8_t)i));
+        if (engine_agency(engine, agreement->parties[i])) openings_put(engine, &opens, known, agreement->parties[i]);
+    }
+    const bool binds = phase == AGREEMENT_IN_FORCE || opens.count > 0;
+    err = reply(client, frame, KEY("ends_for", &parties), KEY("lifts_reshare", (bool)(binds && limits_passing_on(agreement, own))),
+                KEY("opens", &opens));
+    buf_free(&opens.values);
+    buf_free(&parties.values);
+    return err;
+}
+
+/* --- signing and ending --- */
 
 static enum err say(struct engine *engine, struct client *client, const struct frame *frame, enum agreement_word word,
                     struct bytes text) {

@@ -6,9 +6,11 @@
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/policy_gain.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/shared_pins.h"
+#include "node/engine/sharing/standings.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -91,6 +93,7 @@ const char *origin_kind_name(uint64_t kind) {
     case ACCESS_RIGHTS: return "user-rights";
     case ACCESS_PIN: return "partner";
     case ACCESS_LIMIT: return "label-limit";
+    case ACCESS_STANDING: return "standing";
     case ACCESS_POLICY: return "policy";
     default: return "";
     }
@@ -101,7 +104,7 @@ bool origin_kind_recorded(uint64_t kind) { return origin_kind_name(kind)[0] != 0
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key) {
     struct pin pin;
     struct bytes name = access_key(key, 1);
-    const bool partner = (kind == ACCESS_PIN || kind == ACCESS_LIMIT) && key.size == AGENCY_ID_BYTES;
+    const bool partner = origin_kind_of_partner(kind) && key.size == AGENCY_ID_BYTES;
     if (partner) name = pin_find(engine, key.data, &pin) != SIZE_MAX ? pin.name : bytes_of(NULL, 0);
     if (partner && engine_agency(engine, key.data)) name = bytes_of_text(engine_agency_name(engine, key.data));
     if (fields_name_valid(name))
@@ -115,6 +118,8 @@ void origin_take_back(struct buf *out, const struct grant_change *change, struct
         rights_take_back(out, (enum access_file)change->kind, now, change->before, change->after);
     else if (change->kind == ACCESS_POLICY)
         policy_file_take_back(out, now, change->before, change->after);
+    else if (change->kind == ACCESS_STANDING)
+        standing_take_back(out, now, change->before, change->after);
     else if (change->kind == ACCESS_LIMIT)
         buf_put(out, now.size == 0 && change->after.size == 0 ? change->before : now);
     else if (change->after.size == 0)
@@ -141,11 +146,16 @@ void origins_asked(struct engine *engine, uint64_t kind, const char *by) {
 
 void origins_asked_by(struct engine *engine, uint64_t kind, const struct client *client) {
     char by[PRINCIPAL_TEXT_BYTES];
+    struct origins *origins = origins_of(engine);
     principal_text(by, &client->principal);
+    if (!origins->asked_by[kind][0] || origins->narrowing[kind]) origins->narrowing[kind] = acting_without(engine, REQUEST_WIDENS);
     origins_asked(engine, kind, by);
 }
 
-void origins_asked_end(struct engine *engine, uint64_t kind) { origins_of(engine)->asked_by[kind][0] = 0; }
+void origins_asked_end(struct engine *engine, uint64_t kind) {
+    origins_of(engine)->asked_by[kind][0] = 0;
+    origins_of(engine)->narrowing[kind] = NULL;
+}
 
 struct origin origin_here(const struct engine *engine, uint64_t kind) {
     struct origin origin = {.maker = true};
@@ -168,10 +178,8 @@ static void ledger_write(struct engine *engine, struct store_batch *batch, const
 
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) {
-    /* An empty new state normally means that the grant was removed. There are two exceptions: an empty policy means that the
-       defaults apply, and an empty limit on a partner's labels means that the limit was lifted, which widens the partner's
-       rights. */
-    const bool removable = change->kind != ACCESS_POLICY && change->kind != ACCESS_LIMIT;
+    /* An empty new state normally means that the grant was removed. But an empty policy means that the defaults apply, and an empty limit or standing that a partner's rights are wider. */
+    const bool removable = change->kind != ACCESS_POLICY && change->kind != ACCESS_LIMIT && change->kind != ACCESS_STANDING;
     const bool removed = removable && change->after.size == 0;
     const bool begins_anew = removable ? removed || change->before.size == 0 : change->kind == ACCESS_LIMIT;
     struct origin_row row;
@@ -180,6 +188,8 @@ enum err origin_note(struct engine *engine, struct store_batch *batch, const str
     origins_of(engine)->changed = true;
     if (!origin) return OK;
     const bool wider = widens(change);
+    if (wider && memcmp(origin->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        acting_undeclared(engine, origins_of(engine)->narrowing[change->kind]);
     row = (struct origin_row){.change = *change, .origin = *origin, .at_ms = engine_wall_ms(engine)};
     enum err err = wider ? row_add(engine, batch, &row) : OK;
     if (err == OK) ledger_write(engine, batch, wider ? "grant" : removed ? "grant removed" : "grant restricted", change, origin);

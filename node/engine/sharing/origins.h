@@ -10,7 +10,7 @@
 
 #include "node/access/access_files.h"
 #include "node/engine/ownlog/statement.h"
-#include "node/engine/runtime/principal.h"
+#include "node/engine/runtime/request.h"
 
 #define ORIGIN_TYPE       "comity-change"
 #define ORIGINS_MAX       65536
@@ -48,6 +48,8 @@ struct origins {
     struct records rows;
     /* for each kind of grant: who made the local changes that are not recorded yet */
     char asked_by[ACCESS_PLAIN_END][PRINCIPAL_TEXT_BYTES];
+    /* for each kind: the request that made these changes, if it does not declare that it widens */
+    const struct request *narrowing[ACCESS_PLAIN_END];
     /* the recorded origins have changed, so suspensions.c must check them again for grants by stolen nodes */
     bool changed;
 };
@@ -62,6 +64,10 @@ size_t origin_next(const struct engine *engine, size_t at, uint64_t kind, struct
 
 /* Does the node record who changes grants of this kind (enum access_file)? */
 bool origin_kind_recorded(uint64_t kind);
+/* Is the key of such a grant a partner's id? */
+static inline bool origin_kind_of_partner(uint64_t kind) {
+    return kind == ACCESS_PIN || kind == ACCESS_LIMIT || kind == ACCESS_STANDING;
+}
 const char *origin_kind_name(uint64_t kind);
 /* The name of the token, client, user or partner. */
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);

@@ -117,7 +117,7 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
 /* Checks a line of an access file that a sibling node sent. If its text contained a newline or did not match its key, it would
    later be read back from the file as a new line, and be mistaken for a change made at this node. */
 static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
-    if (line->file == ACCESS_LIMIT) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
+    if (origin_kind_of_partner(line->file)) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
     if (!kind || line->text.size == 0) return true;
     return !memchr(line->text.data, '\n', line->text.size) && bytes_equal(access_key(line->text, kind->key_fields), line->key);

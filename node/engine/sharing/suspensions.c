@@ -7,6 +7,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_pins.h"
+#include "node/engine/sharing/standings.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -38,7 +39,7 @@ static bool has_key(const struct origin_row *row, struct bytes key) {
 
 static bool entry_read(struct suspension *out, struct bytes text) {
     if (!suspension_read(out, text) || !origin_kind_recorded(out->kind)) return false;
-    return (out->kind != ACCESS_PIN && out->kind != ACCESS_LIMIT) || out->key.size == AGENCY_ID_BYTES;
+    return !origin_kind_of_partner(out->kind) || out->key.size == AGENCY_ID_BYTES;
 }
 
 bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out) {
@@ -47,30 +48,37 @@ bool suspension_next(const struct engine *engine, size_t *at, struct access_line
     return false;
 }
 
-static void partners_list(struct engine *engine) {
-    struct buf *known = &suspended_partners_of(engine)->ids;
-    struct buf ids = {0};
+static void partner_put(struct buf *rows, struct bytes agency_id, unsigned bits) {
+    if (bits == 0 || agency_id.size != AGENCY_ID_BYTES) return;
+    buf_put(rows, agency_id);
+    buf_put_u8(rows, (uint8_t)bits);
+}
+
+void suspensions_partners_list(struct engine *engine) {
+    struct buf *known = &suspended_partners_of(engine)->rows;
+    struct buf rows = {0};
     struct access_line line;
     struct suspension suspension;
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
-        if (suspension.kind == ACCESS_PIN) buf_put(&ids, suspension.key);
-    if (ids.failed) engine_fail(engine, "out of memory for suspended partners");
-    if (!bytes_equal(bytes_of_buf(&ids), bytes_of_buf(known))) {
+        if (suspension.kind == ACCESS_PIN) partner_put(&rows, suspension.key, STANDING_PINNED_BY_THIEF);
+    for (size_t i = 0; access_each(engine, ACCESS_STANDING, &i, &line); i++) partner_put(&rows, line.key, standing_bits(line.text));
+    if (rows.failed) engine_fail(engine, "out of memory for suspended partners");
+    if (!bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
         engine->facts_changes++;
         engine->recipients_changes++;
-        engine->recipients_changed = "a partner was suspended or confirmed while publishing: publish the rest again";
+        engine->recipients_changed = "a partner's standing changed while publishing: publish the rest again";
     }
     buf_free(known);
-    *known = ids;
+    *known = rows;
 }
 
 enum err suspensions_load(struct engine *engine) {
     suspensions_of(engine)->file_due = true;
-    partners_list(engine);
+    suspensions_partners_list(engine);
     return OK;
 }
 
-void suspensions_free(struct engine *engine) { buf_free(&suspended_partners_of(engine)->ids); }
+void suspensions_free(struct engine *engine) { buf_free(&suspended_partners_of(engine)->rows); }
 
 static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
@@ -298,7 +306,7 @@ static void node_review(struct engine *engine, const uint8_t *node_id) {
     const bool first = !suspensions_reviewed_at(engine, node_id, engine->node_id);
     bool news = first, complete = grants_review(engine, node_id, &news);
     /* Repeat until nothing changes: a partner that has just been suspended may have introduced further partners. */
-    for (partners_list(engine); news && introduced_attribute(engine, node_id); partners_list(engine))
+    for (suspensions_partners_list(engine); news && introduced_attribute(engine, node_id); suspensions_partners_list(engine))
         complete &= grants_review(engine, node_id, &news);
     if (first) acknowledgements_void(engine);
     if (complete) stolen_say(engine, node_id, REVIEWED);
@@ -335,7 +343,7 @@ bool suspensions_review(struct engine *engine) {
         if (state->stolen[i]) node_review(engine, own->nodes[i].id);
     }
     removed_partners_forget(engine);
-    partners_list(engine);
+    suspensions_partners_list(engine);
     state->web_key = file_exists(engine, DIR_WEB_KEY);
     state->live_key = file_exists(engine, DIR_LIVE_KEY);
     memcpy(state->chain_head, own->head, HASH_BYTES);
@@ -375,7 +383,7 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
         origins_asked(engine, ACCESS_SUSPENDED, by);
         access_say(engine, ACCESS_SUSPENDED, key, bytes_of(NULL, 0), false);
         origins_asked_end(engine, ACCESS_SUSPENDED);
-        partners_list(engine);
+        suspensions_partners_list(engine);
         store_wait(engine->store);
     }
     buf_free(&text);

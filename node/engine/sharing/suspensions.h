@@ -44,6 +44,8 @@ MODULE_STATE(suspensions);
 
 enum err suspensions_load(struct engine *engine) MUST_USE;
 void suspensions_free(struct engine *engine);
+/* Brings node/engine/policy/suspended.h up to date with the shared settings. */
+void suspensions_partners_list(struct engine *engine);
 bool suspensions_due(const struct engine *engine);
 /* Suspends the grants that stolen nodes made. Call after all other changes to the access settings that this agency's nodes share
    were applied. Returns true if access_look, which writes those settings to this node's access files, has to run again. */

@@ -2,6 +2,7 @@
    treats them as objects with their own marks. */
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/facts.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/topic.h"
 
@@ -23,6 +24,7 @@ static bool allowed(struct engine *engine, const struct topic_said *said, struct
     policy_context_fill(&facts, engine, POLICY_PUBLISH, reader);
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
     if (!verdict.allow) return false;
+    if (!said->known_there) acting_undeclared(engine, acting_without(engine, REQUEST_DISCLOSES));
     ledger_basis_add(cause, &item, verdict.rule);
     ledger_clause_add(cause->clauses, &verdict);
     return true;

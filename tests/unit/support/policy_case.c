@@ -127,6 +127,9 @@ static bool word_of_iep(struct policy_case *c, const char *key, char *value) {
 static bool word_of_reader(struct policy_case *c, const char *key, char *value) {
     struct policy_agency *agency = &c->agency;
     if (WORD("all")) THEN(c->reader.named = false);
+    if (WORD("exception")) THEN(c->reader.exception = true);
+    if (WORD("third-country")) THEN(c->reader.standing |= STANDING_THIRD_COUNTRY);
+    if (WORD("suspended")) THEN(c->reader.standing |= STANDING_SUSPENDED);
     if (WORD("nobody")) THEN(c->reader.recipients = 0);
     if (WORD("undeclared")) THEN(c->reader.agency = NULL);
     if (WORD("needs-key")) THEN(agency->preshared = true);

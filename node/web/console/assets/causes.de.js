@@ -17,6 +17,12 @@ export const formats = [
     "no partner gets a hit on {} of the records of the listed case {}, because the rule {} refuses them for {}",
     "Auf {1} der Datensätze des gelisteten Vorgangs {2} erhält kein Partner einen Treffer, weil die Regel {3} sie für {4} sperrt",
   ],
+  [
+    "this agency's node {} runs an earlier release, which treats suspended partners and third countries as members. " +
+      "Upgrade or stop it",
+    "Auf dem Knoten {1} dieser Behörde läuft eine frühere Version, die ausgesetzte Partner und Drittstaaten wie " +
+      "Mitglieder behandelt. Aktualisieren oder stoppen Sie ihn",
+  ],
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
     "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",

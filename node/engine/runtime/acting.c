@@ -1,0 +1,41 @@
+#include "node/engine/runtime/acting.h"
+
+#include "node/control/bodies.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+const struct request *acting_without(const struct engine *engine, enum request_flags effect) {
+    const struct request *request = acting_of(engine)->request;
+    return request && (request->flags & effect) == 0 ? request : NULL;
+}
+
+void acting_undeclared(struct engine *engine, const struct request *request) {
+    if (!request) return;
+    undeclared_effects_of(engine)->count++;
+    engine_notice(engine, "internal error: the request '%s' has an effect that it does not declare; please report this",
+                  request->name);
+}
+
+enum err acting_destroys(struct engine *engine) {
+    struct acting *acting = acting_of(engine);
+    if (!acting_without(engine, REQUEST_DESTROYS | REQUEST_CORRECTS)) return OK;
+    if (acting_without(engine, REQUEST_MAY_DESTROY)) {
+        acting_undeclared(engine, acting->request);
+        return ERR_DENIED;
+    }
+    acting->held = acting->alone;
+    return acting->held ? ERR_UNCONFIRMED : OK;
+}
+
+/* The server has written the grounds to the ledger, where they precede the rows of what is sent. */
+enum err acting_ask_exception(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct bytes grounds = ((const struct ask_named *)frame->record)->name;
+    size_t blanks = 0;
+    (void)engine;
+    while (blanks < grounds.size && grounds.data[blanks] <= ' ') blanks++;
+    if (blanks == grounds.size || grounds.size >= REQUEST_ABOUT_BYTES)
+        return server_refuse(client, ERR_RANGE, "--exception needs the grounds in 1 to %d bytes, which the ledger records",
+                             REQUEST_ABOUT_BYTES - 1);
+    acting_client_of(client)->exception = true;
+    return server_counts(client, frame->tag, NULL, 0);
+}

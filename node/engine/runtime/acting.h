@@ -1,0 +1,36 @@
+/* acting: the request whose function is running, so that code which brings about an effect can check it against what the request
+   declares (enum request_flags). An undeclared effect is a fault of the program: it is counted, fails the tests, and destroys
+   nothing. What the node does by itself, and what a function does in later rounds, belongs to no request. */
+#ifndef NODE_ACTING_H
+#define NODE_ACTING_H
+
+#include "node/engine/runtime/request.h"
+#include "node/engine/runtime/state.h"
+
+struct acting {
+    const struct request *request; /* null: none */
+    bool alone;                    /* `two_persons` covers destruction, and no second person has confirmed this request */
+    bool held;                     /* it was about to destroy something, and has to wait for a second person */
+    bool exception;                /* its client has given grounds for sending personal data without an agreement */
+};
+MODULE_STATE(acting);
+
+struct undeclared_effects {
+    uint64_t count;
+};
+MODULE_STATE(undeclared_effects);
+
+struct acting_client {
+    bool exception;
+};
+CLIENT_STATE(acting_client);
+
+/* Call before own records are removed or overwritten, or their erasure is brought forward. ERR_UNCONFIRMED: change nothing and
+   return this; the request then waits for a second person. ERR_DENIED: the request does not declare it. */
+enum err acting_destroys(struct engine *engine) MUST_USE;
+/* The running request, if it does not declare this effect; otherwise null. */
+const struct request *acting_without(const struct engine *engine, enum request_flags effect);
+/* Reports that `request` had an effect that it does not declare; null: nothing to report. */
+void acting_undeclared(struct engine *engine, const struct request *request);
+
+#endif

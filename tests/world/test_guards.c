@@ -1,0 +1,247 @@
+/* Guards that hang on effects: two persons, the ends of agreements, a partner's standing, and what a user's writes and the ledger
+   may touch. All persons are invented. */
+#include "tests/world/askers.h"
+#include "tests/world/parts.h"
+#include "tests/world/police.h"
+
+#include "node/engine/cases/cases.h"
+#include "node/engine/requests.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <cmocka.h>
+
+#define WAITS   "asks for a second person"
+#define SUSPECT "publish %s --tlp amber --personal " GROUNDS
+
+static bool has(const char *text, const char *part) { return strstr(text, part) != NULL; }
+
+static const char *person(struct world *world, const char *id, const char *name) {
+    return police_person(world, id, name, "1979-05-06", "");
+}
+
+/* --- effects --- */
+
+/* Whatever would destroy own records waits, and nothing else about a case does. */
+static void test_destruction_waits(void **state) {
+    struct world *world = *state = world_open(1, 470);
+    police_policy(world, A, "two_persons: [erase]\n");
+    world_must(world, A, "case open Wren " GROUNDS);
+    world_must(world, A, "case add Wren %s --personal", person(world, PERSON_ID(1), "Berta Muster"));
+    world_must(world, A, "case add Wren %s --personal", person(world, PERSON_ID(1), "Berta Muster"));
+    world_must(world, A, "case open Wren --text 'Now longer' --retain-until 2028-06-01");
+    world_refused(world, A, WAITS, "case open Wren --retain-until %s", world_date(world, MINUTE));
+    assert_true(police_says(world, A, "matter list --json", "case open Wren --retain-until 20"));
+    world_must(world, A, "matter refuse %s", police_offer(world, A, "signature") + strlen("matter confirm "));
+    world_refused(world, A, WAITS, "case add Wren %s --personal --retain-until %s", person(world, PERSON_ID(1), "Berta Muster"),
+                  world_date(world, MINUTE));
+    world_must(world, A, "matter refuse %s", police_offer(world, A, "signature") + strlen("matter confirm "));
+    world_refused(world, A, WAITS, "case remove Wren " PERSON_ID(1));
+    world_must(world, A, "matter refuse %s", police_offer(world, A, "signature") + strlen("matter confirm "));
+    world_refused(world, A, WAITS, "case add Wren %s --personal", person(world, PERSON_ID(1), "Nobody Here"));
+    world_run(world, 2 * MINUTE);
+    assert_true(police_says(world, A, "case show Wren", "Berta Muster"));
+    world_user(world, 2);
+    world_must(world, A, "%s", police_offer(world, A, "signature"));
+    assert_true(police_says(world, A, "case show Wren", "Nobody Here"));
+    world_close(world);
+}
+
+/* A request that does not declare it destroys nothing, and is counted, which fails any other story. */
+static void test_undeclared_effect(void **state) {
+    struct world *world = *state = world_open(1, 471);
+    struct engine *engine = world->nodes[A].engine;
+    const struct request *harmless = requests;
+    uint8_t id[CASE_ID_BYTES];
+    world_must(world, A, "case open Wren");
+    case_id_of(id, engine, bytes_of_text("Wren"));
+    while (strcmp(harmless->name, "case close") != 0) harmless++;
+    acting_of(engine)->request = harmless;
+    assert_int_equal(case_rows_erase(engine, NULL, id), ERR_DENIED);
+    acting_of(engine)->request = NULL;
+    assert_int_equal(undeclared_effects_of(engine)->count--, 1);
+    world_must(world, A, "case show Wren");
+    world_close(world);
+}
+
+/* --- ends close --- */
+
+/* a and b agree on labels up to TLP:AMBER. Returns the agreement's id. */
+static const char *agree(struct world *world, const char *more) {
+    static char id[17];
+    char text[300];
+    (void)snprintf(text, sizeof text,
+                   "agreement: Mutual\nparties: [self, b]\nclauses: [{from: any, to: any, label_max: 'TLP:AMBER'}]\n%s\n", more);
+    world_must(world, A, "agreement propose %s --json", world_file(world, "mutual.yaml", text));
+    (void)snprintf(id, sizeof id, "%.16s", police_string(world, "id"));
+    world_run(world, 2 * SECOND);
+    world_must(world, B, "agreement sign %s", id);
+    world_run(world, 2 * SECOND);
+    return id;
+}
+
+/* An exception holds for one command, also for what has to wait in the outbox, and the ledger has it. */
+static void test_exception_after_the_end(void **state) {
+    struct world *world = *state = world_open(2, 472);
+    char until[64];
+    police_policy(world, A, "own: {police: yes}\nagencies: {b: {police: yes}}\n");
+    (void)snprintf(until, sizeof until, "until: %s", world_date(world, MINUTE));
+    agree(world, until);
+    world_run(world, 2 * MINUTE);
+    world_refused(world, A, "--exception", SUSPECT " --to b", person(world, PERSON_ID(1), "Berta Muster"));
+    world_refused(world, A, "--exception", "request send --to b --kind record-check --text 'Berta Muster' " GROUNDS);
+    world_must(world, A, "request send --to b --kind record-check --text 'Berta Muster' --exception 'danger to life' " GROUNDS);
+    world_cut(world, A, B);
+    world_stop(world, A);
+    world_start(world, A);
+    world_must(world, A, SUSPECT " --to b --exception 'danger to life'", person(world, PERSON_ID(1), "Berta Muster"));
+    world_refused(world, A, "--exception", SUSPECT " --to b", person(world, PERSON_ID(2), "Carl Muster"));
+    assert_int_not_equal(world_ask(world, A, SUSPECT " --to b --exception ' '", person(world, PERSON_ID(2), "Carl Muster")), 0);
+    world_heal(world, A, B);
+    world_run(world, 2 * MINUTE);
+    world_must(world, B, "get " PERSON_ID(1));
+    assert_true(police_says(world, A, "ledger show", "about=danger to life act=exception"));
+    assert_true(police_says(world, A, "ledger show --kind out", "rules=exception"));
+    world_close(world);
+}
+
+static void test_terminate_says_what_opens(void **state) {
+    struct world *world = *state = world_open(2, 473);
+    const char *id = agree(world, "");
+    const char *said = world_must(world, A, "agreement terminate %s --dry-run --json", id);
+    assert_true(has(said, "\"ends_for\":[{\"agency\":\"b\"}]") && has(said, "\"label\":\"TLP:RED\",\"objects\":\"all\""));
+    assert_false(has(said, "\"TLP:AMBER\""));
+    assert_true(police_says(world, A, "agreement list", "in-force"));
+    world_must(world, A, "agreement terminate %s", id);
+    assert_true(has(world_blamed(world), "TLP:RED") && has(world_blamed(world), "comity trust suspend"));
+    assert_true(police_says(world, A, "agreement list", "ended"));
+    world_close(world);
+}
+
+/* --- a partner's standing --- */
+
+/* A suspension at one node holds at all. The partner still gets recalls, and the rest of a group its objects. */
+static void test_suspended_partner(void **state) {
+    struct world *world = *state = world_open(3, 474);
+    const size_t second = police_sibling(world, A);
+    world_must(world, A, "group create owl");
+    world_must(world, A, "group add owl b c");
+    world_must(world, A, "publish %s --tlp amber --to b,c", world_file(world, "two.txt", "early.example\nstays.example\n"));
+    world_run(world, 5 * SECOND);
+    world_must(world, second, "trust suspend b");
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, A, "trust list --json", "\"standing\":\"suspended\""));
+    world_refused(world, A, "trust resume", "publish %s --tlp clear --to b", world_file(world, "one.txt", "late.example\n"));
+    world_refused(world, A, "trust resume", "request send --to b --kind context --text 'Known?'");
+    world_publish(world, A, "late.example", "amber", "group:owl");
+    world_must(world, A, "recall %s --reason wrong", world_id(world, A, "early.example"));
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, C, "late.example") && world_finds(world, C, "stays.example"));
+    assert_false(world_finds(world, B, "late.example") || world_finds(world, B, "early.example"));
+    world_must(world, A, "trust resume b");
+    world_run(world, 5 * SECOND);
+    world_publish(world, second, "again.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, B, "again.example"));
+    world_close(world);
+}
+
+/* It stays one across a suspension. An object that another partner has already needs its own exception. */
+static void test_third_country(void **state) {
+    struct world *world = *state = world_open(3, 475);
+    world_must(world, A, "trust third-country b");
+    world_must(world, A, "trust suspend b");
+    assert_true(has(world_must(world, A, "trust resume b"), "third country"));
+    world_publish(world, A, "plain.example", "amber", "b");
+    world_must(world, A, SUSPECT " --to c", person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 5 * SECOND);
+    world_refused(world, A, "reader.third-country", SUSPECT " --to b", person(world, PERSON_ID(1), "Berta Muster"));
+    world_must(world, A, SUSPECT " --to b,c --exception 'Art. 38'", person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "get " PERSON_ID(1));
+    agree(world, "");
+    world_must(world, A, SUSPECT " --to b", person(world, PERSON_ID(2), "Carl Muster"));
+    world_close(world);
+}
+
+/* --- what a user's writes and the ledger touch --- */
+
+static void test_correction_keeps_out_of_hidden_cases(void **state) {
+    struct world *world = *state = world_open(2, 476);
+    struct asker junior;
+    const char *file = person(world, PERSON_ID(1), "Berta Muster");
+    world_must(world, A, "publish %s --tlp green --to b --personal " GROUNDS, file);
+    world_must(world, A, "case open Wren --tlp red " GROUNDS);
+    world_must(world, A, "case add Wren %s --personal", file);
+    world_must(world, A, "user add junior --role analyst --max-label green --may share");
+    world_run(world, 5 * SECOND);
+    asker_of_user(&junior, world, A, "junior");
+    assert_int_equal(
+        asker_do(&junior, "correct",
+                 "{\"id\":\"" PERSON_ID(
+                     1) "\",\"reason\":\"tidy\",\"text\":\"{\\\"type\\\":\\\"identity\\\",\\\"spec_version\\\":\\\"2.1\\\","
+                        "\\\"id\\\":\\\"" PERSON_ID(1) "\\\",\\\"created\\\":\\\"2026-01-01T00:00:00.000Z\\\",\\\"modified\\\":"
+                                                       "\\\"2026-01-01T00:00:00.000Z\\\",\\\"name\\\":\\\"Nobody Here\\\"}\"}"),
+        OK);
+    asker_close(&junior);
+    assert_true(police_says(world, A, "case show Wren", "Berta Muster"));
+    world_close(world);
+}
+
+/* Rows show a case's name by its label and the right to see own records, wherever the name stands. */
+static void test_ledger_rows_have_labels(void **state) {
+    struct world *world = *state = world_open(2, 477);
+    struct asker plain, entitled;
+    police_policy(world, A, "exits: {console: {own_records: yes}}\n");
+    world_must(world, A, "case open Wren " GROUNDS);
+    world_must(world, A, "case open Kestrel --tlp red " GROUNDS);
+    world_must(world, A, "group create case");
+    world_must(world, A, "publish %s --tlp green --to b --case Wren", world_file(world, "one.txt", "wren.example\n"));
+    (void)world_ask(world, A, "search other.example --reason 'looking into Kestrel'");
+    world_must(world, A, "user add plain --role officer --max-label amber");
+    world_must(world, A, "user add entitled --role officer --max-label amber --may records");
+    asker_of_user(&plain, world, A, "plain");
+    asker_of_user(&entitled, world, A, "entitled");
+    assert_int_equal(asker_do(&plain, "ledger newest", "{}"), OK);
+    assert_true(has(asker_said(), "act=group create") && has(asker_said(), "labels=TLP:GREEN"));
+    assert_false(has(asker_said(), "Wren") || has(asker_said(), "Kestrel"));
+    assert_int_equal(asker_do(&entitled, "ledger newest", "{}"), OK);
+    assert_true(has(asker_said(), "about=Wren") && has(asker_said(), "cases=Wren"));
+    assert_false(has(asker_said(), "Kestrel"));
+    asker_close(&plain);
+    asker_close(&entitled);
+    world_close(world);
+}
+
+static void test_reason_of_an_erasure_stays_home(void **state) {
+    struct world *world = *state = world_open(2, 478);
+    char id[80];
+    world_publish(world, A, "private.example", "amber", "b");
+    world_run(world, 5 * SECOND);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, B, "private.example"));
+    world_must(world, A, "ledger erase private.example --reason 'letter of Berta Muster'");
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, A, "ledger show --kind erase", "Berta Muster"));
+    assert_int_not_equal(world_ask(world, B, "get %s", id), 0);
+    assert_true(has(world_blamed(world), "erased by its author"));
+    assert_false(has(world_blamed(world), "Berta Muster") || world_holds(world, B, "Berta Muster"));
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(test_destruction_waits),
+                                       world_test(test_undeclared_effect),
+                                       world_test(test_exception_after_the_end),
+                                       world_test(test_terminate_says_what_opens),
+                                       world_test(test_suspended_partner),
+                                       world_test(test_third_country),
+                                       world_test(test_correction_keeps_out_of_hidden_cases),
+                                       world_test(test_ledger_rows_have_labels),
+                                       world_test(test_reason_of_an_erasure_stays_home)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests_name("guards", tests, NULL, NULL);
+}
