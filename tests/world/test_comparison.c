@@ -4,6 +4,7 @@
 #include "node/control/fetch_wire.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
+#include "node/engine/cases/cases.h"
 #include "node/engine/requests.h"
 #include "tests/world/askers.h"
 #include "tests/world/parts.h"
@@ -464,13 +465,36 @@ static void everything_ask(const struct story *story, struct buf *out) {
 
 /* --- the comparison --- */
 
+static size_t differences(const char *one, const char *other) {
+    size_t count = 0;
+    while (*one && *other) {
+        const size_t size = strcspn(one, "\n") + 1, other_size = strcspn(other, "\n") + 1;
+        size_t same = 0;
+        while (same < size && one[same] == other[same]) same++;
+        const size_t from = same > 150 ? same - 150 : 0;
+        if (same < size && count++ < 5)
+            print_error("%.*s\n  without the secrets: %.*s\n  with them:           %.*s\n", (int)strcspn(one, ":"), one,
+                        (int)(size - 1 - from < 300 ? size - 1 - from : 300), one + from,
+                        (int)(other_size - 1 - from < 300 ? other_size - 1 - from : 300), other + from);
+        one += size;
+        other += other_size;
+    }
+    return count + (*one != *other);
+}
+
 /* Appends what the node's own user is shown of everything that the tested users may not see. */
 static void secrets_read(struct world *world, struct buf *out) {
-    static const char *const lines[] = {
-        "case show covert-case", "get " ID(4),          "get " ID(6), "get " ID(7), "get " ID(8), "get " ID(a),
-        "get " ALERT(2),         "group show nightfall"};
+    static const char *const lines[] = {"get " ID(4), "get " ID(6),    "get " ID(7),          "get " ID(8),
+                                        "get " ID(a), "get " ALERT(2), "group show nightfall"};
     for (size_t i = 0; i < COUNT(lines); i++)
         buf_put_format(out, "%s: %s\n", lines[i], world_must(world, A, "%s --json", lines[i]));
+    /* Showing a case would mark its meetings as seen, so its rows are read directly. */
+    const struct engine *engine = world->nodes[A].engine;
+    uint8_t covert[CASE_ID_BYTES];
+    case_id_of(covert, engine, bytes_of_text("covert-case"));
+    for (const struct case_entry *entry = case_entry_after(engine, 0); entry; entry = case_entry_after(engine, entry->number))
+        if (memcmp(entry->row.case_id, covert, sizeof covert) == 0)
+            buf_put_format(out, "row: %llx\n", (unsigned long long)entry->digest);
     buf_put_u8(out, 0);
 }
 
@@ -481,7 +505,7 @@ static void everything_try(const struct story *story, struct buf *answers) {
     everything_ask(story, answers);
     if (!story->secrets) return;
     secrets_read(story->world, &after);
-    assert_string_equal((const char *)before.data, (const char *)after.data);
+    assert_int_equal(differences((const char *)before.data, (const char *)after.data), 0);
     buf_free(&before);
     buf_free(&after);
 }
@@ -505,23 +529,6 @@ static void story_run(struct story story, struct buf *answers) {
     const char *dir = world_dir(world, A);
     for (char *at = (char *)answers->data; (at = strstr(at, dir));) memset(at, '_', strlen(dir));
     world_close(world);
-}
-
-static size_t differences(const char *one, const char *other) {
-    size_t count = 0;
-    while (*one && *other) {
-        const size_t size = strcspn(one, "\n") + 1, other_size = strcspn(other, "\n") + 1;
-        size_t same = 0;
-        while (same < size && one[same] == other[same]) same++;
-        const size_t from = same > 150 ? same - 150 : 0;
-        if (same < size && count++ < 5)
-            print_error("%.*s\n  without the secrets: %.*s\n  with them:           %.*s\n", (int)strcspn(one, ":"), one,
-                        (int)(size - 1 - from < 300 ? size - 1 - from : 300), one + from,
-                        (int)(other_size - 1 - from < 300 ? other_size - 1 - from : 300), other + from);
-        one += size;
-        other += other_size;
-    }
-    return count + (*one != *other);
 }
 
 static void compare(const char *ceiling, const char *above) {
@@ -560,7 +567,8 @@ static int first_world(void **state) {
     return 0;
 }
 
-int main(void) {
+int main(int count, char **arguments) {
     const struct CMUnitTest tests[] = {world_test(test_green_sees_no_amber), world_test(test_strict_sees_no_red)};
+    if (count > 1) cmocka_set_test_filter(arguments[1]);
     return cmocka_run_group_tests(tests, first_world, NULL);
 }
