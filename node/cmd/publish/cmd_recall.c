@@ -131,7 +131,7 @@ static void waiting_tell(struct recalling *recalling) {
         if (why.size > 0)
             command_fail(
                 recalling->client.invocation, OUTCOME_SUCCESS,
-                "note: the recall waits, and the objects stay shown until it is written: %.*s. `comity peers` shows the links",
+                "note: the recall waits, and readers keep the objects until it is written: %.*s. `comity peers` shows the links",
                 (int)why.size, (const char *)why.data);
     }
     buf_free(&status);
@@ -236,8 +236,8 @@ const struct command cmd_recall = {
         "Without an id it lists the readers of the oldest recalls that are not complete.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
-        "The node completes a recall even if the command is interrupted. If the node itself stopped meanwhile, repeat the\n"
-        "command: each block was recalled completely or not at all. A recall cannot remove copies that a reader has made.",
+        "The node completes a recall even if the command is interrupted, or the node itself stops. A recall cannot remove\n"
+        "copies that a reader has made.",
     .arguments_max = 2,
     .prints_json = true,
     .options = options,
