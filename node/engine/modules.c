@@ -33,6 +33,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/receipts.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/history.h"
@@ -99,6 +100,8 @@
 static const struct memory_kind fact_kinds[] = {
     {MEMORY_END, ending_learned},
     {MEMORY_END_KEY, ending_learned},
+    {FACT_RECALL, recall_due_learned},
+    {FACT_RECEIPT, receipt_learned},
     {0},
 };
 

@@ -17,7 +17,7 @@
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/memory/memory_sync.h"
-#include "node/engine/memory/sent.h"
+#include "node/engine/recall/recalled.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/upkeep.h"
 #include "node/engine/ownlog/publisher.h"
@@ -112,6 +112,7 @@ static enum err memory_begin(struct engine *engine) {
     buf_free(&before);
     if (err == OK || err == ERR_NOT_FOUND) err = memory_load(engine);
     if (err == OK) err = sent_import(engine, former);
+    if (err == OK) err = recalled_import(engine, former);
     if (err == OK) memory_work(engine);
     return err;
 }

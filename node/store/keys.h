@@ -150,6 +150,8 @@
 #define META_RECALL_ENDED      "ended/"
 /* per number of a partly recalled block of this node: the number of the later block that now carries its remaining objects */
 #define META_RECALL_CARRIER    "recall-now/"
+/* a flag that the next four keys and META_LOST_RECALLED, which releases up to 0.3.0 wrote, have become facts of the agency's memory */
+#define META_RECALLS_SHARED    "recalls-shared"
 /* followed by a keyed hash of an object's id and a block number; stores when and why this agency recalled that object from that
    block */
 #define META_RECALLED          "secret/recalled/"

@@ -3,6 +3,7 @@
 #include "tests/world/parts.h"
 
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -141,20 +142,28 @@ static void test_repair(void **state) {
     world_close(world);
 }
 
+static void backed_up(struct world *world, size_t node) { world_must(world, node, "backup %s.backup", world_dir(world, node)); }
+
+/* Replaces a node by one from its backup, and gives the new card to a partner. */
+static size_t restored(struct world *world, size_t lost, size_t partner) {
+    char dir[WORLD_DIR_BYTES + 16];
+    world_crash(world, lost);
+    (void)snprintf(dir, sizeof dir, "%s.restored", world_dir(world, lost));
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s.backup --listen tcp://192.0.2.%zu:7000 --advertise tcp://192.0.2.%zu:7000",
+               world_dir(world, lost), node + 1, node + 1);
+    world_must(world, partner, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    return node;
+}
+
 /* When a restored node first shows objects, it has the facts that a sibling made after the backup. */
 static void test_restored(void **state) {
     struct world *world = *state = world_open(2, 4504);
-    char path[WORLD_DIR_BYTES + 16], dir[WORLD_DIR_BYTES + 16];
     const size_t second = joined(world);
-    (void)snprintf(path, sizeof path, "%s/../a.backup", world_dir(world, A));
-    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
-    world_must(world, A, "backup %s", path);
-    world_crash(world, A);
+    backed_up(world, A);
     put_many(world, second, 3000);
-    const size_t node = world_add(world, dir);
-    world_must(world, node, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", path);
-    world_must(world, B, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
-    world_start(world, node);
+    const size_t node = restored(world, A, B);
     for (unsigned i = 0; i < 1200 && at(world, node)->replaying; i++) world_run(world, 100);
     assert_false(at(world, node)->replaying);
     assert_int_equal(memory_count(at(world, node), KIND), 3000);
@@ -180,11 +189,84 @@ static void test_who_was_sent(void **state) {
     world_run(world, 3 * MINUTE);
     assert_true(why_says(world, second, id, "b", "\"sent\":\"yes\""));
     assert_true(why_says(world, second, id, "c", "\"sent\":\"no\""));
+    hex_encode(id, bytes_of(at(world, A)->node_id, 4));
+    assert_int_equal(world_ask(world, second, "ledger show --objects --to c"), 1);
+    assert_non_null(strstr(world_blamed(world), id));
+    (void)world_ask(world, second, "hit heard b");
+    assert_non_null(strstr(world_blamed(world), id));
+    world_close(world);
+}
+
+static bool complete(struct world *world, size_t node, const char *id) {
+    return strstr(world_must(world, node, "recall status %s --json", id), "\"complete\":true") != NULL;
+}
+
+static const char *published(struct world *world, char id[static 64]) {
+    world_publish(world, A, "oversight.example", "amber", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, 64, "%s", world_id(world, B, "oversight.example"));
+    return id;
+}
+
+/* Each node waits for the reader, wherever the recall was typed and even if it was added later. The receipt counts although the
+   author's node is off by then. */
+static void test_status_everywhere(void **state) {
+    struct world *world = *state = world_open(2, 4506);
+    char id[64];
+    const size_t second = joined(world);
+    world_run(world, MINUTE);
+    published(world, id);
+    world_stop(world, B);
+    world_stop(world, A);
+    world_must(world, second, "recall %s --reason 'an oversight'", id);
+    assert_false(complete(world, second, id));
+    world_start(world, A);
+    world_run(world, 2 * MINUTE);
+    const size_t third = joined(world);
+    assert_false(complete(world, A, id) || complete(world, second, id) || complete(world, third, id));
+    assert_non_null(strstr(world_must(world, third, "recall status"), "not reached"));
+    world_stop(world, A);
+    world_start(world, B);
+    world_run(world, 10 * MINUTE);
+    assert_true(complete(world, second, id) && complete(world, third, id));
+    assert_non_null(strstr(world_said(world), "an oversight"));
+    world_start(world, A);
+    world_run(world, 2 * MINUTE);
+    assert_true(complete(world, A, id));
+    world_close(world);
+}
+
+/* The author is restored from a backup that lacks the receipt, which the reader repeats. Then the reader is restored, and does
+   not open the recall again. */
+static void test_status_after_restores(void **state) {
+    struct world *world = *state = world_open(2, 4507);
+    char id[64];
+    published(world, id);
+    world_stop(world, B);
+    world_must(world, A, "recall %s --reason 'an oversight'", id);
+    world_run(world, MINUTE);
+    backed_up(world, A);
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    assert_true(complete(world, A, id));
+    const size_t author = restored(world, A, B);
+    world_run(world, 5 * MINUTE);
+    assert_true(complete(world, author, id));
+    backed_up(world, B);
+    (void)restored(world, B, author);
+    world_run(world, 5 * MINUTE);
+    assert_int_equal(memory_count(at(world, author), FACT_HEIR), 1);
+    assert_true(complete(world, author, id));
     world_close(world);
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_table), world_test(test_siblings), world_test(test_repair),
-                                       world_test(test_restored), world_test(test_who_was_sent)};
+    const struct CMUnitTest tests[] = {world_test(test_table),
+                                       world_test(test_siblings),
+                                       world_test(test_repair),
+                                       world_test(test_restored),
+                                       world_test(test_who_was_sent),
+                                       world_test(test_status_everywhere),
+                                       world_test(test_status_after_restores)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,6 +4,7 @@
 
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/cmd/agency/other_nodes.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
@@ -67,6 +68,7 @@ enum outcome hit_heard_run(const struct invocation *invocation) {
             QUESTION(HIT, ask_noted, asked_text("heard"), asked_text(invocation->arguments[1]), asked_text(collected.last_id)),
             &collected, &count, NULL);
     client_close(&client);
+    if (outcome == OUTCOME_SUCCESS) other_nodes_tell(invocation, NULL, "answered questions");
     return client_rows_print(invocation, outcome, "questions", &collected.rows, heard_words);
 }
 

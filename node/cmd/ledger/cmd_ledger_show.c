@@ -4,6 +4,7 @@
 
 #include "gossip/statements/share.h"
 #include "node/base/log.h"
+#include "node/cmd/agency/other_nodes.h"
 #include "node/cmd/cli/object_texts.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/runtime/records.h"
@@ -219,6 +220,7 @@ enum outcome ledger_show(const struct invocation *invocation) {
     }
     if (outcome == OUTCOME_SUCCESS)
         outcome = showing.with_objects ? objects_show(&showing) : ledger_source_rows(&showing.source, 1, 0, row_show, &showing);
+    if (outcome == OUTCOME_SUCCESS) other_nodes_tell(invocation, showing.source.store ? showing.source.node_id : NULL, "rows");
     ledger_source_close(&showing.source);
     ledger_names_free(&showing.names);
     buf_free(&showing.out);

@@ -16,7 +16,6 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -78,8 +77,7 @@ static void recalls_overdue(struct engine *engine, const struct matter_visitor *
     struct matter matter = {0};
     uint64_t count = 0;
     for (size_t i = 0; i < recalls->due_count; i++)
-        if (recall_overdue(&recalls->due[i], visitor->now_ms))
-            count += matter_count(visitor, &matter, recall_secrecy(engine, recalls->due[i].block), 1);
+        if (recall_overdue(&recalls->due[i], visitor->now_ms)) count += matter_count(visitor, &matter, recalls->due[i].source, 1);
     if (count == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "recalls");
     matter_cause(&matter, "%llu recalled blocks are not erased by all readers after a day", (unsigned long long)count);

@@ -4,7 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
-#include "node/engine/memory/sent.h"
+#include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -134,6 +134,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
         store_batch_free(inheriting.batch);
         return false;
     }
+    recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, get_be64(row.data));
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost);
     grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
     store_batch_meta_delete(inheriting.batch, key);

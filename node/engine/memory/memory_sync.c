@@ -46,7 +46,9 @@ static unsigned lags_of(const struct engine *engine, const uint8_t *node_id) {
     if (sibling_lacks(engine, node_id, FEATURE_MEMORY)) lags |= MEMORY_OLDER;
     if (!memory_heard(engine, node_id)) lags |= MEMORY_UNHEARD;
     if (!memory_confirmed(engine, node_id, memory_mark(engine))) lags |= MEMORY_UNCONFIRMED;
-    return sibling_linked(engine, node_id) ? lags : lags | MEMORY_UNLINKED;
+    if (!sibling_linked(engine, node_id)) return lags | MEMORY_UNLINKED;
+    const bool fetching = memory_sync_of(engine)->siblings[sibling_index(engine, node_id)].fetching != 0;
+    return fetching || (lags & (MEMORY_UNHEARD | MEMORY_OLDER)) == MEMORY_UNHEARD ? lags | MEMORY_ARRIVING : lags;
 }
 
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]) {

@@ -10,7 +10,7 @@
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/query/why.h"
-#include "node/engine/recall/recall_secrecy.h"
+#include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
@@ -183,39 +183,36 @@ struct recall_view {
     struct document_rows receipts;
     struct buf reason;
     uint64_t since_ms, waiting;
-    bool relayed; /* the receipts being listed are from nodes that got the object from one of its readers */
 };
 
-static void receipt_put(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
+static void receipt_put(void *context, const struct recall_reader *reader) {
     struct recall_view *recalled = context;
-    struct engine *engine = recalled->engine;
-    const struct reader_state state = recall_reader_state(engine, node_id, receipt);
-    struct gossip_log_view log;
-    const char *agency =
-        gossip_log_find(engine->gossip, node_id, &log) ? engine_agency_name(engine, log.agency_id) : CONTROL_NAMELESS;
-    if (recalled->relayed && recall_conceals(engine, block, node_id, receipt->via)) agency = GROUP_MEMBER_NAMELESS;
-    recalled->waiting += state.awaited;
+    const struct receipt *receipt = &reader->receipt;
+    if (reader->maker) return;
+    recalled->waiting += reader->awaited;
     if (recalled->receipts.count == RECEIPTS_MAX) return;
-    document_row(&recalled->receipts, KEY("agency", agency), KEY("erased_ms", receipt->erased_ms), KEY("state", state.text),
-                 KEY("through", recalled->relayed ? AGENCY(engine, receipt->via) : ""), KEY("withdrawn_ms", receipt->withdrawn_ms));
+    document_row(&recalled->receipts, KEY("agency", reader->agency ? reader->agency : CONTROL_NAMELESS),
+                 KEY("erased_ms", receipt->erased_ms), KEY("state", reader->state),
+                 KEY("through", receipt->index != RECEIPT_DIRECT ? AGENCY(recalled->engine, receipt->via) : ""),
+                 KEY("withdrawn_ms", receipt->withdrawn_ms));
 }
 
-static bool block_take(void *context, const char *key, struct bytes value) {
-    struct recall_view *recalled = context;
-    const uint64_t block = strtoull(key + strlen(key) - 16, NULL, 16);
-    const struct secrecy source = recall_secrecy(recalled->engine, block);
-    struct recalled_object object;
-    if (!recalled_object_read(&object, value) || !secrecy_shown(recalled->engine, recalled->principal, &source)) return true;
-    if (object.time_ms >= recalled->since_ms) {
-        recalled->since_ms = object.time_ms;
-        buf_clear(&recalled->reason);
-        buf_put(&recalled->reason, object.reason);
+static enum err recall_take(struct recall_view *recalled, struct bytes id) {
+    struct object_recall recall = {0};
+    enum err err = object_recall_get(recalled->engine, id, &recall);
+    for (size_t i = 0; err == OK && i < recall.count; i++) {
+        const struct recalled_from *from = &recall.blocks[i];
+        if (!secrecy_shown(recalled->engine, recalled->principal, &from->source)) continue;
+        if (from->time_ms >= recalled->since_ms) {
+            recalled->since_ms = from->time_ms;
+            buf_clear(&recalled->reason);
+            buf_put(&recalled->reason, bytes_of_buf(&from->reason));
+        }
+        err = recall_readers(recalled->engine, from->block, receipt_put, recalled);
     }
-    recalled->relayed = false;
-    recall_readers(recalled->engine, block, receipt_put, recalled);
-    recalled->relayed = true;
-    recall_thirds(recalled->engine, block, receipt_put, recalled);
-    return true;
+    recalled->waiting += recall.awaited_count;
+    object_recall_free(&recall);
+    return err;
 }
 
 enum err reach_ask_object(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -223,12 +220,10 @@ enum err reach_ask_object(struct engine *engine, struct client *client, const st
     struct recall_view recalled = {.engine = engine, .principal = &client->principal};
     struct object_view view;
     struct buf document = {0};
-    char prefix[STORE_META_KEY_BYTES_MAX + 1];
     ledger_access(engine, client, "why");
     ledger_access_asked(engine, client, 0, ask->name);
-    snprintf(prefix, sizeof prefix, META_RECALLED "%016" PRIx64 "/", store_id_mark(engine->store, ask->name));
     const bool of_us = ask->note.size == 0 || bytes_equal_text(ask->note, engine->own_name);
-    enum err err = of_us ? store_meta_each(engine->store, prefix, block_take, &recalled) : OK;
+    enum err err = of_us ? recall_take(&recalled, ask->name) : OK;
     if (err == OK) err = exchange_object(engine, client, ask->name, ask->note, &view);
     const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || same(view.author, engine->agency_id));
     if (stored || (recall && err == ERR_NOT_FOUND)) {

@@ -41,7 +41,7 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
     const struct page_head *head = object->head;
     struct awaited_item item = {.seq = head->seq,
                                 .index = head->item_first + (uint32_t)(object->cursor - head->cursor),
-                                .id_mark = store_id_mark(engine->store, object->item->id),
+                                .id_mark = recalled_mark(engine, batch, object->item->id),
                                 .since_ms = engine_wall_ms(engine),
                                 .expires_ms = head->expires_ms,
                                 .cause = cause,
@@ -123,14 +123,6 @@ void awaited_work(struct engine *engine) {
     else
         store_batch_free(batch);
     awaited->count = kept;
-}
-
-bool awaited_of_node(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct bytes id) {
-    const struct awaited *awaited = awaited_of(engine);
-    const uint64_t mark = store_id_mark(engine->store, id);
-    for (const struct awaited_row *row = awaited->rows; row < awaited->rows + awaited->count; row++)
-        if (row->item.id_mark == mark && memcmp(row->item.node_id, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
 }
 
 /* One matter for each node that is late, however many objects it has to recall. */

@@ -40,7 +40,5 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void awaited_work(struct engine *engine);
 void awaited_matters(struct engine *engine, const struct matter_visitor *visitor);
-/* Has this node of the agency yet to recall a version of the object? */
-bool awaited_of_node(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct bytes id);
 
 #endif

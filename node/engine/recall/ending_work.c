@@ -123,7 +123,7 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     if (err != OK) return err;
     const bool sibling = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (sibling && lost_recall_of(engine, head.node_id)) {
-        lost_recall_note(&step->lost, &head, cursor, store_id_mark(engine->store, job->id));
+        lost_recall_note(&step->lost, &head, cursor, recalled_mark(engine, step->batch, job->id));
         if (job->cause != RECALL_BY_ERASURE) return OK;
     } else if (sibling) {
         awaited_add(engine, step->batch, &(struct arrived){&head, cursor, &item}, job->cause, job->reason);

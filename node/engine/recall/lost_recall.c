@@ -5,13 +5,11 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
-#include "node/engine/recall/recall_secrecy.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define MARK_BIT (1ull << 63)
 /* Size of one noted item: node id, block number, index in the block, hash of the object's id. */
 #define NOTE_BYTES (NODE_ID_BYTES + 8 + 4 + 8)
 #define BLOCK_KEY  (NODE_ID_BYTES + 8)
@@ -36,26 +34,6 @@ static bool ended(const struct agency *agency, const uint8_t *node_id) {
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     return own->chartered && ended(own, node_id);
-}
-
-uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
-    uint8_t key[BLOCK_KEY];
-    memcpy(key, node_id, NODE_ID_BYTES);
-    put_be64(key + NODE_ID_BYTES, block);
-    return MARK_BIT | store_id_mark(engine->store, bytes_of(key, sizeof key));
-}
-
-bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[static NODE_ID_BYTES], uint64_t *block) {
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    struct buf value = {0};
-    snprintf(name, sizeof name, META_LOST_RECALLED "%016llx", (unsigned long long)mark);
-    bool known = (mark & MARK_BIT) != 0 && store_meta(engine->store, name, &value) == OK && value.size == BLOCK_KEY;
-    if (known) {
-        memcpy(node_id, value.data, NODE_ID_BYTES);
-        *block = get_be64(value.data + NODE_ID_BYTES);
-    }
-    buf_free(&value);
-    return known;
 }
 
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark) {
@@ -110,42 +88,23 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
 static enum err block_make(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall,
                            enum recall_cause cause) {
     struct lost_recall lost = {.cause = cause};
-    struct buf body = {0}, text = {0}, key = {0};
-    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf body = {0}, text = {0};
     memcpy(lost.node_id, node_id, NODE_ID_BYTES);
     recall_write(&body, recall);
     lost.recall = bytes_of_buf(&body);
     enum err err = lost_recall_write(&text, &lost);
     if (err == OK) err = tell(engine, batch, bytes_of_buf(&text));
     if (err == OK) waiting_put(engine, batch, engine->node_id, 0, &lost, recall->block, bytes_of_buf(&text));
-    buf_put_raw(&key, node_id, NODE_ID_BYTES);
-    buf_put_u64(&key, recall->block);
-    snprintf(name, sizeof name, META_LOST_RECALLED "%016llx", (unsigned long long)lost_recall_mark(engine, node_id, recall->block));
-    if (err == OK) err = buf_result(&key);
-    if (err == OK) store_batch_meta(batch, name, bytes_of_buf(&key));
     buf_free(&body);
     buf_free(&text);
-    buf_free(&key);
     return err;
-}
-
-/* Records that an object of a lost node's block was recalled, so that `comity recall status` can find the recall by the object's
-   id. recall_make.c does the same for this node's own blocks. */
-static void object_keep(struct engine *engine, struct store_batch *batch, const uint8_t *note, uint64_t block,
-                        struct bytes object) {
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)get_be64(note + NOTE_BYTES - 8),
-             (unsigned long long)lost_recall_mark(engine, note, block));
-    store_batch_meta(batch, name, object);
 }
 
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
                       struct secrecy source) {
     struct store_batch *batch = noted->size > 0 ? store_batch_new(engine->store) : NULL;
-    struct buf object = {0};
     enum err err = OK;
     if (batch) qsort(noted->data, noted->size / NOTE_BYTES, NOTE_BYTES, note_compare);
-    recalled_object_write(&object, &(struct recalled_object){engine_wall_ms(engine), cause, reason});
     for (size_t at = 0, end; batch && err == OK && at < noted->size; at = end) {
         const uint8_t *first = noted->data + at;
         struct recall recall = {.block = get_be64(first + NODE_ID_BYTES)};
@@ -153,14 +112,17 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
             recall_mark(&recall, get_be32(noted->data + end + BLOCK_KEY));
         if (!withdraw_today(engine, first, &recall)) continue;
         err = block_make(engine, batch, first, &recall, cause);
-        recall_secrecy_keep(engine, batch, lost_recall_mark(engine, first, recall.block), source);
-        for (size_t i = at; i < end; i += NOTE_BYTES)
-            object_keep(engine, batch, noted->data + i, recall.block, bytes_of_buf(&object));
+        struct own_block block = {.seq = recall.block};
+        memcpy(block.node_id, first, NODE_ID_BYTES);
+        struct buf marks = {0};
+        for (size_t i = at; i < end; i += NOTE_BYTES) buf_put_raw(&marks, noted->data + i + NOTE_BYTES - 8, 8);
+        if (err == OK) err = buf_result(&marks);
+        recalled_note(engine, batch, block, cause, reason, source, bytes_of_buf(&marks));
+        buf_free(&marks);
     }
     if (batch) store_commit(engine->store, batch, 0);
     if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "a recall could not be sent to all partners: %s", err_text(err));
     buf_free(noted);
-    buf_free(&object);
 }
 
 /* --- carrying out recalls made on behalf of a lost node --- */

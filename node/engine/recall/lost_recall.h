@@ -2,12 +2,9 @@
    but its log has ended. So another node of the agency tells all partners which items of which block to remove. Each partner
    removes them as if the author had recalled them, and sends receipts. PROTOCOL.md 5.6
 
-   Such a block gets a local mark: a number above all entry numbers, so that it can be listed among this node's recalled blocks.
-
    Meta keys:
      "lost/NODE/BLOCK/TEXT": items to remove once the block is here. Value: the sending node (16 bytes), the statement's text, the
-       number of the entry that carried the statement (8).
-     "lost-recalled/MARK": at the sending node, the block that has this mark. Value: node (16 bytes), block (8). */
+       number of the entry that carried the statement (8). */
 #ifndef NODE_LOST_RECALL_H
 #define NODE_LOST_RECALL_H
 
@@ -32,16 +29,13 @@ SCHEMA_FOR(lost_recall);
 
 /* Is this a node of this agency that can no longer recall anything itself? */
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Adds a stored item that a lost node of this agency published to `noted`, the list for lost_recall_make. */
+/* Adds a stored item that a lost node of this agency published to `noted`, the list for lost_recall_make. `id_mark`: recalled_mark. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);
 /* Recalls the lost nodes' items that lost_recall_note collected in `noted`, and frees `noted`. */
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
                       struct secrecy source);
 /* May the store still contain items that were recalled on behalf of a lost node? */
 bool lost_recall_waits(const struct engine *engine);
-/* Maps `mark`, the local number given to a lost node's recalled block, back to node id and block number. False: it is unknown. */
-bool lost_recall_block(struct engine *engine, uint64_t mark, uint8_t node_id[static NODE_ID_BYTES], uint64_t *block);
-uint64_t lost_recall_mark(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 
 /* --- on every node: carrying out recalls made on behalf of a lost node --- */
 

@@ -1,10 +1,11 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/receipts.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* Tracks this node's recalls that some reader has not answered yet: how many, and since when. A receipt triggers a check of its
+/* Tracks this agency's recalls that some reader has not answered yet: how many, and since when. A receipt triggers a check of its
    block. Readers that are revoked or no longer pinned are not waited for, so all blocks are also checked in turn. */
 
 #define LOOK_EACH  32 /* blocks checked in one pass */
@@ -13,7 +14,7 @@
 #define AGAIN_MS   60000
 #define AGAIN_EACH 256
 
-void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before) {
+static void due_append(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
     struct recalls *recalls = recalls_of(engine);
     if (recalls->due_count == recalls->due_capacity) {
         size_t capacity = recalls->due_capacity ? 2 * recalls->due_capacity : 64;
@@ -21,10 +22,40 @@ void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bo
         if (!grown) return; /* only a metric is lost */
         recalls->due = grown, recalls->due_capacity = capacity;
     }
-    recalls->due[recalls->due_count++] =
-        (struct recall_due){.block = block, .noted_ms = noted_ms, .waiting = !before, .look_ms = 1, .before = before};
+    recalls->due[recalls->due_count++] = (struct recall_due){.block = block,
+                                                             .source = recalled->source,
+                                                             .noted_ms = recalled->time_ms,
+                                                             .waiting = !before,
+                                                             .look_ms = 1,
+                                                             .before = before};
     recalls->due_next_ms = 0;
 }
+
+void recall_due_add(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
+    struct recalls *recalls = recalls_of(engine);
+    size_t kept = 0;
+    for (size_t i = 0; i < recalls->due_count; i++) {
+        const struct own_block *other = &recalls->due[i].block;
+        if (other->seq != block.seq || memcmp(other->node_id, block.node_id, NODE_ID_BYTES) != 0)
+            recalls->due[kept++] = recalls->due[i];
+    }
+    recalls->due_count = kept;
+    due_append(engine, block, recalled, before);
+}
+
+void recall_due_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    struct own_recall recalled;
+    struct own_block block;
+    (void)batch;
+    if (recalled_of_fact(fact, &block, &recalled)) recall_due_add(engine, block, &recalled, true);
+}
+
+static bool due_load(void *context, struct own_block block, const struct own_recall *recalled) {
+    due_append(context, block, recalled, true);
+    return true;
+}
+
+enum err recall_due_load(struct engine *engine) { return recalled_each(engine, due_load, engine); }
 
 static void look_later(struct recalls *recalls, struct recall_due *due, uint64_t look_ms) {
     due->look_ms = look_ms;
@@ -34,42 +65,42 @@ static void look_later(struct recalls *recalls, struct recall_due *due, uint64_t
 void recall_due_again(struct engine *engine, uint64_t block) {
     struct recalls *recalls = recalls_of(engine);
     for (size_t i = 0; i < recalls->due_count; i++)
-        if (recalls->due[i].block == block) look_later(recalls, &recalls->due[i], engine_monotonic_ms(engine) + STORED_MS);
+        if (recalls->due[i].block.seq == block) look_later(recalls, &recalls->due[i], engine_monotonic_ms(engine) + STORED_MS);
 }
 
-struct look {
-    const struct engine *engine;
-    uint32_t waiting;
-};
+static void reader_count(void *context, const struct recall_reader *reader) { *(uint32_t *)context += reader->awaited; }
 
-static void reader_look(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
-    struct look *look = context;
-    (void)block;
-    look->waiting += recall_reader_state(look->engine, node_id, receipt).awaited;
+/* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. */
+static bool is_void(struct engine *engine, struct own_block block) {
+    struct gossip_log_view log;
+    struct own_recall recalled;
+    struct recall_row row;
+    struct buf text = {0};
+    const bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
+    const bool passed = recalled_get(engine, block, &recalled, &text) == OK && recalled.told.count == 0 &&
+                        gossip_log_find(engine->gossip, block.node_id, &log) && log.head >= recalled.by_seq;
+    buf_free(&text);
+    return settled && passed && recall_row_get(engine, block.node_id, block.seq, &row) == ERR_NOT_FOUND;
 }
 
 static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
     if (now_ms < due->noted_ms + RECALL_OVERDUE_MS || now_ms < due->said_ms + RECALL_OVERDUE_MS) return;
     due->said_ms = now_ms;
     engine_event(engine, LOG_RECALL_OVERDUE,
-                 LOG_FIELDS(LOG_NUMBER("block", due->block), LOG_NUMBER("readers", due->waiting),
+                 LOG_FIELDS(LOG_NUMBER("block", due->block.seq), LOG_NUMBER("readers", due->waiting),
                             LOG_NUMBER("hours", (now_ms - due->noted_ms) / 3600000)),
                  "%u reader%s not erased block %llu, recalled %llu hours ago: `comity recall status`", (unsigned)due->waiting,
-                 due->waiting == 1 ? " has" : "s have", (unsigned long long)due->block,
+                 due->waiting == 1 ? " has" : "s have", (unsigned long long)due->block.seq,
                  (unsigned long long)((now_ms - due->noted_ms) / 3600000));
 }
 
 /* True when no receipt is outstanding any more. */
 static bool block_look(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
-    struct look look = {.engine = engine};
-    struct recall_row row;
-    bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
-    bool known = recall_row_get(engine, engine->node_id, due->block, &row) == OK;
-    if (!known && !settled) return false; /* still being written: a later check finds it */
+    uint32_t waiting = 0;
     due->look_ms = 0;
-    if (!known) return true; /* its branch of the log was dropped */
-    recall_readers(engine, due->block, reader_look, &look);
-    due->waiting = look.waiting;
+    if (is_void(engine, due->block)) return true;
+    if (recall_readers(engine, due->block, reader_count, &waiting) != OK) waiting++;
+    due->waiting = waiting;
     if (due->waiting > 0) {
         overdue_say(engine, due, now_ms);
         return false;
@@ -77,9 +108,9 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
     if (due->before) return true;
     engine->counters.recalls_completed++;
     log_event(LOG_RECALL_COMPLETE,
-              LOG_FIELDS(LOG_NUMBER("block", due->block), LOG_NUMBER("seconds", (now_ms - due->noted_ms) / 1000)),
+              LOG_FIELDS(LOG_NUMBER("block", due->block.seq), LOG_NUMBER("seconds", (now_ms - due->noted_ms) / 1000)),
               "every reader has erased block %llu, recalled %llu s ago, or keeps it by a court's order",
-              (unsigned long long)due->block, (unsigned long long)((now_ms - due->noted_ms) / 1000));
+              (unsigned long long)due->block.seq, (unsigned long long)((now_ms - due->noted_ms) / 1000));
     return true;
 }
 

@@ -77,7 +77,6 @@ void recall_entry(struct engine *engine, struct store_batch *batch, const struct
     if (!own && recall_ahead(entry->time_ms, row.noted_ms)) waiting->dated_ms = entry->time_ms;
     recall_row_put(batch, entry->node_id, row.recall.block, &row);
     own ? engine->counters.recalls_made++ : engine->counters.recalls_heard++;
-    if (own) recall_due_add(engine, row.recall.block, row.noted_ms, false);
 }
 
 void recall_ended_tell(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
@@ -212,7 +211,6 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t dated_ms;
     if (!row_tell(engine, key, value, &row, node_id, &dated_ms)) return true;
-    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) recall_due_add(engine, row.recall.block, row.noted_ms, true);
     struct recall_waiting *waiting = row.state == RECALL_ERASED ? NULL : waiting_new(engine);
     if (!waiting) return true;
     memcpy(waiting->node_id, node_id, NODE_ID_BYTES);
@@ -241,6 +239,7 @@ enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static 
 
 enum err recalls_load(struct engine *engine) {
     enum err err = store_meta_each(engine->store, META_RECALL, row_load, engine);
+    if (err == OK) err = recall_due_load(engine);
     if (err == OK) err = holds_load(engine);
     return err == OK ? notices_load(engine) : err;
 }

@@ -9,7 +9,6 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/recall/recall_secrecy.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/store/read_failures.h"
@@ -331,21 +330,18 @@ static enum err rest_put(struct making *making, struct publication *publication,
 static void ids_keep(struct making *making) {
     struct engine *engine = making->engine;
     struct pack_reader walk = pack_reader_of(bytes_of_buf(&making->ids));
-    struct buf value = {0};
     struct store_batch *batch = store_batch_new(engine->store);
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    recalled_object_write(
-        &value, &(struct recalled_object){engine_wall_ms(engine), making->task->cause, bytes_of_buf(&making->task->reason)});
-    for (uint32_t i = 0; batch && i < making->id_count; i++) {
-        struct bytes id = pack_read_str(&walk);
-        snprintf(name, sizeof name, META_RECALLED "%016llx/%016llx", (unsigned long long)store_id_mark(engine->store, id),
-                 (unsigned long long)making->block);
-        store_batch_meta(batch, name, bytes_of_buf(&value));
-    }
-    if (making->task->reason.size > 0) secrecy_join(&making->source, making->task->source);
-    if (batch) recall_secrecy_keep(engine, batch, making->block, making->source);
-    if (batch) store_commit(engine->store, batch, 0);
-    buf_free(&value);
+    const struct bytes reason = bytes_of_buf(&making->task->reason);
+    struct buf marks = {0};
+    struct own_block block = {.seq = making->block};
+    if (!batch) return;
+    memcpy(block.node_id, engine->node_id, NODE_ID_BYTES);
+    if (reason.size > 0) secrecy_join(&making->source, making->task->source);
+    for (uint32_t i = 0; i < making->id_count; i++) buf_put_u64(&marks, recalled_mark(engine, batch, pack_read_str(&walk)));
+    if (marks.failed) engine_fail(engine, "out of memory for a recall");
+    recalled_note(engine, batch, block, making->task->cause, reason, making->source, bytes_of_buf(&marks));
+    buf_free(&marks);
+    store_commit(engine->store, batch, 0);
 }
 
 /* The remaining objects are now in two epochs, and are as well protected as the weaker one. */

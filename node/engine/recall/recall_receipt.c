@@ -1,180 +1,224 @@
-#include "node/engine/runtime/runtime.h"
+/* Sends this node's receipts for recalls, and keeps those that this agency gets. */
+#include "node/engine/recall/receipts.h"
 
 #include "gossip/codec/schema_table.h"
-#include "node/engine/recall/lost_recall.h"
+#include "gossip/records/features.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/recall/holds.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
-#include <stdio.h>
 #include <string.h>
 
-/* Stores the readers' receipts for blocks that this node recalled. */
+/* A receipt's key: the first bytes of the block's node 4, the block 6, the first bytes of the reader 12, the index 2. */
+#define BLOCK_BYTES 10
+#define HEIR_MS     (24ull * 3600 * 1000) /* for how long after a restore partners may still seal to the lost node alone */
 
-/* A reader's receipts may arrive in any order, and the second may arrive while the first is being written. So each state has its
-   own key, and none overwrites another: the bare key for "erased", and a suffix for "withdrawn" and "kept". */
-static const char *const suffixes[] = {[RECALL_WITHDRAWN] = "/w", [RECALL_ERASED] = "", [RECALL_KEPT] = "/k"};
+/* The value. Its first fields only rise, so that the greater of two values is the one that has come further. */
+struct kept_receipt {
+    uint32_t round;
+    uint8_t step;
+    uint64_t erased_ms, withdrawn_ms, count;
+    uint8_t node_id[NODE_ID_BYTES], via[AGENCY_ID_BYTES];
+};
+SCHEMA_FOR(kept_receipt);
+SCHEMA(kept_receipt, UINT(round), UINT(step, 0, 3), UINT(erased_ms), UINT(withdrawn_ms), UINT(count), FIXED(node_id),
+       FIXED_OR_EMPTY(via));
 
-static void receipt_name(char out[static 72], uint64_t block, const uint8_t *node_id, enum recall_state state) {
-    char hex[2 * NODE_ID_BYTES + 1];
-    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, 72, META_RECEIPT "%016llx/%s%s", (unsigned long long)block, hex, suffixes[state]);
+static const enum recall_state STEPS[] = {RECALL_NOTED, RECALL_WITHDRAWN, RECALL_KEPT, RECALL_ERASED};
+
+static struct bytes block_prefix(uint8_t key[static MEMORY_KEY_BYTES_MAX], struct own_block block) {
+    put_be64(key + 2, block.seq);
+    memcpy(key, block.node_id, 4);
+    return bytes_of(key, BLOCK_BYTES);
 }
 
-static void relayed_receipt_name(char out[static 72], uint64_t block, const uint8_t *node_id, uint32_t index,
-                                 enum recall_state state) {
-    char hex[2 * NODE_ID_BYTES + 1];
-    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
-    snprintf(out, 72, META_RELAYED_RECEIPT "%016llx/%s/%04x%s", (unsigned long long)block, hex, index, suffixes[state]);
-}
+/* --- keeping --- */
 
-LAYOUT_WITH(receipt, 5, NULL, IS8(1), U8(state, 0, RECALL_KEPT), U64(count), U64(withdrawn_ms), U64(erased_ms), FIXED(via));
-
-/* Merges two receipts of one reader. */
-static void receipt_join(struct receipt *into, const struct receipt *from) {
-    static const unsigned order[] = {[RECALL_NOTED] = 0, [RECALL_WITHDRAWN] = 1, [RECALL_KEPT] = 2, [RECALL_ERASED] = 3};
-    if (order[into->state] < order[from->state]) into->state = from->state;
-    if (into->count < from->count) into->count = from->count;
-    if (into->withdrawn_ms == 0) into->withdrawn_ms = from->withdrawn_ms;
-    if (into->erased_ms == 0) into->erased_ms = from->erased_ms;
-    memcpy(into->via, from->via, AGENCY_ID_BYTES);
-}
-
-static void receipt_get(struct engine *engine, uint64_t block, const uint8_t *node_id, struct receipt *out) {
-    static const enum recall_state said[] = {RECALL_WITHDRAWN, RECALL_KEPT, RECALL_ERASED};
-    *out = (struct receipt){0};
-    for (size_t i = 0; i < sizeof said / sizeof *said; i++) {
-        struct buf value = {0};
-        struct receipt receipt;
-        char name[72];
-        receipt_name(name, block, node_id, said[i]);
-        if (store_meta(engine->store, name, &value) == OK && receipt_read(&receipt, bytes_of_buf(&value)))
-            receipt_join(out, &receipt);
-        buf_free(&value);
+enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block, const struct receipt *receipt) {
+    struct kept_receipt held, kept = {receipt->round, 0, receipt->erased_ms, receipt->withdrawn_ms, receipt->count, {0}, {0}};
+    struct buf value = {0};
+    uint8_t key[MEMORY_KEY_BYTES_MAX];
+    block_prefix(key, block);
+    memcpy(key + BLOCK_BYTES, receipt->node_id, 12);
+    put_be16(key + 22, receipt->index);
+    while (STEPS[kept.step] != receipt->state) kept.step++;
+    memcpy(kept.node_id, receipt->node_id, NODE_ID_BYTES);
+    memcpy(kept.via, receipt->via, AGENCY_ID_BYTES);
+    enum err err = memory_get(engine, FACT_RECEIPT, bytes_of(key, sizeof key), &value);
+    if (err == OK && kept_receipt_read(&held, bytes_of_buf(&value)) && held.round == kept.round) {
+        if (held.step > kept.step) kept.step = held.step;
+        if (held.count > kept.count) kept.count = held.count;
+        if (held.erased_ms != 0) kept.erased_ms = held.erased_ms;
+        if (held.withdrawn_ms != 0) kept.withdrawn_ms = held.withdrawn_ms;
     }
+    buf_free(&value);
+    if (err == OK || err == ERR_NOT_FOUND)
+        err = memory_put_record(engine, batch, FACT_RECEIPT, bytes_of(key, sizeof key), kept_receipt_schema(), &kept);
+    recall_due_again(engine, block.seq);
+    return err;
 }
 
-/* A relayed receipt names an object by its position in an earlier block. Finds the block and index at which the object was
-   recalled. False: it was not recalled. */
-static bool relayed_receipt_place(struct engine *engine, uint64_t *block, uint32_t *index) {
-    struct recall_row row;
-    while (recall_row_get(engine, engine->node_id, *block, &row) == OK) {
-        if (recall_marked(&row.recall, *index)) return true;
-        if (row.recall.replacement <= *block) return false; /* block numbers must increase, so the loop ends */
-        *index = recall_index_behind(&row.recall, *index);
-        *block = row.recall.replacement;
-    }
-    return false;
+void receipt_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    (void)batch;
+    if (fact->key.size == MEMORY_KEY_BYTES_MAX) recall_due_again(engine, get_be64(fact->key.data + 2) & (UINT64_MAX >> 16));
 }
 
-/* Did this node make the recall? A recall for a lost node is stored under the block's mark (lost_recall.h). */
-static bool asked_for(struct engine *engine, struct recall_receipt *said) {
-    struct recall_row row;
-    uint8_t node_id[NODE_ID_BYTES];
-    uint64_t block;
-    if (memcmp(said->node_id, engine->node_id, NODE_ID_BYTES) != 0) {
-        said->block = lost_recall_mark(engine, said->node_id, said->block);
-        return said->form == RECALL_RECEIPT && lost_recall_block(engine, said->block, node_id, &block);
-    }
-    if (said->form == RECALL_RECEIPT_PASSED_ON && !relayed_receipt_place(engine, &said->block, &said->index)) return false;
-    return recall_row_get(engine, engine->node_id, said->block, &row) == OK;
+struct each {
+    receipt_visit *visit;
+    void *context;
+};
+
+static bool each_visit(void *context, const struct memory_fact *fact) {
+    const struct each *each = context;
+    struct kept_receipt kept;
+    if (fact->key.size != MEMORY_KEY_BYTES_MAX || !kept_receipt_read(&kept, fact->value)) return true;
+    struct receipt receipt = {.round = kept.round,
+                              .state = STEPS[kept.step],
+                              .count = kept.count,
+                              .withdrawn_ms = kept.withdrawn_ms,
+                              .erased_ms = kept.erased_ms,
+                              .index = (uint16_t)(fact->key.data[22] << 8 | fact->key.data[23])};
+    memcpy(receipt.node_id, kept.node_id, NODE_ID_BYTES);
+    memcpy(receipt.via, kept.via, AGENCY_ID_BYTES);
+    each->visit(each->context, &receipt);
+    return true;
+}
+
+enum err receipts_each(const struct engine *engine, struct own_block block, receipt_visit *visit, void *context) {
+    struct each each = {visit, context};
+    uint8_t key[MEMORY_KEY_BYTES_MAX];
+    return memory_each(engine, FACT_RECEIPT, block_prefix(key, block), each_visit, &each);
+}
+
+/* A reader's copy for this node may be faster than the recall itself. */
+static bool is_reader(struct engine *engine, struct own_block block, const uint8_t *node_id) {
+    struct sent_readers readers = {0};
+    const bool reads = sent_readers(engine, block.node_id, block.seq, &readers) == OK && sent_to_node(&readers, node_id);
+    sent_readers_free(&readers);
+    return reads;
+}
+
+/* Keeps a receipt if it answers a recall of this agency. A relayed one names its object by the place in an earlier block. */
+static void said_keep(struct engine *engine, struct store_batch *batch, const uint8_t *reader, const struct recall_receipt *said) {
+    struct own_block block = {.seq = said->block};
+    struct receipt receipt = {.state = said->state, .count = said->count};
+    struct own_recall recalled = {0};
+    struct buf text = {0};
+    const bool here = memcmp(said->node_id, engine->node_id, NODE_ID_BYTES) == 0, direct = said->form == RECALL_RECEIPT;
+    uint32_t index = direct ? RECEIPT_DIRECT : said->index;
+    memcpy(block.node_id, said->node_id, NODE_ID_BYTES);
+    if (!here && !agency_node_find(gossip_agency(engine->gossip, 0), said->node_id)) return;
+    enum err err = direct ? OK : recalled_item_find(engine, &block, &index);
+    if (err == OK) err = recalled_get(engine, block, &recalled, &text);
+    if (err == ERR_NOT_FOUND && direct && !here && is_reader(engine, block, reader)) err = OK;
+    buf_free(&text);
+    memcpy(receipt.node_id, reader, NODE_ID_BYTES);
+    memcpy(receipt.via, said->via, AGENCY_ID_BYTES);
+    receipt.round = recalled.round;
+    receipt.index = (uint16_t)index;
+    *(said->state == RECALL_ERASED ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
+    if (err == OK) err = receipt_keep(engine, batch, block, &receipt);
+    if (err != OK && err != ERR_NOT_FOUND)
+        engine_tell(engine, LOG_RECALL_FAILED, NULL, "a receipt cannot be kept: %s", err_text(err));
 }
 
 void recall_receipt_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct recall_receipt said;
-    struct receipt receipt = {0};
-    struct buf value = {0};
-    char name[72];
-    if (!recall_receipt_read(&said, seen->item->text) || !asked_for(engine, &said)) return;
-    if (said.form == RECALL_RECEIPT_PASSED_ON)
-        relayed_receipt_name(name, said.block, seen->node_id, said.index, said.state);
-    else
-        receipt_name(name, said.block, seen->node_id, said.state);
-    receipt.state = said.state, receipt.count = said.count;
-    *(said.state == RECALL_ERASED ? &receipt.erased_ms : &receipt.withdrawn_ms) = said.time_ms;
-    memcpy(receipt.via, said.via, AGENCY_ID_BYTES);
-    receipt_write(&value, &receipt);
-    if (!value.failed) store_batch_meta(batch, name, bytes_of_buf(&value));
-    buf_free(&value);
-    recall_due_again(engine, said.block);
+    if (recall_receipt_read(&said, seen->item->text)) said_keep(engine, batch, seen->node_id, &said);
 }
 
-/* --- reading the receipts of a recalled block --- */
+/* --- sending --- */
 
-/* The readers of a lost node's block are not known: all nodes were told of the recall, and all send receipts. */
-static void nodes_put(const struct engine *engine, struct buf *out) {
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        for (size_t k = 0; k < agency->node_count; k++)
-            if (!agency->nodes[k].revoked) buf_put_raw(out, agency->nodes[k].id, NODE_ID_BYTES);
-    }
+struct statement recall_receipt_statement(const struct recall_receipt *receipt) {
+    return (struct statement){.type = RECALL_RECEIPT_TYPE,
+                              .schema = recall_receipt_schema(),
+                              .record = receipt,
+                              .tlp = TLP_AMBER,
+                              .carriage = CARRIAGE_RELAY,
+                              .valid_until_ms = receipt->time_ms + PUBLISHER_EXPIRE_MS,
+                              .over_link = true};
 }
 
-void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit, void *context) {
-    struct buf readers = {0};
-    uint8_t lost[NODE_ID_BYTES];
-    uint64_t seq = block;
-    if (lost_recall_block(engine, block, lost, &seq))
-        nodes_put(engine, &readers);
-    else if (recall_block_readers(engine, block, &readers) != OK)
-        buf_clear(&readers);
-    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size; at += NODE_ID_BYTES) {
-        struct receipt receipt;
-        if (memcmp(readers.data + at, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        receipt_get(engine, block, readers.data + at, &receipt);
-        visit(context, seq, readers.data + at, &receipt);
-    }
-    buf_free(&readers);
+/* Sends it to one node of the agency, or to all if `node_id` is null. A spare one never falls back to the log. */
+static void send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt, const uint8_t *agency_id,
+                 const uint8_t *node_id, bool spare) {
+    struct statement statement = recall_receipt_statement(receipt);
+    statement.agencies = agency_id;
+    statement.agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    statement.node_id = node_id;
+    statement.only_link = spare;
+    const enum err err = statement_publish(engine, batch, &statement);
+    if (err != OK && !spare)
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",
+                     engine_agency_name(engine, agency_id), err_text(err));
 }
 
-struct reader_state recall_reader_state(const struct engine *engine, const uint8_t *node_id, const struct receipt *receipt) {
-    static const char *const texts[] = {"not reached", "withdrawn", "erased", "kept: court order"};
-    struct gossip_log_view log;
-    const bool answered = receipt->state == RECALL_ERASED || receipt->state == RECALL_KEPT;
-    if (answered || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0)
-        return (struct reader_state){texts[receipt->state], !answered};
-    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
-    const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
-    if (!node) return (struct reader_state){"not pinned: may still have it", false};
-    if (node->revoked) return (struct reader_state){"revoked: may still have it", false};
-    return (struct reader_state){texts[receipt->state], true};
+/* An author counts a restored node among the readers of the lost one, also of a block whose secret it has not got. */
+static bool may_be_heir(struct engine *engine, const uint8_t *node_id, const struct recall_row *row) {
+    uint64_t restored_ms;
+    return row->recall.replacement != 0 && meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK &&
+           object_written_ms(engine, node_id, row->recall.block, 0) < restored_ms + HEIR_MS;
 }
 
-#define THIRD_READER_CHARS (sizeof META_RELAYED_RECEIPT - 1 + 17)           /* characters before the reader's id in a key */
-#define THIRD_NAME_CHARS   (THIRD_READER_CHARS + 2 * NODE_ID_BYTES + 1 + 4) /* key length without the state suffix */
+static bool keeps_memory(const struct engine *engine, const struct agency_node *node) {
+    uint32_t features;
+    return !node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_MEMORY) != 0;
+}
 
-/* The receipts for one reader and object have consecutive keys. */
-struct thirds {
-    uint64_t block;
-    recall_reader *visit;
-    void *context;
-    char name[THIRD_NAME_CHARS + 1]; /* key of the receipts read last; empty: none yet */
-    struct receipt receipt;
+static struct recall_receipt receipt_of(const uint8_t *node_id, const struct recall_row *row, enum recall_state state,
+                                        uint64_t time_ms) {
+    struct recall_receipt receipt = {
+        .form = RECALL_RECEIPT, .block = row->recall.block, .count = row->count, .state = state, .time_ms = time_ms};
+    memcpy(receipt.node_id, node_id, NODE_ID_BYTES);
+    return receipt;
+}
+
+void recall_receipt_say(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                        const struct recall_row *row, enum recall_state state) {
+    const struct recall_receipt receipt = receipt_of(node_id, row, state, engine_wall_ms(engine));
+    const struct agency *agency = engine_agency(engine, row->agency_id);
+    const struct agency_node *author = agency ? agency_node_find(agency, node_id) : NULL;
+    const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0, reads = row->reader == OURS_YES;
+    const bool here = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0, lost = author && author->revoked;
+    if (!here && !reads && (state != RECALL_ERASED || !may_be_heir(engine, node_id, row))) return;
+    if (own) said_keep(engine, batch, engine->node_id, &receipt);
+    /* The state "kept" goes only to nodes that know it. Others get "erased" when the hold is lifted. */
+    if (here || (state == RECALL_KEPT && !(agency && announced_agency(engine, agency, FEATURE_KEPT)))) return;
+    send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, !reads);
+    /* The author's node may be off or lost before it has told its siblings. */
+    for (size_t i = 0; author && !lost && !own && state != RECALL_WITHDRAWN && i < agency->node_count; i++)
+        if (&agency->nodes[i] != author && keeps_memory(engine, &agency->nodes[i]))
+            send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
+}
+
+struct repeating {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *lost, *heir;
+    uint64_t since_ms;
 };
 
-static void relayed_receipt_visit(const struct thirds *thirds) {
-    uint8_t node_id[NODE_ID_BYTES];
-    if (thirds->name[0] && hex_decode(node_id, NODE_ID_BYTES, bytes_of(thirds->name + THIRD_READER_CHARS, 2 * NODE_ID_BYTES)))
-        thirds->visit(thirds->context, thirds->block, node_id, &thirds->receipt);
-}
-
-static bool relayed_receipt_join(void *context, const char *key, struct bytes value) {
-    struct thirds *thirds = context;
-    struct receipt receipt;
-    if (strlen(key) < THIRD_NAME_CHARS || !receipt_read(&receipt, value)) return true;
-    if (strncmp(thirds->name, key, THIRD_NAME_CHARS) != 0) {
-        relayed_receipt_visit(thirds);
-        snprintf(thirds->name, sizeof thirds->name, "%.*s", (int)THIRD_NAME_CHARS, key);
-        thirds->receipt = (struct receipt){0};
-    }
-    receipt_join(&thirds->receipt, &receipt);
+static bool row_repeat(void *context, const char *key, struct bytes value) {
+    const struct repeating *repeating = context;
+    struct recall_row row;
+    (void)key;
+    if (recall_row_read(&row, value) != OK || row.reader != OURS_YES || row.state != RECALL_ERASED) return true;
+    const bool held = holds_have(repeating->engine, repeating->lost, row.recall.block);
+    const struct recall_receipt receipt = receipt_of(repeating->lost, &row, held ? RECALL_KEPT : RECALL_ERASED, row.erased_ms);
+    if (row.erased_ms >= repeating->since_ms)
+        send(repeating->engine, repeating->batch, &receipt, row.agency_id, repeating->heir, true);
     return true;
 }
 
-void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, void *context) {
-    struct thirds thirds = {.block = block, .visit = visit, .context = context};
-    char prefix[64];
-    snprintf(prefix, sizeof prefix, META_RELAYED_RECEIPT "%016llx/", (unsigned long long)block);
-    if (store_meta_each(engine->store, prefix, relayed_receipt_join, &thirds) != OK)
-        engine_notice(engine, "the relayed receipts cannot be read");
-    relayed_receipt_visit(&thirds);
+void recall_receipts_again(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES],
+                           const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
+    struct repeating repeating = {engine, batch, lost, heir, since_ms};
+    char prefix[RECALL_META_BYTES];
+    recall_meta_name(prefix, META_RECALL, lost, 0);
+    prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = 0;
+    if (store_meta_each(engine->store, prefix, row_repeat, &repeating) != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
 }

@@ -8,7 +8,7 @@
        those pages is the *holder*: a replacement gets no pages if the pages of the replaced block are here.
      4. withdraw.c removes the items from the pages (*withdrawn*). An erase round then removes them from all files (*erased*). A
        reader sends the author a receipt for each of the two states.
-     5. recall_receipt.c stores the receipts at the author's node.
+     5. The author's nodes keep the recall (recalled.h) and its receipts (receipts.h) in the agency's memory.
    expiry.c removes expired objects.
 
    Meta keys:
@@ -16,16 +16,14 @@
      "alias/NODE/BLOCK": for a replacement without pages, the positions of its items in the holder's pages.
      "meant/NODE/BLOCK": a notice has confirmed that the author intended this future-dated recall.
      "ended/NODE/BLOCK": the agency of a lost node recalled items of this block, and this node removed others on its own.
-     "recall-now/BLOCK": the block of this node's log that now carries the items of the holder BLOCK.
-     "receipt/BLOCK/NODE": a reader has erased the block; with the suffix "/w", withdrawn it; with "/k", kept it as evidence.
-     "third/BLOCK/NODE/INDEX": the same for a node that got the object from another reader.
-     "secret/recalled/MARK/BLOCK": an object was recalled; MARK is a keyed hash of its id. */
+     "recall-now/BLOCK": the block of this node's log that now carries the items of the holder BLOCK. */
 #ifndef NODE_RECALLS_H
 #define NODE_RECALLS_H
 
 #include "gossip/records/recall.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/runtime/clock_check.h"
+#include "node/engine/recall/recalled.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/recall_text.h"
@@ -86,22 +84,16 @@ struct recall_task {
     uint64_t last_seq;
 };
 
-/* A reader's receipt for a recalled block. */
-struct receipt {
-    enum recall_state state;
-    uint64_t count, withdrawn_ms, erased_ms;
-    uint8_t via[AGENCY_ID_BYTES]; /* if the reader got the object second-hand: the agency that forwarded it */
-};
-SCHEMA_FOR(receipt);
-
-/* A block that this node recalled and that some reader may not have erased yet. */
+/* A block that this agency recalled and that some reader may not have erased yet. */
 struct recall_due {
-    uint64_t block, noted_ms, said_ms; /* said_ms: when the recall was last reported as overdue; 0: never */
-    uint32_t waiting;                  /* number of pinned, unrevoked readers not known to have erased the block */
+    struct own_block block;
+    struct secrecy source;
+    uint64_t noted_ms, said_ms; /* said_ms: when the recall was last reported as overdue; 0: never */
+    uint32_t waiting;           /* number of pinned, unrevoked readers not known to have erased the block */
     /* monotonic time at which the receipts for this recalled block are next checked; 0: at the next periodic check of all recalled
        blocks */
     uint64_t look_ms;
-    /* the recall was made before the node last started, so the operator gets no notice when it completes */
+    /* the recall was made by another node, or before this one last started, so the operator gets no notice when it completes */
     bool before;
 };
 /* most unconfirmed recalled blocks that are tracked; only `comity recall status` shows further ones */
@@ -112,7 +104,7 @@ static inline bool recall_overdue(const struct recall_due *due, uint64_t now_ms)
 }
 
 struct recalls {
-    struct recall_due *due; /* this node's recalled blocks that still lack receipts, oldest first */
+    struct recall_due *due; /* the recalled blocks that still lack receipts, oldest first */
     size_t due_count, due_capacity, due_at;
     /* when to check the recalled blocks in `due` for receipts next: at or before their earliest look_ms; UINT64_MAX: no check is
        scheduled */
@@ -224,8 +216,6 @@ void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_
    items selected in `recall`, and sends receipts. False: the items are not stored here. */
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) MUST_USE;
-/* Builds the statement by which a reader sends a receipt for a recall. The caller fills in the recipients. */
-struct statement recall_receipt_statement(const struct recall_receipt *receipt);
 /* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block);
@@ -252,24 +242,10 @@ void recall_task_go_on(struct engine *engine, struct recall_task *task);
 bool recall_task_done(const struct engine *engine, const struct recall_task *task);
 void recall_task_free(struct recall_task *task);
 
-/* --- recall_receipt.c: storing readers' receipts --- */
-void recall_receipt_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
-/* Called for each recipient node of a recalled block, except this node, with that node's receipt. */
-typedef void recall_reader(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt);
-void recall_readers(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
-/* Calls `visit` for each node that got an object of this recalled block by a re-share from one of the block's readers. Such nodes
-   are known only from their receipts for the recall, so those that sent none are not visited. */
-void recall_thirds(struct engine *engine, uint64_t block, recall_reader *visit, void *context);
-/* A reader's state in a recall, as text, and whether the recall still waits for its receipt. A recall does not wait for a reader
-   that is revoked or no longer pinned, since that reader cannot answer. */
-struct reader_state {
-    const char *text;
-    bool awaited;
-};
-struct reader_state recall_reader_state(const struct engine *engine, const uint8_t *node_id, const struct receipt *receipt);
-
-/* --- recall_due.c: this node's recalls that some reader has not answered yet --- */
-void recall_due_add(struct engine *engine, uint64_t block, uint64_t noted_ms, bool before);
+/* --- recall_due.c: this agency's recalls that some reader has not answered yet --- */
+enum err recall_due_load(struct engine *engine) MUST_USE;
+void recall_due_add(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before);
+memory_handler recall_due_learned;
 /* call when a reader's receipt for the recalled block has arrived: schedules a new check of which readers have not answered yet */
 void recall_due_again(struct engine *engine, uint64_t block);
 void recall_due_pump(struct engine *engine);

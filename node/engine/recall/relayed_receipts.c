@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/notices.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/recall/receipts.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
@@ -45,6 +45,7 @@ static void page_change(struct change *change, const struct page *page) {
         bool gone = encoded.size > 0 && recall_marked(change->marked, page->head.item_first + i);
         if (gone && item_decode(&item, encoded) == OK) {
             ending_follows(change->engine, change->batch, page->head.cursor + i, &item, change->cause);
+            recalled_item_removed(change->engine, change->batch, &page->head, page->head.item_first + i, &item);
             store_batch_terms_delete(change->batch, page->head.cursor + i, &item);
             tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);
         }
@@ -110,42 +111,6 @@ bool withdraw_waits(const struct engine *engine) {
             memcmp(recalls->waiting[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
             return true;
     return false;
-}
-
-/* --- receipts --- */
-
-/* The state "kept" (by court order) is sent only to nodes that support it. Other nodes receive "erased" when the hold is lifted. */
-static bool kept_may_be_said(const struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    return agency && announced_agency(engine, agency, FEATURE_KEPT);
-}
-
-struct statement recall_receipt_statement(const struct recall_receipt *receipt) {
-    return (struct statement){.type = RECALL_RECEIPT_TYPE,
-                              .schema = recall_receipt_schema(),
-                              .record = receipt,
-                              .tlp = TLP_AMBER,
-                              .carriage = CARRIAGE_RELAY,
-                              .valid_until_ms = receipt->time_ms + PUBLISHER_EXPIRE_MS,
-                              .over_link = true};
-}
-
-static void receipt_say(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting,
-                        const struct recall_row *row, enum recall_state state) {
-    struct recall_receipt receipt = {
-        .form = RECALL_RECEIPT, .block = waiting->block, .count = row->count, .state = state, .time_ms = engine_wall_ms(engine)};
-    struct statement statement = recall_receipt_statement(&receipt);
-    if (row->reader != OURS_YES || (state == RECALL_KEPT && !kept_may_be_said(engine, row->agency_id))) return;
-    memcpy(receipt.node_id, waiting->node_id, NODE_ID_BYTES);
-    bool sister = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    const struct agency *agency = engine_agency(engine, row->agency_id);
-    const struct agency_node *author = agency ? agency_node_find(agency, waiting->node_id) : NULL;
-    statement.agencies = row->agency_id, statement.agency_count = sister ? 0 : 1;
-    statement.node_id = author && author->revoked ? NULL : waiting->node_id;
-    enum err err = statement_publish(engine, batch, &statement);
-    if (err != OK)
-        engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",
-                     engine_agency_name(engine, row->agency_id), err_text(err));
 }
 
 /* --- withdrawn --- */
@@ -228,7 +193,6 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     struct recall_place place;
     const uint64_t block = recall->block, now_ms = engine_wall_ms(engine);
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = node_id, .block = block, .by = block + 1}};
-    struct recall_waiting waiting = {.block = block};
     struct recall marked;
     struct recall_row row;
     if (!recall_place_find(engine, node_id, block, &place)) return false;
@@ -241,14 +205,14 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     }
     for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
         if (recall_marked(recall, i)) recall_mark(&row.recall, i);
-    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES), memcpy(waiting.node_id, node_id, NODE_ID_BYTES);
+    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
     marks_of(&place, recall, false, &marked);
     row.count += withdraw_items(engine, batch, &place, &marked, cause == RECALL_BY_ERASURE ? TOMBSTONE_ERASURE : TOMBSTONE_RECALL);
     prove_withdraw(engine, batch, node_id, place.holder, 0);
     modules_recalled(engine, batch, node_id, recall);
     row.state = RECALL_WITHDRAWN, row.withdrawn_ms = now_ms, row.reader = OURS_YES;
     recall_row_put(batch, node_id, block, &row);
-    receipt_say(engine, batch, &waiting, &row, row.state);
+    recall_receipt_say(engine, batch, node_id, &row, row.state);
     recall_await_erased(engine, node_id, block);
     engine->counters.objects_withdrawn += row.count;
     return true;
@@ -256,10 +220,9 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
 
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block) {
-    struct recall_waiting waiting = {.block = block};
-    struct recall_row row = {.reader = OURS_YES};
-    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES), memcpy(waiting.node_id, node_id, NODE_ID_BYTES);
-    receipt_say(engine, batch, &waiting, &row, RECALL_ERASED);
+    struct recall_row row = {.reader = OURS_YES, .recall.block = block};
+    memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
+    recall_receipt_say(engine, batch, node_id, &row, RECALL_ERASED);
 }
 
 /* Drops the block's payload now, although its recall still waits for its date. */
@@ -359,7 +322,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     row.state = RECALL_WITHDRAWN;
     row.withdrawn_ms = engine_wall_ms(engine);
     recall_row_put(batch, copy.node_id, copy.block, &row);
-    receipt_say(engine, batch, &copy, &row, row.state);
+    recall_receipt_say(engine, batch, copy.node_id, &row, row.state);
     withdraw_commit(engine, batch);
     const char *who = engine_agency_name(engine, row.agency_id);
     engine->counters.blocks_withdrawn++;
@@ -383,7 +346,7 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
     row.erased_ms = engine_wall_ms(engine);
     recall_row_put(batch, waiting->node_id, waiting->block, &row);
     const bool held = holds_have(engine, waiting->node_id, waiting->block);
-    receipt_say(engine, batch, waiting, &row, held ? RECALL_KEPT : row.state);
+    recall_receipt_say(engine, batch, waiting->node_id, &row, held ? RECALL_KEPT : row.state);
     if (!held) relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
     meter_stop(engine, &meter, 0);
     return true;

@@ -21,6 +21,7 @@ words({
   "reach.unsent": ["not sent", "nicht gesendet"],
   "reach.erased": ["erased", "gelöscht"],
   "reach.withdrawn": ["withdrawn", "zurückgezogen"],
+  "reach.readers not known here": ["readers known at another node", "Leser kennt ein anderer Knoten"],
   "reach.not reached": ["not reached", "nicht erreicht"],
   "reach.kept: court order": ["kept by court order", "gerichtlich gesichert"],
   "reach.revoked: may still have it": ["revoked, may have it", "widerrufen, hat es evtl."],

@@ -4,6 +4,7 @@
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/receipts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -23,9 +24,9 @@ static struct agency agency;
 static struct buf chain;
 static const uint8_t reader[NODE_ID_BYTES] = {7, 7, 7}, via[AGENCY_ID_BYTES] = {8, 8, 8};
 
-/* An own block of three items, the second of which was recalled, sealed to the one reader. */
+/* An own block of three items, the second of which was recalled. */
 static void block_recalled(void) {
-    struct recall_row row = {.by = BLOCK + 1, .noted_ms = NOW_MS, .recall = {.block = BLOCK}};
+    struct recall_row row = {.by = BLOCK + 2, .noted_ms = NOW_MS, .recall = {.block = BLOCK}};
     struct block_body body = fixture_block_body();
     uint8_t raw[BLOCK_BODY_BYTES];
     struct buf bytes = {0};
@@ -36,7 +37,6 @@ static void block_recalled(void) {
     memcpy(engine->node_id, entry.node_id, NODE_ID_BYTES);
     struct store_batch *batch = store_batch_new(fixture.store);
     store_batch_entry(batch, &entry, true);
-    store_batch_meta(batch, "secret/audience/0000000000000007", bytes_of(reader, sizeof reader)); /* the body's epoch */
     recall_mark(&row.recall, 1);
     recall_row_put(batch, engine->node_id, BLOCK, &row);
     fixture_commit(&fixture, batch);
@@ -58,6 +58,7 @@ static int setup(void **state) {
 static int teardown(void **state) {
     (void)state;
     buf_free(&engine->scratch_entry);
+    memory_free(engine);
     fixture_engine_end(engine);
     free(engine);
     buf_free(&chain);
@@ -85,24 +86,30 @@ static void said(struct store_batch *batch, enum recall_state state, uint64_t ti
 }
 
 struct seen {
+    bool passed_on;
     size_t count;
     struct receipt receipt;
 };
 
-static void note(void *context, uint64_t block, const uint8_t *node_id, const struct receipt *receipt) {
+static void note(void *context, const struct receipt *receipt) {
     struct seen *seen = context;
-    assert_int_equal(block, BLOCK);
-    assert_memory_equal(node_id, reader, NODE_ID_BYTES);
+    assert_memory_equal(receipt->node_id, reader, NODE_ID_BYTES);
+    if (seen->passed_on != (receipt->index != RECEIPT_DIRECT)) return;
     seen->count++;
     seen->receipt = *receipt;
 }
 
+static struct seen seen_of(bool passed_on) {
+    struct seen seen = {.passed_on = passed_on};
+    struct own_block block = {.seq = BLOCK};
+    memcpy(block.node_id, engine->node_id, NODE_ID_BYTES);
+    assert_int_equal(receipts_each(engine, block, note, &seen), OK);
+    return seen;
+}
+
 static struct receipt known(bool passed_on) {
-    struct seen seen = {0};
-    store_wait(fixture.store);
-    passed_on ? recall_thirds(engine, BLOCK, note, &seen) : recall_readers(engine, BLOCK, note, &seen);
-    assert_int_equal(seen.count, 1);
-    return seen.receipt;
+    assert_int_equal(seen_of(passed_on).count, 1);
+    return seen_of(passed_on).receipt;
 }
 
 static void both(bool passed_on, enum recall_state first, bool one_batch, bool waits) {
@@ -147,17 +154,13 @@ static void the_last_first_in_one_block(void **state) {
 
 static void only_withdrawn(void **state) {
     (void)state;
-    struct seen none = {0};
-    recall_thirds(engine, BLOCK, note, &none);
-    assert_int_equal(none.count, 0);
-    struct receipt receipt = known(false);
-    assert_int_equal(receipt.state, RECALL_NOTED);
+    assert_int_equal(seen_of(false).count + seen_of(true).count, 0);
     struct store_batch *batch = store_batch_new(fixture.store);
     said(batch, RECALL_WITHDRAWN, NOW_MS, false);
     said(batch, RECALL_WITHDRAWN, NOW_MS, true);
     store_commit(fixture.store, batch, 0);
     for (int third = 0; third < 2; third++) {
-        receipt = known(third);
+        const struct receipt receipt = known(third);
         assert_int_equal(receipt.state, RECALL_WITHDRAWN);
         assert_int_equal(receipt.erased_ms, 0);
     }

@@ -1,0 +1,129 @@
+/* Compares who had a recalled block with who has answered. */
+#include "node/engine/recall/receipts.h"
+
+#include "node/engine/policy/groups.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct listing {
+    struct engine *engine;
+    struct own_recall recalled;
+    struct sent_readers readers;
+    struct receipt *receipts;
+    size_t count, capacity;
+    bool failed;
+    recall_reader_visit *visit;
+    void *context;
+};
+
+static void receipt_add(void *context, const struct receipt *receipt) {
+    struct listing *listing = context;
+    if (receipt->index == RECEIPT_DIRECT && receipt->round < listing->recalled.round) return;
+    struct receipt *grown = array_room(listing->receipts, listing->count, &listing->capacity, sizeof *grown);
+    listing->failed |= !grown;
+    if (!grown) return;
+    listing->receipts = grown;
+    grown[listing->count++] = *receipt;
+}
+
+static struct receipt receipt_of(const struct listing *listing, const uint8_t *node_id) {
+    struct receipt none = {.index = RECEIPT_DIRECT};
+    for (size_t i = 0; i < listing->count; i++)
+        if (listing->receipts[i].index == RECEIPT_DIRECT && memcmp(listing->receipts[i].node_id, node_id, NODE_ID_BYTES) == 0)
+            return listing->receipts[i];
+    memcpy(none.node_id, node_id, NODE_ID_BYTES);
+    return none;
+}
+
+/* May the agency, which got an object from `via`, be a fellow member of a hidden group? Null: it is not pinned. */
+static bool is_concealed(const struct listing *listing, const struct agency *agency, const uint8_t *via) {
+    static const uint8_t stranger[AGENCY_ID_BYTES];
+    const struct secrecy *source = &listing->recalled.source;
+    for (size_t i = 0; i < groups_of(listing->engine)->count; i++) {
+        const struct group_known *known = groups_of(listing->engine)->list[i];
+        const bool meant = source->any_group ? group_admin(known, via) : memcmp(source->group_id, known->id, HASH_BYTES) == 0;
+        if (meant && group_conceals(listing->engine, known, agency ? agency->id : stranger)) return true;
+    }
+    return false;
+}
+
+static const struct agency *agency_of(const struct engine *engine, const uint8_t *node_id) {
+    struct gossip_log_view log;
+    return gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+}
+
+static void reader_tell(const struct listing *listing, struct receipt receipt) {
+    static const char *const texts[] = {"not reached", "withdrawn", "erased", "kept: court order"};
+    const struct agency *agency = agency_of(listing->engine, receipt.node_id);
+    const struct agency_node *node = agency ? agency_node_find(agency, receipt.node_id) : NULL;
+    const bool answered = receipt.state == RECALL_ERASED || receipt.state == RECALL_KEPT;
+    struct recall_reader reader = {.receipt = receipt, .state = texts[receipt.state]};
+    reader.agency = agency ? engine_agency_name(listing->engine, agency->id) : NULL;
+    reader.maker = memcmp(receipt.node_id, listing->recalled.by, NODE_ID_BYTES) == 0;
+    reader.concealed = receipt.index != RECEIPT_DIRECT && is_concealed(listing, agency, receipt.via);
+    reader.awaited = !answered && node && !node->revoked;
+    if (reader.concealed) reader.agency = GROUP_MEMBER_NAMELESS;
+    if (!answered && !reader.awaited) reader.state = node ? "revoked: may still have it" : "not pinned: may still have it";
+    listing->visit(listing->context, &reader);
+}
+
+static void readers_tell(const struct listing *listing) {
+    const struct own_recall *recalled = &listing->recalled;
+    for (size_t i = 0; i < listing->readers.count; i++) {
+        const struct sent_reader *reader = &listing->readers.list[i];
+        const struct receipt receipt = receipt_of(listing, reader->node_id);
+        if (memcmp(reader->node_id, recalled->by, NODE_ID_BYTES) == 0) continue;
+        /* A restored node announces itself only when it has carried out the recalls up to then. */
+        if (reader->heir && receipt.state == RECALL_NOTED &&
+            !sent_heir_before(listing->engine, reader->node_id, recalled->by, recalled->by_seq))
+            continue;
+        reader_tell(listing, receipt);
+    }
+}
+
+/* Second-hand readers, and nodes that say that they had objects although this node knows of no epoch for them. */
+static void others_tell(const struct listing *listing, bool readers_known) {
+    for (size_t i = 0; i < listing->count; i++) {
+        const struct receipt *receipt = &listing->receipts[i];
+        const bool own = agency_node_find(gossip_agency(listing->engine->gossip, 0), receipt->node_id) != NULL;
+        const bool listed =
+            sent_to_node(&listing->readers, receipt->node_id) || memcmp(receipt->node_id, listing->recalled.by, NODE_ID_BYTES) == 0;
+        if (receipt->index != RECEIPT_DIRECT || (!listed && (!readers_known || (own && receipt->count > 0))))
+            reader_tell(listing, *receipt);
+    }
+}
+
+static void unknown_tell(const struct listing *listing) {
+    struct recall_reader reader = {.receipt.index = RECEIPT_DIRECT,
+                                   .state = "readers not known here",
+                                   .agency = listing->engine->own_name,
+                                   .awaited = true,
+                                   .unknown = true};
+    memcpy(reader.receipt.node_id, listing->recalled.by, NODE_ID_BYTES);
+    listing->visit(listing->context, &reader);
+}
+
+enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) {
+    struct listing listing = {.engine = engine, .visit = visit, .context = context};
+    struct buf text = {0};
+    enum err err = recalled_get(engine, block, &listing.recalled, &text), found = OK;
+    if (err == OK) err = receipts_each(engine, block, receipt_add, &listing);
+    if (err == OK && listing.failed) err = ERR_MEMORY;
+    if (err == OK)
+        found = listing.recalled.told.count > 0 ? sent_audience_readers(engine, &listing.recalled.told, &listing.readers)
+                                                : sent_readers(engine, block.node_id, block.seq, &listing.readers);
+    if (found != ERR_NOT_FOUND && err == OK) err = found;
+    if (err == OK && found == OK) {
+        reader_tell(&listing, receipt_of(&listing, listing.recalled.by));
+        readers_tell(&listing);
+    } else if (err == OK) {
+        unknown_tell(&listing);
+    }
+    if (err == OK) others_tell(&listing, found == OK);
+    sent_readers_free(&listing.readers);
+    free(listing.receipts);
+    buf_free(&text);
+    return err;
+}

@@ -1,0 +1,54 @@
+/* receipts: what the readers of a recalled block of this agency have answered. Each receipt is a fact of the agency's memory,
+   whichever node got it. gossip/AGENCY.md 6.2 */
+#ifndef NODE_RECEIPTS_H
+#define NODE_RECEIPTS_H
+
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/recall/recalled.h"
+
+#define RECEIPT_DIRECT UINT16_MAX /* as an index: the reader had the block itself */
+
+struct recall_row;
+
+struct receipt {
+    uint8_t node_id[NODE_ID_BYTES]; /* the reader */
+    uint32_t round;                 /* of the recall that it answers (struct own_recall) */
+    enum recall_state state;
+    uint64_t count, withdrawn_ms, erased_ms;
+    /* If the reader got one object second-hand: its index in the block, and the agency that passed it on. */
+    uint16_t index;
+    uint8_t via[AGENCY_ID_BYTES];
+};
+
+/* --- recall_receipt.c: sending and keeping them --- */
+struct statement recall_receipt_statement(const struct recall_receipt *receipt);
+/* Tells the block's author that this node has come to this state. */
+void recall_receipt_say(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                        const struct recall_row *row, enum recall_state state);
+/* Repeats for a restored node the receipts that the lost one was sent since `since_ms`. */
+void recall_receipts_again(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES],
+                           const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms);
+statement_handler recall_receipt_take;
+/* Merges a receipt with the earlier ones of its reader, in whatever order they come. */
+enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block,
+                      const struct receipt *receipt) MUST_USE;
+typedef void receipt_visit(void *context, const struct receipt *receipt);
+enum err receipts_each(const struct engine *engine, struct own_block block, receipt_visit *visit, void *context) MUST_USE;
+memory_handler receipt_learned;
+
+/* --- recall_readers.c: how far each reader has come --- */
+struct recall_reader {
+    struct receipt receipt;
+    const char *state;
+    const char *agency; /* null: it is not pinned */
+    bool maker;         /* this node made the recall */
+    bool concealed;     /* it may be a fellow member of a hidden group: `agency` is a placeholder, and its node is not named */
+    bool awaited;       /* false also if it is revoked or no longer pinned, since it cannot answer then */
+    bool unknown;       /* no reader: stands for those that only this node knows */
+};
+typedef void recall_reader_visit(void *context, const struct recall_reader *reader);
+/* Visits the recall's maker, the block's readers, and the nodes that got an object of it from a reader. Those are known only from
+   their receipts. ERR_NOT_FOUND: no recall of the block is known. */
+enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) MUST_USE;
+
+#endif
