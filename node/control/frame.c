@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#define FDS_AT_ONCE     8                 /* descriptors that one read may bring */
 #define READ_BYTES_MAX  (1024 * 1024)     /* one channel_fill */
 #define READ_BYTES_STEP (256 * 1024)      /* minimum size of one read request: more than a socket buffer holds */
 #define BODY_COPY_MAX   (16 * 1024)       /* larger bodies go to the socket without a copy when nothing waits before them */
@@ -223,7 +224,7 @@ static void fds_take(struct channel *channel, struct msghdr *message) {
 static enum err socket_receive(struct channel *channel, size_t room, size_t *received) {
     union {
         struct cmsghdr header;
-        char space[CMSG_SPACE(sizeof(int) * 8)];
+        char space[CMSG_SPACE(sizeof(int) * FDS_AT_ONCE)];
     } control;
     struct iovec piece = {channel->in.data + channel->in.size, room};
     struct msghdr message = {.msg_iov = &piece, .msg_iovlen = 1};
@@ -253,6 +254,8 @@ enum err channel_fill(struct channel *channel) {
         size_t pending = in->size - channel->in_used;
         /* A whole frame is there for sure: the caller takes it first. */
         if (pending >= FRAME_HEADER_BYTES + FRAME_BODY_BYTES_MAX) return OK;
+        /* So it does with the frames of so many descriptors, or the next ones would be lost. */
+        if (channel->fd_count + FDS_AT_ONCE > sizeof channel->fds_in / sizeof *channel->fds_in) return OK;
         if (pending == 0) {
             in->size = channel->in_used = 0;
         } else if (in->capacity - in->size < READ_BYTES_STEP && channel->in_used > 0) {

@@ -48,14 +48,18 @@ typedef void frame_function(struct engine *engine, const struct frame *frame);
    report. */
 static void serve(struct engine *engine, struct channel *channel, frame_function *handle, bool parent, bool fresh) {
     struct frame frame;
-    enum err err = fresh ? channel_fill(channel) : OK;
-    while (!engine->stopping && channel->fd >= 0 && channel_next(channel, &frame) == OK) {
+    const enum err filled = fresh ? channel_fill(channel) : OK;
+    enum err next = OK;
+    while (!engine->stopping && channel->fd >= 0 && (next = channel_next(channel, &frame)) == OK) {
         store_gather(engine->store, true);
         handle(engine, &frame);
         follow_ups(engine);
         store_gather(engine->store, false);
     }
-    if (err == OK || channel->fd < 0) return;
+    /* Nothing behind a frame that cannot be read would ever be answered. */
+    const bool garbled = next != OK && next != ERR_NOT_FOUND;
+    if (garbled && parent) engine_fail(engine, "a frame of the parent process cannot be read: %s", err_text(next));
+    if ((filled == OK && !garbled) || channel->fd < 0) return;
     if (parent)
         engine->stopping = true;
     else

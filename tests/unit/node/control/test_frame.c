@@ -163,6 +163,25 @@ static void test_descriptors(void **state) {
     close(passed[1]);
 }
 
+/* A process that stood still finds more descriptors waiting than its channel holds at once. */
+static void test_descriptors_after_a_stall(void **state) {
+    (void)state;
+    struct channel a, b;
+    struct frame frame;
+    const uint8_t role = 2;
+    const uint64_t count = 3 * sizeof b.fds_in / sizeof *b.fds_in;
+    ends_open(&a, &b);
+    channel_take_fds(&b);
+    for (uint64_t i = 0; i < count; i++)
+        assert_int_equal(channel_send_fd(&a, FRAME_PEER, i, bytes_of(&role, 1), STDERR_FILENO), OK);
+    for (uint64_t i = 0; i < count; i++) {
+        assert_int_equal(channel_wait(&b, &frame, 1000), OK);
+        assert_int_equal(frame.tag, i);
+        assert_int_equal(close(frame.fd), 0);
+    }
+    ends_close(&a, &b);
+}
+
 /* The other side goes away: what it had sent is still read, then the end is told; sending is refused without a signal. */
 static void test_closed(void **state) {
     (void)state;
@@ -255,10 +274,17 @@ int main(void) {
     setenv(CLOCK_OFFSET_VARIABLE, "-86400000", 1);
     log_open("test", LOG_LEVEL_FATAL);
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_layout),         cmocka_unit_test(test_malformed),   cmocka_unit_test(test_portions),
-        cmocka_unit_test(test_sizes),          cmocka_unit_test(test_descriptors), cmocka_unit_test(test_closed),
-        cmocka_unit_test(test_wait_times_out), cmocka_unit_test(test_log_escape),  cmocka_unit_test(test_log_time),
+        cmocka_unit_test(test_layout),
+        cmocka_unit_test(test_malformed),
+        cmocka_unit_test(test_portions),
+        cmocka_unit_test(test_sizes),
+        cmocka_unit_test(test_descriptors),
+        cmocka_unit_test(test_closed),
+        cmocka_unit_test(test_wait_times_out),
+        cmocka_unit_test(test_log_escape),
+        cmocka_unit_test(test_log_time),
         cmocka_unit_test(test_clock),
+        cmocka_unit_test(test_descriptors_after_a_stall),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
