@@ -5,10 +5,16 @@
 
 #define ANYBODY UINT32_MAX
 
+/* A report, as an element of the array that is sorted by claim, source and time. */
+struct turn {
+    struct copies_report *report;
+    const struct turn *source_end; /* behind the last report of the same claim and source */
+};
+
 /* A report, as an element of the array that is sorted by source and then by cursor. */
 struct place {
     struct copies_report *report;
-    struct copies_report *from, *to; /* the range of all sources' reports that make the same claim as this report */
+    const struct turn *from, *to; /* the range of all sources' reports that make the same claim as this report */
 };
 
 void copies_free(struct copies *copies) {
@@ -22,12 +28,21 @@ static bool precedes(const struct copies_report *one, const struct copies_report
 }
 
 /* Finds a report that repeats an earlier report of the same claim. If `repeater` is ANYBODY, returns place->report if another
-   source made its claim earlier. Otherwise returns the report in which the source `repeater` later repeats the claim of
+   source made its claim earlier. Otherwise returns the first report in which the source `repeater` later repeats the claim of
    place->report. Null: there is no such repetition. */
 static struct copies_report *repetition(const struct place *place, uint32_t repeater) {
-    for (struct copies_report *other = place->from; other < place->to; other++) {
-        if (repeater == ANYBODY && precedes(other, place->report)) return place->report;
-        if (other->source == repeater && precedes(place->report, other)) return other;
+    for (const struct turn *first = place->from; first < place->to; first = first->source_end) {
+        if (repeater == ANYBODY && precedes(first->report, place->report)) return place->report;
+        if (first->report->source != repeater) continue;
+        const struct turn *low = first, *high = first->source_end;
+        while (low < high) {
+            const struct turn *middle = low + (high - low) / 2;
+            if (precedes(place->report, middle->report))
+                high = middle;
+            else
+                low = middle + 1;
+        }
+        return low < first->source_end ? low->report : NULL;
     }
     return NULL;
 }
@@ -63,8 +78,8 @@ static void runs_mark(const struct place *places, size_t count, uint32_t repeate
 static void source_search(const struct place *places, size_t count, size_t *repeats, uint32_t source_count) {
     memset(repeats, 0, source_count * sizeof *repeats);
     for (size_t i = 0; i < count; i++)
-        for (const struct copies_report *other = places[i].from; other < places[i].to; other++)
-            repeats[other->source] += precedes(places[i].report, other);
+        for (const struct turn *first = places[i].from; first < places[i].to; first = first->source_end)
+            repeats[first->report->source] += precedes(places[i].report, first->source_end[-1].report);
     runs_mark(places, count, ANYBODY);
     for (uint32_t repeater = 0; repeater < source_count; repeater++)
         if (repeats[repeater] >= COPIES_RUN) runs_mark(places, count, repeater);
@@ -75,6 +90,27 @@ static int place_order(const void *a, const void *b) {
     if (x->source != y->source) return x->source < y->source ? -1 : 1;
     if (x->cursor != y->cursor) return x->cursor < y->cursor ? -1 : 1;
     return (x > y) - (x < y);
+}
+
+static int turn_order(const void *a, const void *b) {
+    const struct copies_report *x = ((const struct turn *)a)->report, *y = ((const struct turn *)b)->report;
+    if (x->source != y->source) return x->source < y->source ? -1 : 1;
+    if (x->stated_ms != y->stated_ms) return x->stated_ms < y->stated_ms ? -1 : 1;
+    if (x->cursor != y->cursor) return x->cursor < y->cursor ? -1 : 1;
+    return (x > y) - (x < y);
+}
+
+/* Fills `turns` and `places` for the reports of one claim. */
+static void claim_place(struct place *places, struct turn *turns, struct copies_report *reports, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        turns[i].report = &reports[i];
+        places[i] = (struct place){&reports[i], turns, turns + count};
+    }
+    if (count > 1) qsort(turns, count, sizeof *turns, turn_order);
+    for (size_t i = count; i-- > 0;) {
+        const bool last = i + 1 == count || turns[i + 1].report->source != turns[i].report->source;
+        turns[i].source_end = last ? &turns[i + 1] : turns[i + 1].source_end;
+    }
 }
 
 static enum err spans_make(struct copies *out, const struct place *places, size_t count) {
@@ -95,13 +131,14 @@ static enum err spans_make(struct copies *out, const struct place *places, size_
 
 enum err copies_find(struct copies *out, struct copies_report *reports, size_t count, uint32_t source_count) {
     struct place *places = calloc(count + 1, sizeof *places);
+    struct turn *turns = calloc(count + 1, sizeof *turns);
     size_t *repeats = calloc(source_count + 1u, sizeof *repeats);
     enum err err = ERR_MEMORY;
     *out = (struct copies){0};
-    if (places && repeats) {
+    if (places && turns && repeats) {
         for (size_t from = 0, to; from < count; from = to) {
             for (to = from; to < count && reports[to].claim == reports[from].claim;) to++;
-            for (size_t i = from; i < to; i++) places[i] = (struct place){&reports[i], reports + from, reports + to};
+            claim_place(places + from, turns + from, reports + from, to - from);
         }
         qsort(places, count, sizeof *places, place_order);
         for (size_t from = 0, to; from < count; from = to) {
@@ -111,6 +148,7 @@ enum err copies_find(struct copies *out, struct copies_report *reports, size_t c
         err = spans_make(out, places, count);
     }
     free(places);
+    free(turns);
     free(repeats);
     return err;
 }

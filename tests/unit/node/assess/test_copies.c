@@ -70,7 +70,20 @@ static void test_lists(void **state) {
     }
 }
 
+/* Two sources report one value very often, the second after the first. Comparing each report with each would take minutes. */
+static void test_one_value(void **state) {
+    enum { EACH = 100000 };
+    static struct copies_report list[2 * EACH];
+    struct copies copies;
+    (void)state;
+    for (uint32_t i = 0; i < 2 * EACH; i++) list[i] = (struct copies_report){0, i / EACH, 1000 + i, 1 + i, false};
+    assert_int_equal(copies_find(&copies, list, sizeof list / sizeof *list, 2), OK);
+    assert_int_equal(copies.count, 1);
+    assert_true(!copies_have(&copies, 0, EACH) && copies_have(&copies, 1, EACH + 1) && copies_have(&copies, 1, 2ull * EACH));
+    copies_free(&copies);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_lists)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_lists), cmocka_unit_test(test_one_value)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
