@@ -240,7 +240,6 @@ static const struct module list[] = {
      .free = tallies_free,
      .work = tallies_work,
      .busy = tallies_busy,
-     .arrived = tallies_arrived,
      .withdrawn = tallies_withdrawn},
     {.name = "corrections",
      STATE(corrections),

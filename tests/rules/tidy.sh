@@ -110,6 +110,28 @@ verdict "decoded objects are not static"
 } >"$found"
 verdict "JSON is read by jsonwalk only"
 
+# --- one way to read stored objects (node/README.md says why) ----------------------------------------------------------------
+# only_in CALLS ADVICE PLACE...: in the engine these functions are called only in these files and folders, and in each of them.
+only_in() {
+    calls=$1 advice=$2
+    shift 2
+    files 'node/engine/*.c' | xargs grep -nE "\b($calls)\(" >"$sums"
+    printf 'node/engine/%s\n' "$@" | grep -vFf - "$sums" | sed "s,\$,   ($advice),"
+    for place in "$@"; do
+        grep -q "^node/engine/$place" "$sums" || echo "node/engine/$place no longer calls $calls: take it off the list in $0"
+    done
+}
+{
+    # ledger_scan stands below objects/. The others rewrite whole pages, or seal their items again byte for byte.
+    only_in 'store_page_from|store_page_at' 'use node/engine/objects/walk.h' objects/ ledger/ledger_scan.c recall/expiry.c \
+        recall/revocation.c recall/withdraw.c publish/owed_send.c sharing/group_pass.c sharing/group_purge.c sharing/makeup_review.c
+    # These stand below objects/, handle an item before it is stored, or deal with the share itself.
+    only_in share_read 'use the depths of node/engine/objects/walk.h' objects/ ledger/ policy/secrecy_of.c recall/ \
+        blocking/quarantine.c sharing/corrections.c sharing/group_purge.c sharing/reshare.c
+    only_in egress_allowed 'use node/engine/blocking/sight.h' blocking/egress.c blocking/sight.c
+} >"$found"
+verdict "stored objects are read by a walk, and judged by a sight"
+
 # --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
 for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"

@@ -165,7 +165,10 @@ enum outcome client_fetch(const struct invocation *invocation, const struct link
 enum outcome client_print(const struct invocation *invocation, const struct link_question *question, client_words *words) {
     struct buf document = {0};
     enum outcome outcome = client_fetch(invocation, question, &document);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), words);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_document_print(invocation, bytes_of_buf(&document), words);
+    else if (outcome == OUTCOME_INTERNAL && document.size > 0) /* what the node could read */
+        (void)client_document_print(invocation, bytes_of_buf(&document), words);
     buf_free(&document);
     return outcome;
 }

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/read_failures.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -84,10 +85,12 @@ static enum err doubts_decide(struct verdict_reader *reader, struct blocklist *l
         value.value = cursor_take(&in, cursor_u16(&in));
         const uint64_t key = claim_key(reader->engine, value);
         uint64_t witness;
+        const struct read_mark mark = store_read_mark(reader->engine->store);
         doubts->work += work;
         const bool known = verdict_witness(reader, value, &work, &witness);
         doubts->work -= work;
-        if (store_find_result(reader->engine->store) != OK) return store_find_result(reader->engine->store);
+        const enum err err = store_read_since(reader->engine->store, mark);
+        if (err != OK) return err;
         /* Values that many objects have cost less in a pass, which reads each object once. */
         if (!known || doubts->work > STEP_WORK + CLAIM_WORK * claims_end(reader->engine)) {
             doubts_clear(doubts);
@@ -225,7 +228,8 @@ static uint64_t terms_now(const struct engine *engine) {
     /* A change of the never-block lists or the quarantine takes effect at once, even before the fence (the record that announces it
        to consumers) is written. */
     const unsigned pending = (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
-    return (overrules_other_fence(engine) << 2 | pending) ^ get_be64(ledger_of(engine)->policy_hash);
+    return ((overrules_other_fence(engine) + overrules_of(engine)->lapses) << 2 | pending) ^
+           get_be64(ledger_of(engine)->policy_hash);
 }
 
 static uint64_t conditions_now(struct engine *engine) {
@@ -241,7 +245,7 @@ static uint64_t conditions_now(struct engine *engine) {
 
 static bool needs_pass(struct engine *engine, const struct blocklist *list) {
     const bool clock_set_back = engine_wall_ms(engine) + 1000 < list->looked_ms;
-    return list->doubts.all || clock_set_back || list->terms != terms_now(engine) ||
+    return list->flawed || list->doubts.all || clock_set_back || list->terms != terms_now(engine) ||
            (list->conditional && list->conditions != conditions_now(engine));
 }
 
@@ -252,6 +256,7 @@ static void pass_begin(struct engine *engine, struct blocklist *list) {
     list->turn_ms = 0;
     list->at = 0;
     list->passing = true;
+    list->flawed = false;
     list->passes++;
     list->terms = terms_now(engine);
     list->conditions = conditions_now(engine);
@@ -271,22 +276,24 @@ bool blocklist_current(struct engine *engine, struct blocklist *list) {
 
 enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) {
     struct verdict_reader reader;
-    if (!overrules_reach(engine, goal.cursor)) return ERR_BUSY;
+    if (!overrules_reach(engine, goal.cursor)) return overrules_of(engine)->stalled == OK ? ERR_BUSY : overrules_stalled(engine);
     doubts_hand_out(engine);
     /* a request starts at most one rebuild of the blocklist: any rebuild that began after the request arrived is recent enough */
     const bool may_pass = list->passes == goal.passes;
-    if (!list->passing && may_pass && needs_pass(engine, list)) pass_begin(engine, list);
+    if (list->flawed || (!list->passing && may_pass && needs_pass(engine, list))) pass_begin(engine, list);
     if (list->at + LONG_CURSORS < goal.cursor) versions_begin(engine);
     if (list->at + LONG_CURSORS < goal.cursor && versions_busy(engine)) return ERR_BUSY;
     verdict_reader_of(&reader, engine, &list->rights);
     reader.followed = true;
     const uint64_t now_ms = reader.sight.facts.context.now_ms;
     if (now_ms > list->looked_ms) list->looked_ms = now_ms;
+    const struct read_mark mark = store_read_mark(engine->store);
     enum err err = claims_weigh(&reader, list, goal.cursor);
     if (err == OK) err = turns_take(engine, list, now_ms);
     if (err == OK) err = doubts_decide(&reader, list);
     list->conditional |= reader.conditional;
-    if (err != OK && err != ERR_BUSY) list->doubts.all = true;
+    if (store_read_since(engine->store, mark) != OK) err = store_read_since(engine->store, mark);
+    list->flawed = err != OK && err != ERR_BUSY;
     return err == OK && list->passes == goal.passes && needs_pass(engine, list) ? ERR_BUSY : err;
 }
 

@@ -30,6 +30,7 @@ struct blocklist {
     /* True while the blocklist is being rebuilt from all stored indicators. `passes` counts the rebuilds that have begun. */
     bool passing;
     uint64_t passes;
+    bool flawed; /* a read failed while it was brought up to date: it is given to nobody before a new rebuild */
     /* Fingerprints taken when the blocklist's last rebuild began; a change triggers another rebuild. `terms` covers the policy, the
        never-block lists and the quarantine. `conditions` covers groups, agreements and permissions, and is compared only if a
        verdict depended on those (`conditional`). */

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
@@ -74,15 +75,9 @@ uint64_t claim_key(const struct engine *engine, struct observable value) {
 
 /* --- from pages to rows --- */
 
-/* If the item is an indicator, appends a row for it to claims->rows, the summary of what stored indicators say about their values.
-   `page` is the encoded header of the item's page; it is emptied after use, so that only a page's first row carries the header. */
-static void row_put(struct claims *claims, uint64_t cursor, struct bytes encoded, struct buf *page) {
-    struct item outer, original;
-    struct share_facts facts;
-    if (item_decode(&outer, encoded) != OK) return;
-    const bool passed_on = bytes_equal_text(outer.type, SHARE_TYPE) && share_read(&facts, &original, outer.text) == OK;
-    const struct item *item = passed_on ? &original : &outer;
-    if (!claim_possible(item)) return;
+/* Appends the indicator's row to claims->rows. `page` is the encoded header of its page if this is that page's first row. */
+static void row_put(struct claims *claims, const struct object_view *view, const struct buf *page) {
+    const struct item *item = &view->item;
     claim_read(&claims->claim, item);
     buf_clear(&claims->copy);
     for (size_t i = 0; i < item->observable_count; i++) {
@@ -91,10 +86,10 @@ static void row_put(struct claims *claims, uint64_t cursor, struct bytes encoded
         buf_put_u16(&claims->copy, (uint16_t)item->observables[i].value.size);
         buf_put(&claims->copy, item->observables[i].value);
     }
-    claim_row_write(&claims->rows, &(struct claim_row){.cursor = cursor,
+    claim_row_write(&claims->rows, &(struct claim_row){.cursor = view->cursor,
                                                        .page = bytes_of_buf(page),
                                                        .tlp = item->tlp,
-                                                       .passed_on = passed_on,
+                                                       .passed_on = view->via != NULL,
                                                        .modified_ms = item->modified_ms,
                                                        .valid_until_ms = item->valid_until_ms,
                                                        .from_ms = claims->claim.from_ms,
@@ -103,39 +98,30 @@ static void row_put(struct claims *claims, uint64_t cursor, struct bytes encoded
                                                        .marks = item->marks,
                                                        .values = bytes_of_buf(&claims->copy)});
     claims->rows.failed |= claims->copy.failed || page->failed;
-    buf_clear(page);
 }
 
-static void page_put(struct claims *claims, const struct page *page, uint64_t after) {
-    struct cursor walk = cursor_of(page->plain);
-    struct bytes encoded;
-    struct buf head = {0};
-    claim_page_write(&head, &page->head);
-    for (uint64_t cursor = page->head.cursor; cursor <= claims->last && block_frame_next(&walk, &encoded); cursor++)
-        if (cursor > after) row_put(claims, cursor, encoded, &head);
-    buf_free(&head);
-}
-
-/* Builds the summary rows of the indicators at the store positions after `after`, up to claims->last, from their pages. Clears
-   *whole if rows are missing, because a page is damaged or the size limit was reached. */
+/* Builds the summary rows of the indicators at the store positions after `after`, up to claims->last, from their pages. At the size
+   limit it lowers claims->last, and clears *whole. */
 static enum err rows_make(struct claims *claims, struct engine *engine, uint64_t after, bool *whole) {
-    struct page page;
+    struct walk walk = {
+        .engine = engine, .depth = WALK_UNVERIFIED, .after = after, .before = claims->last + 1, .past_damage = true};
+    struct object_view view;
+    struct buf head = {0};
+    uint64_t page_cursor = 0;
     buf_clear(&claims->rows);
     buf_put_u8(&claims->rows, CLAIMS_VERSION);
-    while (after < claims->last) {
-        if (claims->rows.size > ROWS_BYTES_MAX && after > claims->after) {
-            claims->last = after;
-            *whole = false;
-            break;
-        }
-        const enum err err = store_page_from(engine->store, after + 1, &page);
-        if (err == ERR_NOT_FOUND) break;
-        if (err != OK && (err != ERR_CORRUPT || page.head.item_count == 0)) return err;
-        if (err == OK) page_put(claims, &page, after);
-        *whole = *whole && err == OK;
-        after = page.head.cursor + page.head.item_count - 1;
+    while ((claims->rows.size <= ROWS_BYTES_MAX || walk.after <= claims->after) && walk_next(&walk, &view)) {
+        if (!claim_possible(&view.item)) continue;
+        buf_clear(&head);
+        if (view.head.cursor != page_cursor) claim_page_write(&head, &view.head);
+        page_cursor = view.head.cursor;
+        row_put(claims, &view, &head);
     }
-    return buf_result(&claims->rows);
+    buf_free(&head);
+    const enum err err = walk_end(&walk);
+    if (!walk.done) claims->last = walk.after;
+    *whole = *whole && walk.done;
+    return claims->rows.failed ? store_read_note(engine->store, ERR_MEMORY) : err;
 }
 
 /* Fills claims->rows with the indicators of one span of store positions: from the span's stored summary or, if there is none, from
@@ -170,13 +156,14 @@ enum err claims_after(struct claims *claims, struct engine *engine, uint64_t aft
     claims->after = after;
     claims->last = claims_end(engine);
     claims->reader = pack_reader_of(bytes_of(NULL, 0));
+    const struct read_mark mark = store_read_mark(engine->store);
     enum err err = store_page_head(engine->store, after + 1, &head);
+    store_read_excuse(engine->store, mark); /* this only passes over empty spans, and a summary needs no page */
     if (err == ERR_NOT_FOUND || (err == OK && head.cursor > claims->last)) return OK;
-    if (err != OK) return err;
-    const uint64_t span = (head.cursor > after ? head.cursor : after + 1) / STORE_SPAN_CURSORS;
+    const uint64_t span = (err == OK && head.cursor > after ? head.cursor : after + 1) / STORE_SPAN_CURSORS;
     if (claims->last >= (span + 1) * STORE_SPAN_CURSORS) claims->last = (span + 1) * STORE_SPAN_CURSORS - 1;
     err = rows_read(claims, engine, span);
-    if (err == OK) claims->reader = pack_reader_of(bytes_of(claims->rows.data + 1, claims->rows.size - 1));
+    if (!claims->rows.failed) claims->reader = pack_reader_of(bytes_of(claims->rows.data + 1, claims->rows.size - 1));
     return err;
 }
 

@@ -1,6 +1,7 @@
 #include "node/engine/blocking/overrules.h"
 
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
@@ -17,6 +18,7 @@
 #define HOLDERS_FEW     16 /* asking the index again for so few costs less than remembering the value */
 #define SPELLINGS_READS 64 /* objects with a value that are searched for its other spellings */
 #define TURNS_APART_MS  1000
+#define RETRY_MS        5000
 
 enum taken { TAKEN_NOT, TAKEN_OTHER, TAKEN_CANCEL };
 
@@ -58,39 +60,26 @@ static void table_add(struct engine *engine, const struct object_view *view, con
     turn_note(all, cancel);
 }
 
-enum err overrules_holders(struct engine *engine, struct observable value, uint64_t **cursors, size_t *count) {
-    /* An object takes room once for each network around the address that it has, but is counted once. */
-    const size_t times = is_address(value) ? 8 * value.value.size : 1;
-    *cursors = NULL;
-    for (size_t room = 64 * times;; room = 4 * *count * times) {
-        free(*cursors);
-        *cursors = malloc(room * sizeof **cursors);
-        *count = *cursors ? store_find_value(engine->store, value, *cursors, room) : 0;
-        if (*cursors && *count * times < room) return store_find_result(engine->store);
-        if (*cursors) continue;
-        engine_fail(engine, "out of memory for the objects that have a value");
-        return ERR_MEMORY;
-    }
-}
-
 void overrules_take_value(struct engine *engine, struct observable value) {
     struct overrules *all = overrules_of(engine);
+    const struct read_mark mark = store_read_mark(engine->store);
+    struct found found = {0};
     struct object_view view;
     struct claim claim;
-    uint64_t *cursors, *taken_to = cancels_note(&all->table, engine, value, false);
-    size_t count;
+    uint64_t *taken_to = cancels_note(&all->table, engine, value, false);
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (taken_to && *taken_to == claims_end(engine)) return;
-    const enum err err = overrules_holders(engine, search_key_of(value, room), &cursors, &count);
-    for (size_t i = count; i-- > 0 && cursors[i] > all->at;) {
-        if (taken_at(all, cursors[i]) || object_view_at(engine, &view, cursors[i]) != OK) continue;
+    const enum err err = found_add(&found, engine, search_key_of(value, room));
+    for (size_t i = found.count; i-- > 0 && found.cursors[i] > all->at;) {
+        if (taken_at(all, found.cursors[i]) || object_view_at(engine, &view, found.cursors[i]) != OK) continue;
         claim_read(&claim, &view.item);
         table_add(engine, &view, &claim, view.author);
-        if (!taken_at(all, cursors[i])) taken_set(engine, cursors[i], TAKEN_OTHER);
+        if (!taken_at(all, view.cursor)) taken_set(engine, view.cursor, TAKEN_OTHER);
     }
-    free(cursors);
-    taken_to = err == OK && count > HOLDERS_FEW ? cancels_note(&all->table, engine, value, true) : NULL;
+    const bool whole = err == OK && store_read_since(engine->store, mark) == OK;
+    taken_to = whole && found.count > HOLDERS_FEW ? cancels_note(&all->table, engine, value, true) : NULL;
     if (taken_to) *taken_to = claims_end(engine);
+    found_free(&found);
 }
 
 /* --- who has to hear of a change --- */
@@ -115,20 +104,17 @@ static bool is_own(const struct engine *engine, const uint8_t *author) {
 
 /* Tells of the other spellings in which stored objects have a value that is overruled. Reads pages. */
 static void spellings_touch(struct engine *engine, struct observable value) {
-    static struct buf copy;
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .items_max = SPELLINGS_READS};
     struct object_view other;
-    uint64_t *cursors;
-    size_t count;
     if (value.kind != OBSERVABLE_URL && value.kind != OBSERVABLE_EMAIL && value.kind != OBSERVABLE_TEXT) return;
-    const enum err err = overrules_holders(engine, value, &cursors, &count);
-    for (size_t i = 0; err == OK && i < count && i < SPELLINGS_READS; i++) {
-        if (object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
+    walk_find(&walk, value);
+    while (walk_next(&walk, &other))
         for (const struct observable *held = other.item.observables; held < other.item.observables + other.item.observable_count;
              held++)
             if (search_key_matches(*held, value) && !bytes_equal(held->value, value.value))
                 overrules_of(engine)->touched(engine, *held, false);
-    }
-    free(cursors);
+    walk_leave(&walk);
+    overrules_of(engine)->lapses += !walk.done;
 }
 
 /* Calls the callback `touched`, which has verdicts decided again, for each value whose other reports the item cancels by calling it
@@ -156,37 +142,46 @@ static uint64_t values_digest(const struct engine *engine, const struct item *it
 }
 
 /* Touches the values of the author's other versions. Reports that repeat the values of the version before are left out. */
-static void others_touch(struct engine *engine, const struct withdrawn *object, const uint64_t *cursors, size_t count) {
+static void others_touch(struct engine *engine, const struct withdrawn *object) {
     static const struct claim cancels_nothing;
-    static struct buf copy;
+    struct overrules *all = overrules_of(engine);
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
     struct object_view other;
     struct claim claim;
-    uint64_t last_digest = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (cursors[i] == object->cursor || object_copy_at(engine, &other, &copy, cursors[i]) != OK) continue;
+    uint64_t last_digest = 0, touched;
+    const struct crowd_key key = {(store_id_mark(engine->store, object->item->id) ^ get_be64(object->author)) | 1, all->rounds};
+    if (crowds_get(&all->versions, key, &touched, sizeof touched) && touched == claims_end(engine)) return;
+    walk_find(&walk, found_id(object->item->id));
+    while (walk.among->count > 1 && walk_next(&walk, &other)) {
         if (memcmp(other.author, object->author, AGENCY_ID_BYTES) != 0 || !bytes_equal(other.item.id, object->item->id)) continue;
-        const bool cancels = taken_at(overrules_of(engine), cursors[i]) == TAKEN_CANCEL || cursors[i] > overrules_of(engine)->at;
+        if (other.cursor == object->cursor) continue;
+        const bool cancels = taken_at(all, other.cursor) == TAKEN_CANCEL || other.cursor > all->at;
         const uint64_t digest = values_digest(engine, &other.item);
         if (cancels) claim_read(&claim, &other.item);
         if (cancels || digest != last_digest)
             item_touch(engine, &other.item, cancels ? &claim : &cancels_nothing, true, other.author);
         last_digest = digest;
     }
+    touched = claims_end(engine);
+    if (walk_end(&walk) == OK && walk.looked > CROWD_MIN) crowds_put(&all->versions, key, &touched, sizeof touched);
 }
 
 /* The author's newest version hides the others when it comes, and uncovers one when it goes. Any other version changes nothing. */
 static void versions_touch(struct engine *engine, const struct withdrawn *object, bool comes) {
     static struct buf copy;
     struct object_view view;
-    uint64_t *cursors;
-    size_t count;
     const struct overrules *all = overrules_of(engine);
     if ((!all->touched && all->table.count == 0) || versions_single(engine, object->item)) return;
-    const enum err err = store_find_id_all(engine->store, object->item->id, &cursors, &count);
-    if (err == ERR_MEMORY) engine_fail(engine, "out of memory for the versions of an indicator");
-    if (count > 1 && (object_copy_at(engine, &view, &copy, object->cursor) == OK ? !versions_superseded(engine, &view) : !comes))
-        others_touch(engine, object, cursors, count);
-    free(cursors);
+    if (object_copy_at(engine, &view, &copy, object->cursor) == OK ? !versions_superseded(engine, &view) : !comes)
+        others_touch(engine, object);
+}
+
+/* After a failed read it is not known whom a change concerns, so everybody starts again. */
+static void lapse_check(struct engine *engine, struct read_mark mark) {
+    if (store_read_since(engine->store, mark) == OK) return;
+    store_read_excuse(engine->store, mark);
+    overrules_of(engine)->lapses++;
+    overrules_of(engine)->fence = true;
 }
 
 void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
@@ -194,9 +189,11 @@ void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const
     const struct overrules *all = overrules_of(engine);
     (void)batch;
     if (!claim_possible(object->item) || (!all->touched && all->table.count == 0 && all->at >= object->cursor)) return;
+    const struct read_mark mark = store_read_mark(engine->store);
     claim_read(&claim, object->item);
     item_touch(engine, object->item, &claim, true, object->author);
     versions_touch(engine, object, false);
+    lapse_check(engine, mark);
 }
 
 /* Tells of the indicators that have started or ended. */
@@ -205,6 +202,7 @@ static void turns_take(struct engine *engine, uint64_t now_ms) {
     struct overrules *all = overrules_of(engine);
     struct object_view view;
     struct claim claim;
+    const struct read_mark mark = store_read_mark(engine->store);
     all->turn_ms = 0;
     for (struct cancel *cancel = all->table.list; cancel < all->table.list + all->table.count; cancel++) {
         const bool due = turn_next_ms(cancel) != 0 && turn_next_ms(cancel) <= now_ms;
@@ -216,48 +214,59 @@ static void turns_take(struct engine *engine, uint64_t now_ms) {
         if (due) cancel->told_ms = now_ms;
         turn_note(all, cancel);
     }
+    lapse_check(engine, mark);
     if (all->turn_ms != 0 && all->turn_ms < now_ms + TURNS_APART_MS) all->turn_ms = now_ms + TURNS_APART_MS;
 }
 
 /* --- following the claims --- */
 
 /* The author that a re-shared indicator names. Its proof is checked whenever it would count. */
-static void author_named(struct engine *engine, uint64_t cursor, uint8_t author[static AGENCY_ID_BYTES]) {
-    struct page_head head;
-    struct item outer, original;
-    struct share_facts facts;
-    struct bytes encoded;
-    if (store_item(engine->store, cursor, &head, &outer, &encoded) == OK && share_read(&facts, &original, outer.text) == OK)
-        memcpy(author, facts.object.entry.agency_id, AGENCY_ID_BYTES);
+static enum err author_named(struct engine *engine, uint64_t cursor, uint8_t author[static AGENCY_ID_BYTES]) {
+    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = cursor - 1, .before = cursor + 1};
+    struct object_view view;
+    if (walk_next(&walk, &view)) memcpy(author, view.author, AGENCY_ID_BYTES);
+    return walk_end(&walk);
 }
 
-static void claim_take(struct engine *engine, const struct claims *claims) {
+static enum err claim_take(struct engine *engine, const struct claims *claims) {
     const struct object_view *view = &claims->view;
     uint8_t author[AGENCY_ID_BYTES];
     memcpy(author, view->author, AGENCY_ID_BYTES);
-    if (claims->passed_on) author_named(engine, view->cursor, author);
+    const enum err err = claims->passed_on ? author_named(engine, view->cursor, author) : OK;
+    if (err != OK) return err;
     table_add(engine, view, &claims->claim, author);
-    if (view->cursor <= overrules_of(engine)->told) return;
+    if (view->cursor <= overrules_of(engine)->told) return OK;
+    const struct read_mark mark = store_read_mark(engine->store);
     item_touch(engine, &view->item, &claims->claim, false, author);
     versions_touch(engine, &(struct withdrawn){&view->head, author, view->cursor, &view->item}, true);
+    lapse_check(engine, mark);
+    return OK;
+}
+
+/* Who finds the table behind asks the index, and so learns whether the damage concerns its own values. */
+static void span_take(struct engine *engine) {
+    struct overrules *all = overrules_of(engine);
+    const struct read_mark mark = store_read_mark(engine->store);
+    all->stalled = claims_after(&all->claims, engine, all->at);
+    while (all->stalled == OK && claims_next(&all->claims)) {
+        all->stalled = claim_take(engine, &all->claims);
+        if (all->stalled != OK) all->at = all->claims.view.cursor - 1;
+    }
+    if (all->stalled == OK) all->at = all->claims.last;
+    all->retry_ms = all->stalled == OK ? 0 : engine_monotonic_ms(engine) + RETRY_MS;
+    store_read_excuse(engine->store, mark);
 }
 
 bool overrules_reach(struct engine *engine, uint64_t goal) {
     struct overrules *all = overrules_of(engine);
-    for (int i = 0; i < STEP_SPANS && all->at < claims_end(engine); i++) {
-        const enum err err = claims_after(&all->claims, engine, all->at);
-        if (err != OK) {
-            engine_notice(engine, "stored indicators cannot be read (%s): stop the node and run `comity rebuild`", err_text(err));
-            all->claims.last =
-                all->at + STORE_SPAN_CURSORS < claims_end(engine) ? all->at + STORE_SPAN_CURSORS : claims_end(engine);
-        }
-        while (claims_next(&all->claims)) claim_take(engine, &all->claims);
-        all->at = all->claims.last;
-    }
+    for (int i = 0; i < STEP_SPANS && all->at < claims_end(engine) && engine_monotonic_ms(engine) >= all->retry_ms; i++)
+        span_take(engine);
     if (all->turn_ms != 0 && all->turn_ms <= engine_wall_ms(engine)) turns_take(engine, engine_wall_ms(engine));
     if (all->fence) engine_wake_at(engine, 0);
     return all->at >= goal || all->at >= claims_end(engine);
 }
+
+enum err overrules_stalled(struct engine *engine) { return store_read_note(engine->store, overrules_of(engine)->stalled); }
 
 uint64_t overrules_other_fence(const struct engine *engine) {
     const uint64_t fence = tombstones_of(engine)->fences[POLICY_BLOCKING];
@@ -281,9 +290,11 @@ static void consumers_reset(struct engine *engine) {
 void overrules_work(struct engine *engine) {
     struct overrules *all = overrules_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine), end = claims_end(engine);
+    all->rounds++;
     if (end != all->seen_end) all->idle_ms = now_ms + IDLE_MS;
     all->seen_end = end;
-    if (all->at < end && (now_ms < all->idle_ms || !overrules_reach(engine, end))) engine_wake_at(engine, all->idle_ms);
+    if (all->at < end && (now_ms < all->idle_ms || !overrules_reach(engine, end)))
+        engine_wake_at(engine, all->idle_ms > all->retry_ms ? all->idle_ms : all->retry_ms);
     const uint64_t wall_ms = engine_wall_ms(engine);
     if (all->turn_ms != 0 && all->turn_ms <= wall_ms) turns_take(engine, wall_ms);
     if (all->turn_ms != 0) engine_wake_at(engine, now_ms + (all->turn_ms - wall_ms));
@@ -300,6 +311,8 @@ enum err overrules_load(struct engine *engine) {
 
 void overrules_free(struct engine *engine) {
     cancels_free(&overrules_of(engine)->table);
+    crowds_free(&overrules_of(engine)->holders);
+    crowds_free(&overrules_of(engine)->versions);
     buf_free(&overrules_of(engine)->taken);
     claims_free(&overrules_of(engine)->claims);
     claims_free(&overrules_of(engine)->attached);

@@ -8,6 +8,7 @@
 #define NODE_OVERRULES_H
 
 #include "node/engine/blocking/cancels.h"
+#include "node/engine/blocking/crowds.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
 
@@ -17,6 +18,14 @@ struct overrules {
     /* an indicator that calls a value benign or revokes it makes consumers fetch everything again; that has been done for all such
        indicators up to this store position. Saved under the meta key "overruled-at" */
     uint64_t told, told_ms;
+    /* Why the indicators after `at` cannot be read, and the monotonic time of the next attempt. The table never passes over damage,
+       because that may hide a benign verdict. */
+    enum err stalled;
+    uint64_t retry_ms;
+    uint64_t lapses; /* counts the changes of which `touched` could not name all values */
+    uint64_t rounds;
+    struct crowds holders,
+        versions; /* the newest objects of a value, for verdict_attach; the ids that were touched in this round */
     struct cancels table;
     struct buf taken; /* for each cursor, whether its object was read for the table, and is in it */
     uint64_t turn_ms; /* the next wall time at which an indicator of the table starts or ends; 0: never */
@@ -49,8 +58,9 @@ void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const
 bool overrules_reach(struct engine *engine, uint64_t goal);
 /* Makes the table complete for one value while the module is behind: the index finds the objects, and each is read only once. */
 void overrules_take_value(struct engine *engine, struct observable value);
-/* Like store_find_value without a limit. The caller frees the cursors. */
-enum err overrules_holders(struct engine *engine, struct observable value, uint64_t **cursors, size_t *count) MUST_USE;
+/* For who cannot do without the table: OK, or the damage at which it stands still. That counts as a read of the caller's that
+   failed. */
+enum err overrules_stalled(struct engine *engine) MUST_USE;
 /* Returns the number of the last reset (fence) of the consumers of blocking exports that this module did not cause. The number
    changes when the policy, the never-block lists or the quarantine change. */
 uint64_t overrules_other_fence(const struct engine *engine);

@@ -514,6 +514,7 @@ void quarantine_pump(struct engine *engine) {
 }
 
 void quarantine_free(struct engine *engine) {
+    crowds_free(&quarantine_of(engine)->reporters);
     struct quarantine *all = quarantine_of(engine);
     if (engine->store) volumes_write(engine, SIZE_MAX);
     for (size_t i = 0; i < all->count; i++) {

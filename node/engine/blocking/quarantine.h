@@ -26,6 +26,7 @@
 #ifndef NODE_QUARANTINE_H
 #define NODE_QUARANTINE_H
 
+#include "node/engine/blocking/crowds.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/blocking/quarantine_row.h"
 #include "node/engine/blocking/volume.h"
@@ -80,6 +81,7 @@ struct quarantine_walk {
 };
 
 struct quarantine {
+    struct crowds reporters; /* of values, for min_sources */
     /* the publishing agencies, in order of first appearance; at most LIMIT_AGENCIES are pinned at a time */
     struct quarantine_source **sources;
     size_t count, capacity, last; /* last: index of the publishing agency whose quarantine state was looked up last */

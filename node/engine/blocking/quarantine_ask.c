@@ -1,6 +1,7 @@
 /* Handles FRAME_ASK_QUARANTINE: lists the quarantine's entries, each with examples of the objects that it holds back, and records a
    person's decisions on entries. */
 #include "node/control/requests_node.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
@@ -17,12 +18,10 @@
 
 #define LIST_MAX     100 /* most quarantine entries in one reply; the client requests the rest */
 #define EXAMPLES_MAX 3
-#define PAGES_MAX    8 /* most store pages that are read to find example objects for one quarantine entry */
-#define HITS_MAX     16
+#define LOOKED_MAX   2048 /* most items that are read to find example objects for one quarantine entry */
 /* One reply lists values until it has about so many bytes, or has examined so many objects. */
 #define VALUES_BYTES    (256 * 1024)
 #define VALUES_EXAMINED 32768
-#define FLAGGED_MAX     256 /* most objects that are listed for one flagged value */
 
 /* --- reasons --- */
 
@@ -70,6 +69,12 @@ struct examples {
     uint32_t count;
 };
 
+/* Over the entry's range of cursors, from `first` on. */
+static struct walk range_walk(struct engine *engine, const struct quarantine_entry *entry, uint64_t first, enum walk_depth depth) {
+    return (struct walk){
+        .engine = engine, .depth = depth, .after = first > 0 ? first - 1 : 0, .before = entry->last + 1, .past_damage = true};
+}
+
 static void example_put(struct examples *examples, const struct item *item) {
     struct buf text = {0};
     if (item->observable_count > 0) observable_text(&text, item->observables[0]);
@@ -80,34 +85,26 @@ static void example_put(struct examples *examples, const struct item *item) {
 
 /* Collects the first objects in the quarantine entry's range of cursors, as examples to show with the entry. */
 static void examples_range(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
-    struct item item;
-    uint64_t next = entry->first;
-    struct page page;
-    for (size_t pages = 0; pages < PAGES_MAX && next <= entry->last; pages++) {
-        enum err err = store_page_from(engine->store, next, &page);
-        if ((err != OK && err != ERR_CORRUPT) || page.head.item_count == 0) return;
-        next = page.head.cursor + page.head.item_count;
-        if (err != OK || memcmp(page.head.agency_id, entry->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        struct cursor walk = cursor_of(page.plain);
-        struct bytes encoded;
-        for (uint64_t cursor = page.head.cursor; examples->count < EXAMPLES_MAX && block_frame_next(&walk, &encoded); cursor++) {
-            const struct quarantine_object object = {&page.head, page.head.agency_id, cursor, &item};
-            if (encoded.size == 0 || item_decode(&item, encoded) != OK || statement_is(item.type)) continue;
-            if (item.observable_count > 0 && quarantine_range_has(entry, &object)) example_put(examples, &item);
-        }
-        if (examples->count == EXAMPLES_MAX) return;
+    struct walk walk = range_walk(engine, entry, entry->first, WALK_STORED);
+    struct object_view view;
+    walk.items_max = LOOKED_MAX;
+    while (examples->count < EXAMPLES_MAX && walk_next(&walk, &view)) {
+        const struct quarantine_object object = {&view.head, view.author, view.cursor, &view.item};
+        if (memcmp(view.author, entry->agency_id, AGENCY_ID_BYTES) != 0)
+            walk_page_skip(&walk);
+        else if (!statement_is(view.item.type) && view.item.observable_count > 0 && quarantine_range_has(entry, &object))
+            example_put(examples, &view.item);
     }
+    walk_leave(&walk);
 }
 
 static void examples_value(struct engine *engine, const struct quarantine_entry *entry, struct examples *examples) {
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .past_damage = true, .items_max = LOOKED_MAX};
     struct object_view view;
-    uint64_t cursors[HITS_MAX];
-    const struct observable value = {.kind = (enum observable_kind)entry->kind,
-                                     .value = bytes_of(entry->value, entry->value_bytes)};
-    size_t count = store_find_value(engine->store, value, cursors, HITS_MAX);
-    for (size_t i = 0; i < count && examples->count < EXAMPLES_MAX; i++)
-        if (object_view_at(engine, &view, cursors[i]) == OK && memcmp(view.author, entry->agency_id, AGENCY_ID_BYTES) == 0)
-            example_put(examples, &view.item);
+    walk_find(&walk, (struct observable){entry->kind, bytes_of(entry->value, entry->value_bytes)});
+    while (examples->count < EXAMPLES_MAX && walk_next(&walk, &view))
+        if (memcmp(view.author, entry->agency_id, AGENCY_ID_BYTES) == 0) example_put(examples, &view.item);
+    walk_leave(&walk);
 }
 
 /* Collects the quarantine entry's first and last object as examples to show. Objects stored between those two may be from another
@@ -202,21 +199,21 @@ static enum err entry_named(struct engine *engine, struct client *client, uint64
 /* --- every value --- */
 
 static void object_put(struct engine *engine, const struct client *client, struct document_rows *rows,
-                       const struct quarantine_entry *entry, uint64_t cursor) {
-    struct object_view view;
+                       const struct quarantine_entry *entry, const struct object_view *view) {
     struct document_rows values = {0};
     struct buf text = {0};
-    if (object_view_at(engine, &view, cursor) != OK || !object_shown(engine, &client->principal, &view)) return;
-    if (!quarantine_entry_holds(engine, entry, &(struct quarantine_object){&view.head, view.author, cursor, &view.item})) return;
-    for (size_t i = 0; i < view.item.observable_count; i++) {
-        const struct observable value = view.item.observables[i];
+    if (!object_shown(engine, &client->principal, view)) return;
+    if (!quarantine_entry_holds(engine, entry, &(struct quarantine_object){&view->head, view->author, view->cursor, &view->item}))
+        return;
+    for (size_t i = 0; i < view->item.observable_count; i++) {
+        const struct observable value = view->item.observables[i];
         if (entry->kind != 0 && !bytes_equal(value.value, bytes_of(entry->value, entry->value_bytes))) continue;
         buf_clear(&text);
         observable_text(&text, value);
         pack_write_str(&values.values, pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of_text("?"));
         values.count++;
     }
-    document_row(rows, KEY("id", view.item.id), KEY("tlp", tlp_name(view.item.tlp)), KEY("values", &values));
+    document_row(rows, KEY("id", view->item.id), KEY("tlp", tlp_name(view->item.tlp)), KEY("values", &values));
     buf_free(&values.values);
     buf_free(&text);
 }
@@ -226,19 +223,22 @@ enum err quarantine_ask_values(struct engine *engine, struct client *client, con
     struct quarantine_entry *entry;
     struct quarantine_seen seen;
     struct document_rows rows = {0};
-    uint64_t cursors[FLAGGED_MAX];
+    struct object_view view;
     enum err err = entry_named(engine, client, ask->number, &entry, &seen);
     if (err != OK) return err;
-    const struct observable flagged = {entry->kind, bytes_of(entry->value, entry->value_bytes)};
-    const size_t found = entry->kind != 0 ? store_find_value(engine->store, flagged, cursors, FLAGGED_MAX) : 0;
-    for (size_t i = 0; i < found; i++) object_put(engine, client, &rows, entry, cursors[i]);
-    uint64_t at = entry->kind != 0 ? UINT64_MAX : ask->after > entry->first ? ask->after : entry->first;
-    for (size_t i = 0; at <= entry->last && i < VALUES_EXAMINED && rows.values.size < VALUES_BYTES; i++)
-        object_put(engine, client, &rows, entry, at++);
+    struct walk walk =
+        range_walk(engine, entry, entry->kind != 0 || ask->after > entry->first ? ask->after : entry->first, WALK_OBJECTS);
+    walk.items_max = VALUES_EXAMINED;
+    if (entry->kind != 0) {
+        walk.before = 0;
+        walk_find(&walk, (struct observable){entry->kind, bytes_of(entry->value, entry->value_bytes)});
+    }
+    while (rows.values.size < VALUES_BYTES && walk_next(&walk, &view)) object_put(engine, client, &rows, entry, &view);
+    walk_leave(&walk);
     ledger_access(engine, client, "held");
     ledger_client_of(client)->look.shown += rows.count;
     struct buf document = {0};
-    document_map(&document, KEY("cursor", at <= entry->last ? at : 0), KEY("objects", &rows));
+    document_map(&document, KEY("cursor", walk.done ? 0 : walk.after + 1), KEY("objects", &rows));
     buf_free(&rows.values);
     return server_document(client, frame->tag, &document);
 }

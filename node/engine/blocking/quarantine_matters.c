@@ -3,6 +3,7 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/control/matter.h"
 #include "node/engine/blocking/quarantine_census.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/recalls.h"
@@ -10,8 +11,6 @@
 
 #include <stdio.h>
 #include <string.h>
-
-#define HITS_MAX 256 /* most objects examined when counting the quarantined objects that contain one flagged value */
 
 /* --- counting an entry's objects by their secrecy --- */
 
@@ -30,40 +29,22 @@ static void census_add(struct engine *engine, struct quarantine_entry *entry, co
     census->parts[at].objects++;
 }
 
-static void value_count(struct engine *engine, struct quarantine_entry *entry) {
-    const struct observable value = {entry->kind, bytes_of(entry->value, entry->value_bytes)};
-    struct object_view view;
-    uint64_t cursors[HITS_MAX];
-    const size_t count = store_find_value(engine->store, value, cursors, HITS_MAX);
-    entry->census.count = 0;
-    for (size_t i = 0; i < count; i++)
-        if (object_view_at(engine, &view, cursors[i]) == OK) census_add(engine, entry, &view);
-    entry->census.at = entry->last + 1;
-}
-
-static void range_count(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
+/* Counts from census.at on. The count stops in front of damage, and so stays "at least". */
+static void objects_count(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
     struct quarantine_census *census = &entry->census;
+    struct walk walk = {
+        .engine = engine, .depth = WALK_OBJECTS, .after = census->at > 0 ? census->at - 1 : 0, .before = entry->last + 1};
     struct object_view view;
-    /* a copy of the store page, because checking a re-shared object reads other pages, which would invalidate a view into this
-       one */
-    struct buf copy = {0};
-    while (census->at <= entry->last && *budget > 0) {
-        struct page page;
-        struct bytes encoded;
-        const char *why;
-        const enum err err = store_page_from(engine->store, census->at, &page);
-        if (err != OK && (err != ERR_CORRUPT || page.head.item_count == 0)) break;
-        buf_clear(&copy);
-        if (err == OK) buf_put(&copy, page.plain);
-        if (copy.failed) break;
-        struct cursor walk = cursor_of(bytes_of_buf(&copy));
-        for (uint64_t cursor = page.head.cursor; block_frame_next(&walk, &encoded); cursor++)
-            if (cursor >= census->at && object_view_of(engine, &view, &page.head, cursor, encoded, &why) == OK)
-                census_add(engine, entry, &view);
-        census->at = page.head.cursor + page.head.item_count;
-        *budget -= page.head.item_count < *budget ? page.head.item_count : *budget;
+    if (entry->kind != 0) {
+        walk.after = walk.before = census->count = 0;
+        walk_find(&walk, (struct observable){entry->kind, bytes_of(entry->value, entry->value_bytes)});
+    } else if ((walk.items_max = *budget) == 0) {
+        return;
     }
-    buf_free(&copy);
+    while (walk_next(&walk, &view)) census_add(engine, entry, &view);
+    walk_leave(&walk);
+    if (walk.done || entry->kind == 0) census->at = walk.done ? entry->last + 1 : walk.after + 1;
+    if (entry->kind == 0) *budget -= walk.looked < *budget ? walk.looked : *budget;
 }
 
 static void census_go_on(struct engine *engine, struct quarantine_entry *entry, size_t *budget) {
@@ -74,10 +55,7 @@ static void census_go_on(struct engine *engine, struct quarantine_entry *entry, 
     if (census->from != entry->first || census->facts != engine->facts_changes)
         *census = (struct quarantine_census){.from = entry->first, .at = entry->first, .facts = engine->facts_changes};
     if (census->at > entry->last || entry->last >= store_cursor_end(engine->store)) return;
-    if (entry->kind != 0)
-        value_count(engine, entry);
-    else
-        range_count(engine, entry, budget);
+    objects_count(engine, entry, budget);
 }
 
 struct quarantine_seen quarantine_seen_by(struct engine *engine, struct quarantine_entry *entry, const struct principal *principal,

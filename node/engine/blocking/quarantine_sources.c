@@ -1,8 +1,8 @@
 /* Implements the policy setting min_sources: counts the agencies that report a value, and each agency's objects that are
    quarantined until another agency reports their values too. None of this runs unless the policy sets min_sources. */
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/objects/object.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/blocking/claims.h"
@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-#define HITS_MAX     256 /* most objects examined when counting the agencies that report one value */
-#define SURVEY_ITEMS 64  /* items examined in one step of the background count of objects that have too few sources */
+#define MET_MAX      64 /* agencies that are told apart among those that report one value */
+#define SURVEY_ITEMS 64 /* items examined in one step of the background count of objects that have too few sources */
 /* pause between steps of the background count of objects that have too few sources, so that other work comes first */
 #define SURVEY_EVERY_MS 20
 /* minimum pause between two full counts of the objects that have too few sources; the pause is also at least SURVEY_REST times the
@@ -102,28 +102,59 @@ static bool reports(struct engine *engine, const struct object_view *view, struc
     return false;
 }
 
-bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value) {
-    static struct buf copy;
+/* The agencies that report one value. */
+struct reporters {
+    unsigned weight; /* of those whose report is their own, as far as min_sources needs it */
+    unsigned count;
+    uint64_t ids[MET_MAX]; /* the first bytes */
+    uint64_t counted;      /* a bit for each that is in `weight`; the others only passed a list on */
+};
+
+static unsigned reporter_of(const struct reporters *reporters, const uint8_t *author) {
+    unsigned at = 0;
+    while (at < reporters->count && reporters->ids[at] != get_be64(author)) at++;
+    return at;
+}
+
+static void reporter_add(struct engine *engine, struct reporters *reporters, const struct object_view *view,
+                         struct observable value) {
+    const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
+    const unsigned at = reporter_of(reporters, view->author);
+    if (at == MET_MAX || (reporters->counted >> at & 1) || !reports(engine, view, value) ||
+        quarantine_range(engine, &object).reason)
+        return;
+    if (at == reporters->count) reporters->ids[reporters->count++] = get_be64(view->author);
+    if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, view)) return;
+    reporters->counted |= 1ull << at;
+    reporters->weight += weight_of(engine, view->author);
+}
+
+static void reporters_find(struct engine *engine, struct observable value, struct reporters *out) {
+    struct quarantine *all = quarantine_of(engine);
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .backwards = true};
     struct object_view other;
-    uint8_t seen[POLICY_SOURCES_MAX + 1][AGENCY_ID_BYTES];
-    uint64_t cursors[HITS_MAX];
-    size_t count = 0;
-    const unsigned selection = quarantine_min_sources(engine);
-    unsigned sum = 0, presumed = weight_of(engine, author); /* the author counts, unless its report is met below */
-    if (presumed >= selection) return true;
-    size_t hits = store_find_value(engine->store, value, cursors, HITS_MAX);
-    for (size_t i = hits; i > 0 && hits > 1 && sum < selection; i--) {
-        bool before = false;
-        if (object_copy_at(engine, &other, &copy, cursors[i - 1]) != OK || !reports(engine, &other, value)) continue;
-        for (size_t j = 0; j < count && !before; j++) before = memcmp(seen[j], other.author, AGENCY_ID_BYTES) == 0;
-        const struct quarantine_object object = {&other.head, other.author, other.cursor, &other.item};
-        if (before || count > POLICY_SOURCES_MAX || quarantine_range(engine, &object).reason) continue;
-        if (memcmp(other.author, author, AGENCY_ID_BYTES) == 0) presumed = 0;
-        if (quarantine_of(engine)->passed_on && quarantine_of(engine)->passed_on(engine, &other)) continue;
-        memcpy(seen[count++], other.author, AGENCY_ID_BYTES);
-        sum += weight_of(engine, other.author);
-    }
-    return sum + presumed >= selection;
+    /* Whatever else changes who counts writes a tombstone or a fence. All three numbers only grow. */
+    const struct crowd_key key = {claim_key(engine, value),
+                                  claims_end(engine) + tombstones_of(engine)->last + engine->facts_changes};
+    const bool settled = !all->fence && !recalls_of(engine)->writing;
+    if (settled && crowds_get(&all->reporters, key, out, sizeof *out)) return;
+    out->weight = out->count = 0;
+    out->counted = 0;
+    walk_find(&walk, value);
+    const size_t count = walk.among->count;
+    while (count > 1 && out->weight < quarantine_min_sources(engine) && walk_next(&walk, &other))
+        reporter_add(engine, out, &other, value);
+    if (walk_end(&walk) == OK && settled && count > CROWD_MIN) crowds_put(&all->reporters, key, out, sizeof *out);
+}
+
+bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct observable value) {
+    struct reporters reporters;
+    const unsigned needed = quarantine_min_sources(engine), own = weight_of(engine, author);
+    if (own >= needed) return true;
+    reporters_find(engine, value, &reporters);
+    /* The author counts, unless its report was met. */
+    const bool met = reporter_of(&reporters, author) < reporters.count || reporters.count == MET_MAX;
+    return reporters.weight + (met ? 0 : own) >= needed;
 }
 
 /* Called when an item is removed. If other objects contain one of its values, that value may now have fewer reporting agencies than
@@ -150,18 +181,15 @@ static struct quarantine_entry *entry_of(struct engine *engine, const uint8_t *a
 
 static void one_count(struct engine *engine, const struct object_view *view) {
     const struct quarantine_object object = {&view->head, view->author, view->cursor, &view->item};
-    uint8_t author[AGENCY_ID_BYTES];
     struct quarantine_source *source;
-    uint64_t cursor = view->cursor;
-    memcpy(author, view->author, AGENCY_ID_BYTES); /* copy the author's id, because reading other pages may invalidate the view */
-    if (statement_is(view->item.type)) return;
+    const uint64_t cursor = view->cursor;
     if (quarantine_verdict(engine, &object).reason != QUARANTINE_SOURCES) {
         /* this object has enough sources itself, but it may be the missing second source of a quarantined object, so the
            quarantined objects must be counted again */
         quarantine_of(engine)->survey.stale = true;
         return;
     }
-    struct quarantine_entry *entry = entry_of(engine, author, &source);
+    struct quarantine_entry *entry = entry_of(engine, view->author, &source);
     if (!source) return;
     if (!entry) entry = quarantine_entry_new(engine, source, QUARANTINE_SOURCES, cursor);
     if (!entry) return;
@@ -201,16 +229,12 @@ void quarantine_survey(struct engine *engine, uint64_t now_ms) {
         for (size_t i = 0; i < quarantine_of(engine)->count; i++) quarantine_of(engine)->sources[i]->waiting = 0;
     }
     if (survey->began_ms == 0) survey->began_ms = now_ms;
-    uint64_t end = store_cursor_end(engine->store);
-    for (size_t i = 0; i < SURVEY_ITEMS && survey->at + 1 < end; i++) {
-        struct page page;
-        if (object_view_at(engine, &view, ++survey->at) == OK) {
-            one_count(engine, &view);
-        } else if (store_page_from(engine->store, survey->at, &page) == OK && page.head.cursor > survey->at) {
-            survey->at = page.head.cursor - 1; /* no item is stored at this position: jump to just before the next stored page */
-        }
-    }
-    bool more = survey->at + 1 < end;
+    struct walk walk = {
+        .engine = engine, .depth = WALK_OBJECTS, .after = survey->at, .past_damage = true, .items_max = SURVEY_ITEMS};
+    while (walk_next(&walk, &view)) one_count(engine, &view);
+    survey->stale |= walk_end(&walk) != OK;
+    survey->at = walk.after;
+    const bool more = !walk.done;
     if (!more && !survey->whole) survey_end(engine, now_ms);
     survey->due_ms = now_ms + (more ? SURVEY_EVERY_MS : 1000);
     engine_wake_at(engine, survey->due_ms);

@@ -4,6 +4,7 @@
    - after the lists' flagged values have changed, the stored objects that must now wait.
    A walk that a restart interrupted begins again. Volumes then count some objects twice, which makes the limits a little more
    lenient. */
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/quarantine.h"
@@ -11,7 +12,9 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 
-#define EVERY_MS 20
+#define EVERY_MS   20
+#define STEP_BYTES 1     /* one page */
+#define RETRY_MS   10000 /* the count waits in front of damage, or what lies there would never be held */
 
 static void begin(struct engine *engine, bool volumes, bool flags) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
@@ -59,14 +62,6 @@ static void item_count(struct engine *engine, const struct page_head *head, uint
     source->counted = true;
 }
 
-static void page_count(struct engine *engine, const struct page *page) {
-    struct item item;
-    struct cursor in = cursor_of(page->plain);
-    struct bytes encoded;
-    for (uint64_t cursor = page->head.cursor; block_frame_next(&in, &encoded); cursor++)
-        if (encoded.size > 0 && item_decode(&item, encoded) == OK) item_count(engine, &page->head, cursor, &item);
-}
-
 static void done(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -85,17 +80,21 @@ static void done(struct engine *engine) {
 
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
-    struct page page;
+    struct object_view view;
     lists_look(engine);
     if ((!walk->volumes && !walk->flags) || now_ms < walk->due_ms) return;
-    enum err err = walk->at < walk->end ? store_page_from(engine->store, walk->at + 1, &page) : ERR_NOT_FOUND;
-    bool found = err == OK || (err == ERR_CORRUPT && page.head.item_count > 0);
-    if (!found || page.head.cursor > walk->end) {
-        done(engine);
-        return;
+    struct walk step = {
+        .engine = engine, .depth = WALK_STORED, .after = walk->at, .before = walk->end + 1, .bytes_max = STEP_BYTES};
+    while (walk_next(&step, &view)) {
+        if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
+            walk_page_skip(&step);
+        else
+            item_count(engine, &view.head, view.cursor, &view.item);
     }
-    walk->at = page.head.cursor + page.head.item_count - 1;
-    if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) page_count(engine, &page);
-    walk->due_ms = now_ms + EVERY_MS;
-    engine_wake_at(engine, walk->due_ms);
+    walk->due_ms = now_ms + (walk_end(&step) == OK ? EVERY_MS : RETRY_MS);
+    walk->at = step.after;
+    if (step.done)
+        done(engine);
+    else
+        engine_wake_at(engine, walk->due_ms);
 }

@@ -5,6 +5,7 @@
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export_value.h"
@@ -21,7 +22,7 @@
 #define FOLLOW_AT_ONCE (2 * STORE_SPAN_CURSORS)
 /* Most other objects that are read to compute the verdict that is sent along with one indicator. The limit is low because a feed
    has millions of indicators. */
-#define ATTACHED_READS 64
+#define ATTACHED_READS CROWD_MIN
 #define REASONS_READS  4096 /* so many of the newest objects add their reasons to a verdict that is already "block" */
 #define READ_WORK      16   /* reading an object costs as much as reading so many of its values */
 
@@ -46,12 +47,15 @@ void verdict_reader_of(struct verdict_reader *out, struct engine *engine, const 
 bool verdict_reader_turn(struct verdict_reader *out, struct engine *engine, const struct principal *principal,
                          const struct verdict_turn *turn) {
     if (*turn->goal <= turn->position) *turn->goal = claims_end(engine);
-    if (!overrules_reach(engine, *turn->goal)) return false;
+    const bool followed = overrules_reach(engine, *turn->goal);
+    if (!followed && overrules_of(engine)->stalled == OK) return false;
+    /* While the table stands still, consumers that keep a blocking export are not told of benign verdicts: their reply fails. */
+    if (!followed && turn->exit == POLICY_BLOCKING) (void)store_read_note(engine->store, overrules_of(engine)->stalled);
     if (turn->exit == POLICY_BLOCKING)
         verdict_reader_of(out, engine, principal);
     else
         verdict_reader_at(out, engine, turn->exit, turn->labels, turn->scope);
-    out->followed = true;
+    out->followed = followed;
     out->in_order = true;
     return true;
 }
@@ -282,30 +286,46 @@ static void holder_add(struct verdict_reader *reader, struct question *question,
     }
 }
 
+/* Finds the objects that the question may read: of very many only the newest, and more than it has reads for. */
+static enum err holders_find(struct engine *engine, const struct question *question, struct found *out) {
+    struct crowds *crowds = &overrules_of(engine)->holders;
+    uint64_t newest[ATTACHED_READS + 2];
+    if (question->reads > ATTACHED_READS) return found_add(out, engine, question->value);
+    const struct crowd_key key = {claim_key(engine, question->value), claims_end(engine)};
+    if (crowds_get(crowds, key, newest, sizeof newest) && (out->cursors = malloc(sizeof newest)) != NULL) {
+        memcpy(out->cursors, newest, sizeof newest);
+        out->count = ATTACHED_READS + 2;
+        return OK;
+    }
+    const enum err err = found_add(out, engine, question->value);
+    if (err == OK && out->count >= ATTACHED_READS + 2)
+        crowds_put(crowds, key, out->cursors + out->count - (ATTACHED_READS + 2), sizeof newest);
+    return err;
+}
+
 /* Adds the objects with the value, the newest first. False: one that was not read could make the verdict stronger. */
 static bool holders_add(struct verdict_reader *reader, struct question *question) {
-    static struct buf copy;
+    struct found found = {0};
     struct object_view view;
-    uint64_t *cursors;
-    size_t count;
-    const enum err err = overrules_holders(reader->engine, question->value, &cursors, &count);
-    size_t left = count;
-    for (; err == OK && left > 0; left--) {
-        if (cursors[left - 1] == question->known) continue;
-        if (question->verdict->reason == VERDICT_REPORTED &&
-            (question->reads != SIZE_MAX || question->exact || count - left >= REASONS_READS))
-            break;
-        if (question->reads == 0 || question->work == 0) break;
-        question->reads -= question->reads != SIZE_MAX;
-        if (object_copy_at(reader->engine, &view, &copy, cursors[left - 1]) != OK) continue;
+    const enum err err = holders_find(reader->engine, question, &found);
+    size_t others = 0;
+    for (size_t i = 0; i < found.count; i++)
+        if (found.cursors[i] != question->known) found.cursors[others++] = found.cursors[i];
+    found.count = others;
+    struct walk walk = {.engine = reader->engine, .depth = WALK_OBJECTS, .backwards = true, .among = &found};
+    if (question->reads != SIZE_MAX) walk.items_max = question->reads;
+    const uint64_t reasons_reads = question->reads != SIZE_MAX || question->exact ? 0 : REASONS_READS;
+    while (err == OK && question->reads > 0 && question->work > 0 &&
+           (question->verdict->reason != VERDICT_REPORTED || walk.looked < reasons_reads) && walk_next(&walk, &view)) {
         const size_t work = READ_WORK + view.item.observable_count;
         question->work -= work < question->work ? work : question->work;
-        if (question->exact && !claim_possible(&view.item)) continue;
-        if (versions_superseded(reader->engine, &view)) continue;
-        holder_add(reader, question, &view);
+        if ((!question->exact || claim_possible(&view.item)) && !versions_superseded(reader->engine, &view))
+            holder_add(reader, question, &view);
     }
-    free(cursors);
-    return err == OK && (left == 0 || question->verdict->reason == VERDICT_REPORTED);
+    const bool read = walk_end(&walk) == OK && err == OK;
+    if (question->reads != SIZE_MAX) question->reads -= walk.looked;
+    found_free(&found);
+    return read && (walk.looked == others || question->verdict->reason == VERDICT_REPORTED);
 }
 
 void verdict_of_value(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
@@ -335,7 +355,8 @@ static const struct claim *claim_stored(struct verdict_reader *reader, const str
     if (!reader->in_order || cursor / STORE_SPAN_CURSORS >= claims_end(reader->engine) / STORE_SPAN_CURSORS) return NULL;
     if (cursor <= claims->after || cursor > claims->last || cursor < claims->view.cursor) {
         claims->view.cursor = 0;
-        if (claims_after(claims, reader->engine, cursor - 1) != OK) claims->last = 0;
+        const struct read_mark mark = store_read_mark(reader->engine->store);
+        if (claims_after(claims, reader->engine, cursor - 1) != OK) store_read_excuse(reader->engine->store, mark);
     }
     while (claims->view.cursor < cursor && claims_next(claims)) continue;
     return claims->view.cursor == cursor ? &claims->claim : NULL;

@@ -156,7 +156,8 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
     ledger_access(engine, client, "case show");
     ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->name);
     ledger_client_of(client)->look.shown += records.count + meetings.count;
-    document_map(&document, KEY("by", file.by), KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_busy(engine))),
+    document_map(&document, KEY("by", file.by),
+                 KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_incomplete(engine))),
                  KEY("legal_basis", file.legal_basis), KEY("meeting_count", meeting_count), KEY("meetings", &meetings),
                  KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("purpose", file.purpose),
                  KEY("record_count", record_count), KEY("records", &records), KEY("retain_until_ms", file.retain_until_ms),

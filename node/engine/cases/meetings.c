@@ -10,7 +10,6 @@
 #define TURN_RECORDS 256
 #define TURN_OBJECTS 2048
 #define TURN_CHECKS  128
-#define HITS_MAX     4096
 /* the meetings are rebuilt from scratch when the outdated index entries exceed both this number and the valid ones */
 #define STALE_MIN 1024
 
@@ -159,16 +158,18 @@ static void candidates_take(struct engine *engine, struct buf *found) {
 /* --- a new record looks for the objects that were compared before it --- */
 
 static void record_key_take(struct keying *keying, const struct comparison_key *key, uint64_t hash) {
-    static uint64_t cursors[HITS_MAX];
+    struct found holders = {0};
     struct meetings *meetings = meetings_of(keying->engine);
     struct candidate candidate = {.row = keying->number, .hash = hash, .grade = key->grade};
     must(keying->engine, multimap_add(&meetings->records, hash, keying->number));
     for (uint32_t at = 0; multimap_next(&meetings->objects, hash, &at, &candidate.cursor);) candidate_add(keying->found, candidate);
-    if (keying->particular->kind != PARTICULAR_OBSERVABLE || meetings->scanned == 0) return;
-    for (size_t i = store_find_value(keying->engine->store, keying->particular->observable, cursors, HITS_MAX); i-- > 0;) {
-        candidate.cursor = cursors[i];
-        if (candidate.cursor < meetings->scanned) candidate_add(keying->found, candidate);
+    if (keying->particular->kind != PARTICULAR_OBSERVABLE || meetings->compared.after == 0) return;
+    const enum err err = found_add(&holders, keying->engine, keying->particular->observable);
+    for (size_t i = holders.count; err == OK && i-- > 0;) {
+        candidate.cursor = holders.cursors[i];
+        if (candidate.cursor <= meetings->compared.after) candidate_add(keying->found, candidate);
     }
+    found_free(&holders);
 }
 
 /* Indexes the comparison keys of the next own records, and looks for partners' objects that have them. True if there may be more to
@@ -200,39 +201,33 @@ static void object_key_take(struct keying *keying, const struct comparison_key *
         must(keying->engine, multimap_add(&meetings->objects, hash, keying->number));
 }
 
-static void object_compare(struct keying *keying, struct bytes encoded) {
+static void object_compare(struct keying *keying, const struct object_view *view) {
     const struct meetings *meetings = meetings_of(keying->engine);
-    struct share_facts facts;
-    struct item item;
-    if (encoded.size == 0 || item_decode(&item, encoded) != OK) return;
-    if (bytes_equal_text(item.type, SHARE_TYPE) && share_read(&facts, &item, item.text) != OK) return;
-    if (statement_is(item.type)) return;
+    keying->number = view->cursor;
     /* A new version ends the meetings of the earlier ones. */
-    const uint64_t id_mark = store_id_mark(keying->engine->store, item.id);
+    const uint64_t id_mark = store_id_mark(keying->engine->store, view->item.id);
     struct candidate earlier = {0};
     for (uint32_t at = 0; multimap_next(&meetings->places, id_mark, &at, &earlier.cursor);) candidate_add(keying->found, earlier);
-    keys_each(keying, &item);
+    keys_each(keying, &view->item);
 }
 
 static bool objects_compare(struct engine *engine) {
     struct meetings *meetings = meetings_of(engine);
     struct buf found = {0};
     struct keying keying = {.engine = engine, .take = object_key_take, .found = &found};
-    size_t count = 0;
-    while (count < TURN_OBJECTS && meetings->scanned < store_cursor_end(engine->store)) {
-        struct page page = {0};
-        struct bytes encoded;
-        enum err err = store_page_from(engine->store, meetings->scanned, &page);
-        if (page.head.item_count == 0 || (err != OK && err != ERR_CORRUPT)) break;
-        struct cursor walk = cursor_of(page.plain);
-        const bool compared = err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-        for (keying.number = page.head.cursor; compared && block_frame_next(&walk, &encoded); keying.number++)
-            object_compare(&keying, encoded);
-        meetings->scanned = page.head.cursor + page.head.item_count;
-        count += page.head.item_count;
+    struct walk walk = follow_walk(engine, &meetings->compared, WALK_UNVERIFIED);
+    struct object_view view;
+    if (!follow_behind(engine, &meetings->compared)) return false;
+    walk.items_max = TURN_OBJECTS;
+    while (walk_next(&walk, &view)) {
+        if (memcmp(view.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+            walk_page_skip(&walk);
+        else if (!statement_is(view.item.type))
+            object_compare(&keying, &view);
     }
+    follow_end(&meetings->compared, &walk);
     candidates_take(engine, &found);
-    return count > 0;
+    return true;
 }
 
 /* --- the module --- */
@@ -260,12 +255,15 @@ static bool meetings_check(struct engine *engine) {
 void meetings_work(struct engine *engine) {
     struct meetings *meetings = meetings_of(engine);
     const uint64_t stale = cases_losses(engine) - meetings->losses + meetings->over;
-    if (stale > STALE_MIN && stale > case_rows_of(engine)->live + meetings->count - meetings->over) {
+    const bool mended = follow_mended(engine, &meetings->compared);
+    const struct read_mark mark = store_read_mark(engine->store);
+    if (mended || (stale > STALE_MIN && stale > case_rows_of(engine)->live + meetings->count - meetings->over)) {
         meetings_free(engine);
         meetings->losses = cases_losses(engine);
     }
     meetings->busy = records_index(engine) || (meetings->records.count > 0 && objects_compare(engine));
     meetings->busy |= meetings_check(engine);
+    if (meetings->compared.err == OK) follow_miss(engine, &meetings->compared, 1, store_read_since(engine->store, mark));
 }
 
 bool meetings_busy(const struct engine *engine) {
@@ -274,6 +272,8 @@ bool meetings_busy(const struct engine *engine) {
     struct case_row row;
     return meetings->busy || case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);
 }
+
+bool meetings_incomplete(const struct engine *engine) { return meetings_busy(engine) || meetings_of(engine)->compared.err != OK; }
 
 void meetings_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct meetings *meetings = meetings_of(engine);

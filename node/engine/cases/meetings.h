@@ -6,6 +6,7 @@
 
 #include "crypto/agency.h"
 #include "node/engine/cases/cases.h"
+#include "node/engine/objects/follow.h"
 #include "node/engine/runtime/module.h"
 #include "node/formats/stix/comparison_keys.h"
 
@@ -28,7 +29,7 @@ struct meetings {
     struct multimap records; /* from a comparison key to the numbers of the records that have it */
     struct multimap objects; /* from a key that the store's index lacks to the cursors of the partners' objects that have it */
     uint64_t indexed;        /* the records up to this number are in `records` */
-    uint64_t scanned;        /* the objects before this cursor were compared */
+    struct follow compared;  /* the objects */
     /* the value of cases_losses (a counter of removed or replaced cases and records) when these tables were begun */
     uint64_t losses;
     uint64_t facts; /* the engine's facts_changes when the last check of all meetings began */
@@ -40,6 +41,8 @@ MODULE_STATE(meetings);
 void meetings_free(struct engine *engine);
 void meetings_work(struct engine *engine);
 bool meetings_busy(const struct engine *engine);
+/* Is some object or record still to be compared, now or when it can be read again? */
+bool meetings_incomplete(const struct engine *engine);
 void meetings_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void meetings_matters(struct engine *engine, const struct matter_visitor *visitor);
 

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HITS_MAX    1024
+#define LED_FULL    1024 /* for how many of one value's objects, the newest, dossiers and events are looked for */
 #define AUTHORS_MAX 16
 #define LEADS_BRIEF 3 /* when many values are looked up at once: most dossiers that are listed for each */
 /* when many values are looked up at once: for how many of each value's objects the dossiers are looked for */
@@ -30,7 +30,6 @@ struct lookup {
     struct timeline timeline;
     struct document_rows authors, scores;
     uint8_t author_ids[AUTHORS_MAX][AGENCY_ID_BYTES];
-    uint64_t cursors[HITS_MAX], found[HITS_MAX];
     size_t found_count;
 };
 
@@ -44,20 +43,21 @@ static void author_add(struct lookup *lookup) {
 }
 
 /* Adds the objects that have this reading of the text, unless another reading has found them. */
-static void objects_add(struct lookup *lookup, struct observable value) {
+static void objects_add(struct lookup *lookup, const struct observable *values, size_t index) {
     struct reading *reading = lookup->reading;
-    const size_t earlier = lookup->found_count;
-    size_t count = reading_find(reading, value, lookup->cursors, HITS_MAX);
-    while (count-- > 0 && lookup->found_count < HITS_MAX) {
-        const uint64_t cursor = lookup->cursors[count];
-        bool met = false;
-        for (size_t i = 0; i < earlier; i++) met = met || lookup->found[i] == cursor;
-        if (met || !reading_at(reading, cursor) || !query_item_has(&reading->view.item, value)) continue;
-        lookup->found[lookup->found_count++] = cursor;
+    struct walk walk = {.engine = reading->engine, .depth = WALK_OBJECTS, .backwards = true, .past_damage = true};
+    walk_find(&walk, values[index]);
+    while (walk_next(&walk, &reading->view)) {
+        const uint64_t cursor = reading->view.cursor;
+        size_t first = 0;
+        while (first <= index && !query_item_has(&reading->view.item, values[first])) first++;
+        if (first != index || !sight_shows(&reading->sight, &reading->view)) continue;
         author_add(lookup);
-        if (lookup->full || lookup->found_count <= LED_BRIEF) leads_add(&lookup->leads, reading);
+        if (++lookup->found_count > (lookup->full ? LED_FULL : LED_BRIEF)) continue;
+        leads_add(&lookup->leads, reading);
         if (lookup->full && reading_at(reading, cursor)) timeline_add(&lookup->timeline, reading);
     }
+    walk_leave(&walk);
 }
 
 static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
@@ -76,7 +76,7 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     for (size_t i = 0; i < count; i++) {
         const bool none = lookup->found_count == 0;
         ledger_access_asked(engine, reading->client, (uint8_t)values[i].kind, values[i].value);
-        objects_add(lookup, values[i]);
+        objects_add(lookup, values, i);
         if (none && lookup->found_count > 0) meant = i;
     }
     ledger_client_of(reading->client)->look.shown += lookup->found_count;
@@ -87,7 +87,8 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
     buf_clear(&lookup->document);
     document_map(&lookup->document, KEY("authors", &lookup->authors), KEY("dossiers", &lookup->leads.rows),
-                 KEY_IF(lookup->full, KEY("events", &lookup->timeline.events)), KEY("found", lookup->found_count),
+                 KEY_IF(lookup->full, KEY("events", &lookup->timeline.events)),
+                 KEY_IF(lookup->timeline.cut, KEY("events_cut", (bool)true)), KEY("found", lookup->found_count),
                  KEY("kind", count > 0 ? observable_kind_name(values[meant].kind) : ""),
                  KEY("network", (bool)(count > 0 && within_network(values[0]))),
                  KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),

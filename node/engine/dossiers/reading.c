@@ -1,11 +1,11 @@
 #include "node/engine/dossiers/reading.h"
 
-#include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/query/query.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 struct reading *reading_new(struct engine *engine, struct client *client) {
     struct reading *reading = calloc(1, sizeof *reading);
@@ -22,20 +22,19 @@ struct reading *reading_new(struct engine *engine, struct client *client) {
 }
 
 enum err reading_end(struct reading *reading) {
-    struct client *client = reading->client;
     const enum err err = reading->err;
     jsontree_free(&reading->tree);
     buf_free(&reading->copy);
     free(reading);
-    if (err == OK || err == ERR_MEMORY) return err;
-    return server_refuse(client, ERR_CORRUPT, "the index cannot be read (%s): stop the node and run `comity rebuild`",
-                         err_text(err));
+    return err;
 }
 
 size_t reading_find(struct reading *reading, struct observable term, uint64_t *cursors, size_t max) {
-    struct store *store = reading->engine->store;
-    const size_t count = ledger_asked_find(store, term, cursors, max);
-    if (reading->err == OK) reading->err = store_find_result(store);
+    struct found found = {0};
+    if (found_add(&found, reading->engine, term) == ERR_MEMORY) reading->err = ERR_MEMORY;
+    const size_t count = found.count < max ? found.count : max;
+    if (count > 0) memcpy(cursors, found.cursors + found.count - count, count * sizeof *cursors);
+    found_free(&found);
     return count;
 }
 

@@ -19,15 +19,15 @@ struct reading {
     struct buf copy;
     struct subject subject; /* of the object that was parsed last; points into `tree` and `copy` */
     struct jsontree tree;
-    enum err err; /* why the index may have missed something */
+    enum err err; /* OK or ERR_MEMORY */
 };
 
 /* Null: out of memory. */
 struct reading *reading_new(struct engine *engine, struct client *client);
-/* Frees it. Returns OK, or refuses the request if the index could not be read: that must not look like "unknown". */
+/* Frees it. Returns `err`. */
 enum err reading_end(struct reading *reading) MUST_USE;
 
-/* Cursors under a term of the index (kind 0: an id), oldest first. */
+/* The newest `max` cursors under a term of the index (kind 0: an id), ascending. */
 size_t reading_find(struct reading *reading, struct observable term, uint64_t *cursors, size_t max);
 static inline struct observable reading_text(struct bytes text) { return (struct observable){OBSERVABLE_TEXT, text}; }
 

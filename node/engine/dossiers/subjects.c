@@ -183,8 +183,8 @@ static void list(struct listing *listing, const struct ask_subjects *ask) {
     listing->limit = ask->limit > 0 && ask->limit < ROWS_MAX ? ask->limit : ROWS_MAX;
     listing->before = ask->before == 0 || ask->before > end ? end : ask->before;
     listing->span = UINT64_MAX;
-    if (period_ms > 0 && period_ms < now_ms)
-        listing->reading->err = store_cursor_at(engine->store, (now_ms - period_ms) * 1000, &listing->after);
+    if (period_ms > 0 && period_ms < now_ms && store_cursor_at(engine->store, (now_ms - period_ms) * 1000, &listing->after) != OK)
+        listing->after = 0;
     concerns_marks(engine, &listing->concerns, &listing->reading->client->principal);
     words_read(listing, ask->words);
     if (ask->words.size == 0 && listing->class == SUBJECT_NONE) listing->class = SUBJECT_REPORT;

@@ -28,6 +28,7 @@ struct adding {
 static void event_add(const struct adding *adding, struct happening event) {
     struct timeline *timeline = adding->timeline;
     const uint64_t now_ms = adding->reading->sight.facts.context.now_ms;
+    timeline->cut |= timeline->events.count == TIMELINE_EVENTS_MAX;
     if (timeline->events.count == TIMELINE_EVENTS_MAX) return;
     if (event.at_ms > timeline->last_ms) timeline->last_ms = event.at_ms < now_ms ? event.at_ms : now_ms;
     document_row(&timeline->events, KEY("agency", event.agency), KEY("at_ms", event.at_ms), KEY("count", event.count),
@@ -64,12 +65,14 @@ static void versions_add(const struct adding *adding, struct bytes id, const uin
     struct reading *reading = adding->reading;
     const struct object_view *view = &reading->view;
     uint64_t cursors[HITS_MAX], before_ms = UINT64_MAX;
-    const size_t count = reading_find(reading, (struct observable){0, id}, cursors, HITS_MAX);
+    const size_t count = reading_find(reading, found_id(id), cursors, HITS_MAX);
+    adding->timeline->cut |= count == HITS_MAX;
     for (size_t i = 0; i < count; i++) {
         if (!reading_version_at(reading, cursors[i]) || memcmp(view->author, author, AGENCY_ID_BYTES) != 0) continue;
         if (view->item.modified_ms == before_ms) continue; /* another copy of the version that was just added */
         const uint64_t at_ms = view->item.modified_ms ? view->item.modified_ms : view->head.arrived_ms;
-        event_add(adding, (struct happening){reading_author(reading), version_word(&view->item, before_ms == UINT64_MAX), at_ms,
+        event_add(adding, (struct happening){reading_author(reading),
+                                             version_word(&view->item, before_ms == UINT64_MAX && count < HITS_MAX), at_ms,
                                              cursors[i] == newest ? view->item.valid_until_ms : 0, 1});
         before_ms = view->item.modified_ms;
     }
@@ -81,6 +84,7 @@ static void published_add(const struct adding *adding, struct bytes id) {
     const struct item *item = &reading->view.item;
     uint64_t cursors[HITS_MAX];
     const size_t count = reading_find(reading, reading_text(id), cursors, HITS_MAX);
+    adding->timeline->cut |= count == HITS_MAX;
     for (size_t i = 0; i < count; i++) {
         if (!reading_at(reading, cursors[i]) || !bytes_equal_text(item->type, "sighting") || item->revoked) continue;
         const uint64_t seen_ms = property_last_seen_ms(item->text);
@@ -93,6 +97,7 @@ void timeline_add(struct timeline *timeline, struct reading *reading) {
     uint8_t room[ITEM_ID_BYTES_MAX], author[AGENCY_ID_BYTES];
     const struct bytes id =
         bytes_of(memcpy(room, reading->view.item.id.data, reading->view.item.id.size), reading->view.item.id.size);
+    timeline->cut |= timeline->events.count == TIMELINE_EVENTS_MAX;
     if (timeline->events.count == TIMELINE_EVENTS_MAX) return;
     memcpy(author, reading->view.author, AGENCY_ID_BYTES);
     sightings_each(reading->engine, &reading->view, on_sighting, &adding);

@@ -11,6 +11,7 @@ struct timeline {
     /* {agency, at_ms, count, until_ms, what}; `what` is reported, updated, revoked, harmless, mentioned, logs, or the kind of a
        sighting */
     struct document_rows events;
+    bool cut;         /* there are more */
     uint64_t last_ms; /* the time of the latest event that is not in the future */
 };
 

@@ -1,17 +1,16 @@
+#include "node/engine/blocking/sight.h"
 #include "node/engine/ingest/concerns.h"
 
-#include "node/engine/blocking/egress.h"
+#include "node/engine/objects/follow.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/blocking/neverblock.h"
 
 #include <stdlib.h>
 
-#define HOUR_MS 3600000u
-/* most runs of new objects that can wait to be added to the statistics of arrivals; a run is consecutive objects that go to the
-   same counter */
-#define RUNS_MAX   4096
+#define HOUR_MS    3600000u
 #define TURN_ITEMS 4096
 /* most authors with counters of their own: enough for all agencies that can be pinned, and some that were pinned earlier */
 #define AUTHORS_MAX 1100
@@ -20,21 +19,12 @@
 #define OTHERS      UINT16_MAX
 #define ROWS_FIRST  1024
 
-/* Consecutive new items that go to the same counter, because they have the same hour of arrival, author, group, kind and label. */
-struct run {
-    uint64_t cursor;
-    struct tally tally;
-};
-
 struct tallies {
     struct tally *rows; /* the counters of arrived objects, in a hash table with linear probing */
     uint32_t capacity, used, hour;
-    struct run runs[RUNS_MAX];
-    size_t run_count;
-    uint64_t walk_at, walk_end; /* range of cursors that the scan of previously stored items has yet to read */
-    /* true: the background scan of stored objects adds them to the statistics of arrivals; false: it only looks again for objects
-       that mention this agency */
-    bool walk_sums;
+    struct follow counted;
+    uint64_t first; /* the objects before this cursor were too old to be counted */
+    uint64_t facts; /* the engine's facts_changes under which the objects with marks were counted */
     struct concerns concerns;
     uint8_t authors[AUTHORS_MAX][AGENCY_ID_BYTES], groups[GROUPS_MAX][HASH_BYTES];
     /* numbers of entries in `authors` and `groups`; author_last caches the index of the previous item's author, since most items
@@ -168,102 +158,61 @@ static void row_take(struct tallies *tallies, const struct tally *tally) {
 /* --- items --- */
 
 /* Sets in `out` the group that the item's marks name, and whether those marks hide the item from the console. */
-static void marks_read_of(struct engine *engine, const struct egress *egress, struct tally *out) {
+static void marks_read_of(struct engine *engine, const struct object_view *view, struct tally *out) {
     struct marks marks;
-    struct policy_facts facts;
+    struct sight sight;
     struct tallies *tallies = tallies_of(engine);
-    const struct item *item = egress->item;
+    const struct item *item = &view->item;
     if (item->marks.size == 0) return;
     if (!bytes_equal(item->marks, bytes_of_buf(&tallies->marks)) || tallies->marks_tlp != item->tlp) {
         buf_clear(&tallies->marks);
         buf_put(&tallies->marks, item->marks);
         tallies->marks_tlp = item->tlp;
         tallies->marks_group = marks_decode(&marks, item->marks) == OK ? group_of(tallies, marks.group) : OTHERS;
-        policy_context_fill(&facts, engine, POLICY_CONSOLE, NULL);
-        tallies->marks_withheld = !egress_allowed(engine, &facts, egress);
+        sight_open(&sight, engine, POLICY_CONSOLE, SIGHT_ALL_LABELS, NULL);
+        tallies->marks_withheld = !sight_allows(&sight, view);
     }
     out->group = tallies->marks_group;
     out->withheld = tallies->marks_withheld;
 }
 
-static struct tally tally_of(struct engine *engine, const struct page_head *head, const uint8_t *author, uint64_t cursor,
-                             const struct item *item) {
+/* False: the item is not counted. */
+static bool tally_of(struct engine *engine, const struct object_view *view, struct tally *out) {
     struct tallies *tallies = tallies_of(engine);
-    const struct egress egress = {.head = head, .author = author, .item = item, .cursor = cursor};
-    struct tally tally = {.hour = (uint32_t)(head->arrived_ms / HOUR_MS),
-                          .author = author_of(tallies, author),
-                          .kind = kind_of(tallies, item),
-                          .tlp = (uint8_t)item->tlp,
+    if (statement_is(view->item.type) || owed_is_copy(engine, view->cursor)) return false;
+    *out = (struct tally){.hour = (uint32_t)(view->head.arrived_ms / HOUR_MS),
+                          .author = author_of(tallies, view->author),
+                          .kind = kind_of(tallies, &view->item),
+                          .tlp = (uint8_t)view->item.tlp,
                           .count = 1};
-    marks_read_of(engine, &egress, &tally);
-    return tally;
-}
-
-/* Adds the newly stored items that are still pending to the statistics of arrivals, except copies of objects that were sent again.
-   Counting is deferred because an item is known to be such a copy only once its block is stored. */
-static void runs_count(struct engine *engine) {
-    struct tallies *tallies = tallies_of(engine);
-    for (size_t i = 0; i < tallies->run_count; i++) {
-        struct run *run = &tallies->runs[i];
-        uint32_t count = run->tally.count;
-        for (uint32_t k = 0; owed_of(engine)->count > 0 && k < count; k++)
-            run->tally.count -= owed_is_copy(engine, run->cursor + k);
-        if (run->tally.count > 0) row_add(tallies, &run->tally);
-    }
-    tallies->run_count = 0;
-}
-
-static void item_note(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item, bool sums) {
-    struct item original;
-    struct share_facts facts;
-    struct tallies *tallies = tallies_of(engine);
-    const uint8_t *author = head->agency_id;
-    if (bytes_equal_text(item->type, SHARE_TYPE)) {
-        if (share_read(&facts, &original, item->text) != OK) return;
-        item = &original;
-        author = facts.object.entry.agency_id;
-    }
-    if (statement_is(item->type)) return;
-    const struct tally tally = tally_of(engine, head, author, cursor, item);
-    if (memcmp(author, engine->agency_id, AGENCY_ID_BYTES) != 0)
-        concerns_note(engine, &tallies->concerns, &tally, cursor, head->arrived_ms, item);
-    if (!sums) return;
-    struct run *last = tallies->run_count > 0 ? &tallies->runs[tallies->run_count - 1] : NULL;
-    if (last && last->cursor + last->tally.count == cursor && same(&last->tally, &tally)) {
-        last->tally.count++;
-        return;
-    }
-    if (tallies->run_count == RUNS_MAX) runs_count(engine);
-    tallies->runs[tallies->run_count++] = (struct run){cursor, tally};
-}
-
-void tallies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    (void)batch;
-    if (tallies_of(engine)) item_note(engine, object->head, object->cursor, object->item, true);
+    marks_read_of(engine, view, out);
+    return true;
 }
 
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct tallies *tallies = tallies_of(engine);
+    struct tally tally;
     (void)batch;
-    if (!tallies || statement_is(object->item->type)) return;
-    runs_count(engine);
+    if (!tallies || object->cursor < tallies->first || object->cursor > tallies->counted.after) return;
+    const struct object_view view = {
+        .head = *object->head, .cursor = object->cursor, .author = object->author, .item = *object->item};
     concerns_withdrawn(&tallies->concerns, object->cursor);
-    if (tallies->walk_sums && object->cursor >= tallies->walk_at && object->cursor < tallies->walk_end)
-        return; /* nothing to subtract: the background scan has not counted this withdrawn item yet, and will no longer find it */
-    const struct tally tally = tally_of(engine, object->head, object->author, object->cursor, object->item);
-    row_take(tallies, &tally);
+    if (tally_of(engine, &view, &tally)) row_take(tallies, &tally);
 }
 
-/* --- objects stored before counting began --- */
+/* --- following the store --- */
 
-static void walk_begin(struct engine *engine, struct tallies *tallies, bool sums) {
-    uint64_t now_ms = engine_wall_ms(engine), before = 0,
-             from_ms = now_ms > TALLIES_HOURS * (uint64_t)HOUR_MS ? now_ms - TALLIES_HOURS * (uint64_t)HOUR_MS : 0;
-    if (store_cursor_at(engine->store, from_ms * 1000, &before) != OK) before = 0;
-    tallies->walk_at = before + 1;
-    tallies->walk_end = store_cursor_next(engine->store);
-    tallies->walk_sums = sums;
+static void count_anew(struct engine *engine, struct tallies *tallies) {
+    const uint64_t now_ms = engine_wall_ms(engine), period_ms = TALLIES_HOURS * (uint64_t)HOUR_MS;
+    memset(tallies->rows, 0, tallies->capacity * sizeof *tallies->rows);
+    tallies->used = 0;
+    buf_clear(&tallies->marks);
+    concerns_free(&tallies->concerns);
     tallies->concerns.stamp = neverblock_of(engine)->stamp;
+    tallies->counted = (struct follow){0};
+    if (now_ms > period_ms && store_cursor_at(engine->store, (now_ms - period_ms) * 1000, &tallies->counted.after) != OK)
+        tallies->counted.after = 0;
+    tallies->first = tallies->counted.after + 1;
 }
 
 bool tallies_begin(struct engine *engine) {
@@ -276,7 +225,7 @@ bool tallies_begin(struct engine *engine) {
     }
     tallies->capacity = ROWS_FIRST;
     tallies->hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
-    walk_begin(engine, tallies, true);
+    count_anew(engine, tallies);
     tallies_set(engine, tallies);
     return true;
 }
@@ -295,57 +244,43 @@ void tallies_free(struct engine *engine) {
     tallies_set(engine, NULL);
 }
 
+/* While a removal is being written, the pages still show what it removes. */
 bool tallies_busy(const struct engine *engine) {
     const struct tallies *tallies = tallies_of(engine);
-    return tallies && tallies->walk_at < tallies->walk_end && tallies->walk_at < store_cursor_end(engine->store);
-}
-
-/* Adds the items of the next stored page to the statistics of arrivals, skipping damaged data. Returns the number of items
-   scanned. */
-static uint32_t page_count(struct engine *engine) {
-    struct item item;
-    struct tallies *tallies = tallies_of(engine);
-    struct page page;
-    struct bytes encoded;
-    enum err err = store_page_from(engine->store, tallies->walk_at, &page);
-    if (err != OK && !(err == ERR_CORRUPT && page.head.item_count > 0)) {
-        tallies->walk_at = tallies->walk_end;
-        return 0;
-    }
-    const struct page_head head = page.head;
-    buf_clear(&engine->scratch_page); /* work on a copy of the page, because checking marks may evict it from the cache */
-    buf_put(&engine->scratch_page, err == OK ? page.plain : bytes_of(NULL, 0));
-    struct cursor walk = cursor_of(bytes_of_buf(&engine->scratch_page));
-    for (uint64_t cursor = head.cursor; block_frame_next(&walk, &encoded); cursor++)
-        if (cursor >= tallies->walk_at && cursor < tallies->walk_end && item_decode(&item, encoded) == OK)
-            item_note(engine, &head, cursor, &item, tallies->walk_sums);
-    tallies->walk_at = head.cursor + head.item_count;
-    return head.item_count;
+    return tallies && follow_behind(engine, &tallies->counted) && !recalls_of(engine)->writing;
 }
 
 void tallies_work(struct engine *engine) {
     struct tallies *tallies = tallies_of(engine);
+    struct object_view view;
+    struct tally tally;
     if (!tallies) return;
-    runs_count(engine);
     uint32_t hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
     if (hour != tallies->hour) {
         tallies->hour = hour;
         if (!table_again(tallies)) engine_notice(engine, "out of memory for the console's counts");
     }
-    if (tallies->concerns.stamp != neverblock_of(engine)->stamp && !tallies_busy(engine)) {
-        /* the lists of this agency's names and networks have changed: search the objects again */
-        concerns_free(&tallies->concerns);
-        walk_begin(engine, tallies, false);
+    if (follow_mended(engine, &tallies->counted) || tallies->concerns.stamp != neverblock_of(engine)->stamp ||
+        (tallies->marks.size > 0 && tallies->facts != engine->facts_changes))
+        count_anew(engine, tallies);
+    tallies->facts = engine->facts_changes;
+    if (!tallies_busy(engine)) return;
+    struct walk walk = follow_walk(engine, &tallies->counted, WALK_UNVERIFIED);
+    walk.items_max = TURN_ITEMS;
+    while (walk_next(&walk, &view)) {
+        if (!tally_of(engine, &view, &tally)) continue;
+        row_add(tallies, &tally);
+        if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) != 0)
+            concerns_note(engine, &tallies->concerns, &tally, view.cursor, view.head.arrived_ms, &view.item);
     }
-    for (uint32_t looked = 0; looked < TURN_ITEMS && tallies_busy(engine);) looked += page_count(engine) + 1;
-    runs_count(engine);
+    follow_end(&tallies->counted, &walk);
 }
 
 const struct concerns *tallies_concerns(const struct engine *engine) { return &tallies_of(engine)->concerns; }
 
 void tallies_each(struct engine *engine, tally_visit *visit, void *context) {
     const struct tallies *tallies = tallies_of(engine);
-    runs_count(engine);
+    (void)store_read_note(engine->store, tallies->counted.err);
     for (uint32_t i = 0; i < tallies->capacity; i++)
         if (tallies->rows[i].count > 0 && tallies->rows[i].hour + TALLIES_HOURS > tallies->hour) visit(context, &tallies->rows[i]);
 }

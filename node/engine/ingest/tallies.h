@@ -1,6 +1,6 @@
 /* tallies: how many objects arrived, per hour for two weeks, by kind, author and label. The console's first page shows these
-   counters without reading the store. They are updated as objects arrive and are withdrawn. Counting starts when the console has a
-   user, or at the first request. Objects stored before that are then counted by a background scan. An object counts once, however
+   counters without reading the store. They follow the store (objects/follow.h) from when the console has a user, or from the
+   first request, and begin anew when the policy or the never-block lists change. An object counts once, however
    often it was sealed; a new version of it counts again. */
 #ifndef NODE_TALLIES_H
 #define NODE_TALLIES_H
@@ -24,8 +24,6 @@ struct withdrawn;
 
 enum err tallies_load(struct engine *engine) MUST_USE;
 void tallies_free(struct engine *engine);
-/* Counts a new object in the statistics of arrivals. Call when its item is being stored. */
-void tallies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void tallies_work(struct engine *engine);
 /* true: the counting of arrived objects has work left that can be done without waiting */
@@ -46,6 +44,7 @@ struct tally {
 typedef void tally_visit(void *context, const struct tally *tally);
 /* Starts keeping the statistics of arrived objects, if that has not started yet. False: out of memory. */
 bool tallies_begin(struct engine *engine);
+/* If objects were missed, that counts as a read of the caller's that failed. */
 void tallies_each(struct engine *engine, tally_visit *visit, void *context);
 const struct concerns *tallies_concerns(const struct engine *engine);
 /* the agency id for a tally's author; null: the row sums up the authors that did not fit into the table */

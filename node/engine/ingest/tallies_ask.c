@@ -113,7 +113,7 @@ enum err tallies_ask(struct engine *engine, struct client *client, const struct 
     if (hours > TALLIES_HOURS / 2) hours = TALLIES_HOURS / 2;
     /* run one step of the background scan that counts the stored objects before answering: for a small store, that completes the
        statistics */
-    if (tallies_busy(engine)) tallies_work(engine);
+    tallies_work(engine);
     *summing = (struct summing){.engine = engine, .principal = &client->principal, .hours = (uint32_t)hours};
     summing->middle = (uint32_t)(engine_wall_ms(engine) / HOUR_MS) + 1 - summing->hours;
     summing->first = summing->middle - summing->hours;

@@ -233,10 +233,6 @@ bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_
 #define LEDGER_MEANINGS_MAX 16
 enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], size_t *count, struct client *client,
                            const struct schema_list *values) MUST_USE;
-/* Sends the final reply (DONE) to a client's query for values; the reply carries the numbers in `counts`. If the index could not be
-   read, reports an error instead, so that the client does not conclude that the values are not stored. */
-enum err ledger_asked_done(const struct engine *engine, struct client *client, uint64_t tag, const uint64_t *counts,
-                           uint32_t count) MUST_USE;
 bool ledger_asked_tells(const struct item *item, struct observable asked);
 size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t *cursors, size_t max);
 

@@ -187,14 +187,6 @@ enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], si
     return good ? OK : server_refuse(client, ERR_FORMAT, "the question is not well formed");
 }
 
-enum err ledger_asked_done(const struct engine *engine, struct client *client, uint64_t tag, const uint64_t *counts,
-                           uint32_t count) {
-    enum err err = store_find_result(engine->store);
-    if (err == OK) return server_counts(client, tag, counts, count);
-    return server_refuse(client, ERR_CORRUPT, "the index cannot be read (%s): stop the node and run `comity rebuild`",
-                         err_text(err));
-}
-
 size_t ledger_asked_find(struct store *store, struct observable asked, uint64_t *cursors, size_t max) {
     return asked.kind == 0 ? store_find_id(store, asked.value, cursors, max) : store_find_value(store, asked, cursors, max);
 }
@@ -218,7 +210,7 @@ enum err ledger_ask_subject(struct engine *engine, struct client *client, const 
         for (size_t j = 0; j < hits; j++) count += held_answer(engine, client, frame->tag, cursors[j], values[i]);
     }
     ledger_client_of(client)->look.shown += count;
-    return ledger_asked_done(engine, client, frame->tag, (uint64_t[]){count, full}, 2);
+    return server_counts(client, frame->tag, (uint64_t[]){count, full}, 2);
 }
 
 void ledger_id_add(struct buf *ids, struct bytes id) {

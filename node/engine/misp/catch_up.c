@@ -5,6 +5,7 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/misp/compare.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/references.h"
 
@@ -15,8 +16,8 @@
 /* one step of updating a MISP catalogue loads no further event once this many attribute rows are in memory */
 #define TURN_ROWS       200000
 #define TURN_TOMBSTONES 4096
-#define HITS_MAX        1024
-#define AHEAD_S         1 /* most seconds by which a timestamp in the MISP feed may be ahead of the clock */
+#define HOLDERS_MAX     1024 /* with so many objects of one value, all attributes are checked again */
+#define AHEAD_S         1    /* most seconds by which a timestamp in the MISP feed may be ahead of the clock */
 /* if the feed's timestamps are more seconds than this ahead of the clock, the clock was set back, and waiting for it is useless */
 #define CLOCK_BACK_S 10
 #define WORK_MS      60000 /* interval at which the background job updates the MISP catalogues */
@@ -150,18 +151,76 @@ static void events_compare(struct turn *turn) {
         if (event_waits(catalogue->heads[i], now)) event_compare(turn, catalogue->heads[i]);
 }
 
+/* --- objects --- */
+
+/* Touches the objects with this id that stand before the cursor `before`. */
+static void id_touch(struct turn *turn, struct bytes id, uint64_t before) {
+    struct found found = {0};
+    turn_fail(turn, found_add(&found, turn->comparing.engine, found_id(id)));
+    for (size_t i = 0; i < found.count && found.cursors[i] < before; i++) touch(turn, found.cursors[i]);
+    found_free(&found);
+}
+
+static void member_touch(void *context, struct bytes id, enum reference_kind kind) {
+    struct turn *turn = context;
+    if (kind == REFERENCE_PROPERTY) id_touch(turn, id, UINT64_MAX);
+    turn->comparing.work++;
+}
+
+/* Marks the earlier objects that share a value with this one for another check: if the policy requires several sources, this report
+   may change their verdict to "block". */
+static void reports_touch(struct turn *turn, const struct object_view *object) {
+    uint64_t cursors[HOLDERS_MAX];
+    for (size_t i = 0; i < object->item.observable_count && !turn->touched_all; i++) {
+        const size_t count = store_find_value(turn->comparing.engine->store, object->item.observables[i], cursors, HOLDERS_MAX);
+        turn->touched_all = count == HOLDERS_MAX;
+        for (size_t k = 0; k < count && cursors[k] < object->cursor; k++) touch(turn, cursors[k]);
+    }
+}
+
+/* Marks for another check the stored objects whose MISP attributes may change because the object in offer->object has become the
+   current version. */
+static void others_touch(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    const struct object_view *object = &turn->comparing.offer->object.view;
+    if (!versions_single(engine, &object->item)) id_touch(turn, object->item.id, object->cursor);
+    if (quarantine_min_sources(engine) > 1 && claim_possible(&object->item)) reports_touch(turn, object);
+    if (bytes_equal_text(object->item.type, "report") && references_each(object->item.text, member_touch, turn) == ERR_MEMORY)
+        turn_fail(turn, ERR_MEMORY);
+}
+
+/* Updates the catalogue (the record of the events and attributes in the MISP feed) from the stored objects after the cursor `*at`,
+   up to `end`, and advances `*at`. `arrived`: these objects are new, so they may also change the attributes of earlier objects. */
+static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
+    struct engine *engine = turn->comparing.engine;
+    struct offer *offer = turn->comparing.offer;
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = *at, .before = end + 1, .items_max = TURN_WORK};
+    while (!turn_over(turn) && offer_next(offer, &walk)) {
+        turn->comparing.work++;
+        if (arrived && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
+        compare_object(&turn->comparing);
+        *at = walk.after;
+    }
+    turn_fail(turn, walk_end(&walk));
+    *at = walk.done && end > *at ? end : walk.after;
+}
+
 /* --- withdrawals --- */
 
 static bool tombstone_take(void *context, const struct tombstone_row *row) {
     struct turn *turn = context;
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
-    uint64_t cursors[HITS_MAX];
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .before = catalogue->state.cursor + 1};
     if (turn->touched_count >= TURN_TOMBSTONES || turn_over(turn)) return false;
     touch(turn, row->cursor);
     /* When a version is withdrawn, an earlier version of the object may become the current one again. */
-    const size_t count = store_find_id(engine->store, bytes_of_text(row->id), cursors, HITS_MAX);
-    for (size_t i = 0; i < count && cursors[i] <= catalogue->state.cursor; i++) cursor_compare(turn, cursors[i]);
+    walk_find(&walk, found_id(bytes_of_text(row->id)));
+    while (offer_next(turn->comparing.offer, &walk)) {
+        others_touch(turn);
+        compare_object(&turn->comparing);
+    }
+    turn_fail(turn, walk_end(&walk));
     catalogue->state.tombstone = row->number;
     return true;
 }
@@ -171,61 +230,6 @@ static void tombstones_take(struct turn *turn) {
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
     turn_fail(turn, tombstones_each(engine, catalogue->state.tombstone, tombstone_take, turn));
     if (turn->touched_count < TURN_TOMBSTONES && !turn_over(turn)) catalogue->state.tombstone = tombstones_of(engine)->last;
-}
-
-/* --- objects --- */
-
-static void member_touch(void *context, struct bytes id, enum reference_kind kind) {
-    struct turn *turn = context;
-    uint64_t cursors[HITS_MAX];
-    const size_t count = kind == REFERENCE_PROPERTY ? store_find_id(turn->comparing.engine->store, id, cursors, HITS_MAX) : 0;
-    for (size_t i = 0; i < count; i++) touch(turn, cursors[i]);
-    turn->comparing.work++;
-}
-
-/* Marks the earlier objects that share a value with this one for another check: if the policy requires several sources, this report
-   may change their verdict to "block". */
-static void reports_touch(struct turn *turn, const struct object_view *object) {
-    uint64_t cursors[HITS_MAX];
-    for (size_t i = 0; i < object->item.observable_count; i++) {
-        const size_t count = store_find_value(turn->comparing.engine->store, object->item.observables[i], cursors, HITS_MAX);
-        for (size_t k = 0; k < count && cursors[k] < object->cursor; k++) touch(turn, cursors[k]);
-    }
-}
-
-/* Marks for another check the stored objects whose MISP attributes may change because of the new object in offer->object. */
-static void others_touch(struct turn *turn) {
-    struct engine *engine = turn->comparing.engine;
-    const struct object_view *object = &turn->comparing.offer->object.view;
-    uint64_t *cursors = NULL;
-    size_t count = 0;
-    if (!versions_single(engine, &object->item))
-        turn_fail(turn, store_find_id_all(engine->store, object->item.id, &cursors, &count));
-    for (size_t i = 0; i < count && cursors[i] < object->cursor; i++) touch(turn, cursors[i]);
-    free(cursors);
-    if (quarantine_min_sources(engine) > 1 && claim_possible(&object->item)) reports_touch(turn, object);
-    if (bytes_equal_text(object->item.type, "report") && references_each(object->item.text, member_touch, turn) == ERR_MEMORY)
-        turn_fail(turn, ERR_MEMORY);
-}
-
-/* Updates the catalogue (the record of the events and attributes in the MISP feed) from the stored objects after the cursor `*at`,
-   up to `end`, and advances `*at`. `arrived`: these objects are new, so they may also change the attributes of earlier objects. */
-static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
-    struct page_head head = {0};
-    while (*at < end && !turn_over(turn)) {
-        if (*at + 1 >= head.cursor + head.item_count) {
-            const enum err err = store_page_head(turn->comparing.engine->store, *at + 1, &head);
-            if (err != ERR_NOT_FOUND) turn_fail(turn, err);
-            if (err != OK || head.cursor > *at + 1) *at = err == OK && head.cursor <= end ? head.cursor - 1 : end;
-            continue;
-        }
-        turn->comparing.work++;
-        if (offer_load(turn->comparing.offer, *at + 1)) {
-            if (arrived) others_touch(turn);
-            compare_object(&turn->comparing);
-        }
-        ++*at;
-    }
 }
 
 /* --- a turn --- */
@@ -308,7 +312,7 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     struct turn turn = {.comparing = {.engine = engine, .catalogue = catalogue, .stamp = catalogue_stamp(engine, catalogue)}};
     const uint64_t ahead_s = turn.comparing.stamp - now_s(engine);
     *state = CATCH_UP_MORE;
-    if (!overrules_reach(engine, cursor_last(engine, until))) return OK;
+    if (!overrules_reach(engine, cursor_last(engine, until))) return overrules_stalled(engine);
     *state = CATCH_UP_WAIT;
     /* wait: the never-block lists or verdicts have changed, and the fence (the record that announces this to consumers) is not
        written yet */
@@ -320,11 +324,14 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     if (ahead_s > AHEAD_S && ahead_s <= CLOCK_BACK_S) return OK;
     *state = CATCH_UP_MORE;
     versions_begin(engine);
+    const struct read_mark mark = store_read_mark(engine->store);
     turn.comparing.offer = offer_new();
     if (turn.comparing.offer)
         turn_take(&turn);
     else
         turn_fail(&turn, ERR_MEMORY);
+    /* A catalogue that took "unreadable" for "gone" would tell its readers to delete attributes. */
+    turn_fail(&turn, store_read_since(engine->store, mark));
     offer_free(turn.comparing.offer);
     buf_free(&turn.comparing.text);
     free(turn.touched);

@@ -13,10 +13,16 @@
 #include <string.h>
 
 /* the most objects in one MISP event that is made from a publication, or from the single objects of a day */
-#define RUN_OBJECTS  1000
-#define VERSIONS_MAX 256 /* the most versions examined in the search for an object's first version */
-/* in the search for the STIX report that contains an object: the most objects examined that refer to it */
-#define NAMING_MAX 64
+#define RUN_OBJECTS 1000
+#define NAMINGS     4093
+
+struct offer_naming {
+    uint64_t cursor;
+    bool usable; /* offer_report */
+    enum tlp tlp;
+    uint8_t author[AGENCY_ID_BYTES];
+    uint8_t marks[HASH_BYTES]; /* their hash; zeros: none */
+};
 
 struct offer *offer_new(void) {
     struct offer *offer = calloc(1, sizeof *offer);
@@ -35,6 +41,7 @@ void offer_free(struct offer *offer) {
     buf_free(&offer->object.copy);
     buf_free(&offer->other.copy);
     buf_free(&offer->value);
+    free(offer->namings);
     free(offer);
 }
 
@@ -42,6 +49,8 @@ void offer_begin(struct offer *offer, struct engine *engine, const struct misp_v
     offer->engine = engine;
     offer->view = view;
     offer->report.cursor = offer->shown = 0;
+    free(offer->namings);
+    offer->namings = NULL;
     verdict_reader_at(&offer->reader, engine, POLICY_LIST, view->reads, &view->scope);
     sight_open(&offer->sight, engine, POLICY_LIST, view->selection.labels, &view->scope);
 }
@@ -57,6 +66,11 @@ static bool object_load(struct engine *engine, struct offer_object *out, uint64_
 bool offer_load(struct offer *offer, uint64_t cursor) {
     offer->shown = 0;
     return object_load(offer->engine, &offer->object, cursor);
+}
+
+bool offer_next(struct offer *offer, struct walk *walk) {
+    offer->shown = 0;
+    return walk_next(walk, &offer->object.view);
 }
 
 bool offer_shown(struct offer *offer) {
@@ -157,32 +171,57 @@ struct origin {
 
 static struct origin first_version(struct offer *offer) {
     const struct object_view *object = &offer->object.view;
+    struct walk walk = {.engine = offer->engine, .depth = WALK_OBJECTS, .before = object->cursor};
+    struct origin first = {object->cursor, object->head};
     struct object_view other;
-    uint64_t cursors[VERSIONS_MAX];
-    const size_t count = versions_single(offer->engine, &object->item)
-                             ? 0
-                             : store_find_id(offer->engine->store, object->item.id, cursors, VERSIONS_MAX);
-    for (size_t i = 0; i < count && cursors[i] < object->cursor; i++)
-        if (object_view_at(offer->engine, &other, cursors[i]) == OK && bytes_equal(other.item.id, object->item.id) &&
-            memcmp(other.author, object->author, AGENCY_ID_BYTES) == 0 && other.item.tlp == object->item.tlp &&
-            bytes_equal(group_of(&other.item), group_of(&object->item)))
-            return (struct origin){cursors[i], other.head};
-    return (struct origin){object->cursor, object->head};
+    if (versions_single(offer->engine, &object->item)) return first;
+    walk_find(&walk, found_id(object->item.id));
+    while (first.cursor == object->cursor && walk_next(&walk, &other))
+        if (bytes_equal(other.item.id, object->item.id) && memcmp(other.author, object->author, AGENCY_ID_BYTES) == 0 &&
+            other.item.tlp == object->item.tlp && bytes_equal(group_of(&other.item), group_of(&object->item)))
+            first = (struct origin){other.cursor, other.head};
+    walk_leave(&walk);
+    return first;
+}
+
+static void marks_hash(uint8_t out[static HASH_BYTES], const struct item *item) {
+    memset(out, 0, HASH_BYTES);
+    if (item->marks.size > 0) hash_of(out, "comity-misp-marks", item->marks, bytes_of(NULL, 0));
+}
+
+static struct offer_naming naming_at(struct offer *offer, uint64_t cursor) {
+    const struct object_view *report = &offer->other.view;
+    if (!offer->namings) offer->namings = calloc(NAMINGS, sizeof *offer->namings);
+    struct offer_naming *kept = offer->namings ? &offer->namings[cursor % NAMINGS] : NULL;
+    if (kept && kept->cursor == cursor) return *kept;
+    struct offer_naming naming = {.cursor = cursor, .usable = offer_report(offer, cursor)};
+    if (naming.usable) {
+        naming.tlp = report->item.tlp;
+        memcpy(naming.author, report->author, AGENCY_ID_BYTES);
+        marks_hash(naming.marks, &report->item);
+    }
+    if (kept) *kept = naming;
+    return naming;
 }
 
 /* Returns the cursor of a STIX report by the same author that names the object; 0: none. The report's title is shown with the
    object's attributes, so the report's markings must be no stricter than the object's. */
 static uint64_t report_find(struct offer *offer) {
-    const struct object_view *object = &offer->object.view, *report = &offer->other.view;
-    uint64_t cursors[NAMING_MAX];
-    const size_t count =
-        store_find_value(offer->engine->store, (struct observable){OBSERVABLE_TEXT, object->item.id}, cursors, NAMING_MAX);
-    for (size_t i = 0; i < count; i++)
-        if (offer_report(offer, cursors[i]) && memcmp(report->author, object->author, AGENCY_ID_BYTES) == 0 &&
-            report->item.tlp <= object->item.tlp &&
-            (report->item.marks.size == 0 || bytes_equal(report->item.marks, object->item.marks)))
-            return cursors[i];
-    return 0;
+    static const uint8_t unmarked[HASH_BYTES];
+    const struct object_view *object = &offer->object.view;
+    struct found found = {0};
+    uint8_t marks[HASH_BYTES];
+    uint64_t report = 0;
+    const enum err err = found_add(&found, offer->engine, (struct observable){OBSERVABLE_TEXT, object->item.id});
+    if (found.count > 0) marks_hash(marks, &object->item);
+    for (size_t i = 0; err == OK && report == 0 && i < found.count; i++) {
+        const struct offer_naming naming = naming_at(offer, found.cursors[i]);
+        if (naming.usable && memcmp(naming.author, object->author, AGENCY_ID_BYTES) == 0 && naming.tlp <= object->item.tlp &&
+            (memcmp(naming.marks, unmarked, HASH_BYTES) == 0 || memcmp(naming.marks, marks, HASH_BYTES) == 0))
+            report = naming.cursor;
+    }
+    found_free(&found);
+    return report != 0 && offer_report(offer, report) ? report : 0;
 }
 
 /* For an object that is put into a generated MISP event: appends to `name` the bytes that distinguish this event from other events

@@ -13,6 +13,7 @@
 
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/misp/catalogue.h"
+#include "node/engine/objects/walk.h"
 #include "node/export/misp_write.h"
 #include "node/formats/stix/web_facts.h"
 
@@ -50,6 +51,9 @@ struct offer {
         /* cache for the STIX report that was loaded last (into the member `other`): its cursor, and whether the reader of the
            MISP feed may see it */
     } report;
+    /* What decides whether a report can be an object's event, by a hash of its cursor. A report is as large as its members are many,
+       so it must not be read again for each. Null before the first. */
+    struct offer_naming *namings;
     struct misp_back_reader *back_reader;
     struct web_facts_reader *facts_reader;
     struct buf value;
@@ -63,6 +67,8 @@ void offer_begin(struct offer *offer, struct engine *engine, const struct misp_v
 
 /* Reads the object at `cursor` into offer->object. False: there is none. */
 bool offer_load(struct offer *offer, uint64_t cursor);
+/* Makes the walk's next object the loaded one, until the walk goes on or ends. */
+bool offer_next(struct offer *offer, struct walk *walk);
 /* May the reader of the MISP feed see the loaded object (offer->object), and do the reader's filters select it? If so, also sets
    offer->back to the MISP attribute from which the object was converted, if any. Other versions of the object are not
    considered. */

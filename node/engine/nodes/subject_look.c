@@ -185,12 +185,14 @@ static void rows_turn(struct engine *engine, struct subject_look *look) {
 }
 
 enum err subject_look_turn(struct engine *engine, struct subject_look *look) {
+    const struct read_mark mark = store_read_mark(engine->store);
     switch (look->part) {
     case SUBJECT_INDEX: index_turn(engine, look); break;
     case SUBJECT_TEXTS: texts_turn(engine, look); break;
     case SUBJECT_KEPT: kept_turn(engine, look); break;
     case SUBJECT_ROWS: rows_turn(engine, look); break;
     }
+    if (look->err == OK) look->err = store_read_since(engine->store, mark);
     if (look->err != OK) return look->err;
     return look->part != SUBJECT_ROWS || ledger_client_of(&look->client)->walk.part == 0 ||
                    ledger_client_of(&look->client)->walk.active

@@ -5,6 +5,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -154,8 +155,10 @@ static struct held_versions look_up(struct engine *engine, struct bytes asked, s
     slot->mark = mark;
     slot->moment = moment;
     slot->err = err;
+    const struct read_mark reads = store_read_mark(engine->store);
     slot_fill(engine, slot, id, cursors, count);
     slot_judge(engine, slot, id);
+    if (slot->err == OK) slot->err = store_read_since(engine->store, reads);
     free(cursors);
     if (slot->err == ERR_MEMORY) engine_fail(engine, "out of memory for the versions of an object");
     return (struct held_versions){slot->list, slot->count, slot->err};

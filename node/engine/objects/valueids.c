@@ -1,9 +1,9 @@
 #include "node/engine/objects/valueids.h"
 
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/scoid.h"
 #include "node/engine/ownlog/publisher.h"
-#include "gossip/statements/share.h"
 
 #include <sodium.h>
 #include <stdlib.h>
@@ -60,27 +60,13 @@ static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
     return OK;
 }
 
-/* Adds the STIX ids of an item's values to the table that finds a stored value by its STIX id. For a forwarded object, uses the
-   values of the original inside. */
+/* Adds the STIX ids of an item's values to the table that finds a stored value by its STIX id. */
 static enum err item_put(struct valueids *ids, const struct item *item, uint64_t cursor) {
-    struct item original;
-    struct share_facts facts;
     char id[SCOID_BYTES_MAX];
     enum err err = OK;
     if (item->tlp <= TLP_CLEAR) return OK;
-    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     for (size_t i = 0; i < item->observable_count && err == OK; i++)
         if (scoid_of(id, item->observables[i])) err = put(ids, hash_of_id(ids, bytes_of_text(id)), cursor);
-    return err;
-}
-
-static enum err page_put(struct valueids *ids, const struct page *page) {
-    struct item item;
-    struct cursor walk = cursor_of(page->plain);
-    struct bytes encoded;
-    enum err err = OK;
-    for (uint64_t cursor = page->head.cursor; err == OK && block_frame_next(&walk, &encoded); cursor++)
-        if (item_decode(&item, encoded) == OK) err = item_put(ids, &item, cursor);
     return err;
 }
 
@@ -88,18 +74,15 @@ static enum err page_put(struct valueids *ids, const struct page *page) {
    items. ERR_BUSY: call again. */
 static enum err go_on(struct engine *engine) {
     struct valueids *ids = valueids_of(engine);
-    for (uint64_t looked = 0; looked < TURN_ITEMS;) {
-        struct page page;
-        enum err err = store_page_from(engine->store, ids->at, &page);
-        if (err == ERR_NOT_FOUND) return OK;
-        bool damaged = err == ERR_CORRUPT && page.head.item_count > 0;
-        if (err != OK && !damaged) return err;
-        if (!damaged) err = page_put(ids, &page);
-        if (!damaged && err != OK) return err;
-        looked += page.head.item_count;
-        ids->at = page.head.cursor + page.head.item_count;
-    }
-    return ERR_BUSY;
+    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = ids->at, .items_max = TURN_ITEMS};
+    struct object_view view;
+    enum err err = OK;
+    while (err == OK && walk_next(&walk, &view)) err = item_put(ids, &view.item, view.cursor);
+    if (err != OK) walk_back(&walk);
+    const enum err read = walk_end(&walk);
+    ids->at = walk.after;
+    if (err != OK || read != OK) return err != OK ? err : read;
+    return walk.done ? OK : ERR_BUSY;
 }
 
 enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor) {

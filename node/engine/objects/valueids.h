@@ -16,7 +16,7 @@ struct valueids {
         uint64_t hash, cursor; /* hash of a STIX id, and the store position of an item with that value (0: free slot) */
     } * slots;
     size_t count, capacity;
-    uint64_t at; /* the values of the items below this store position have been added to the table of STIX ids */
+    uint64_t at; /* the values of the items up to this store position have been added to the table of STIX ids */
     /* a caller was told to retry its look-up, because the table of the stored values' STIX ids is still being built */
     bool going_on;
     uint8_t key[16];

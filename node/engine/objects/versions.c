@@ -2,10 +2,10 @@
    items have been recorded. Stored items are scanned in turns when the web process, a long feed or a publication first needs them;
    new items are recorded as they arrive. A large store is scanned as soon as the node runs. */
 #include "node/control/page_record.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/heldlabels.h"
-#include "node/engine/objects/object.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/objects/held.h"
 #include "node/control/scope.h"
@@ -58,35 +58,27 @@ bool versions_busy(const struct engine *engine) {
     return engine->ids.once && engine->ids_at < engine->ids_end && engine->ids_at < store_cursor_end(engine->store);
 }
 
-static uint64_t page_note(struct engine *engine, const struct page *page) {
-    struct item item;
-    struct cursor walk = cursor_of(page->plain);
-    struct bytes encoded;
-    for (uint64_t cursor = page->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
-        if (item_decode(&item, encoded) != OK) continue;
-        labelmap_note(&engine->labels, cursor, item.tlp);
-        versions_note(engine, &item);
-    }
-    /* All earlier labels are known, except for the span that this page continues. */
-    labelmap_known(&engine->labels, engine->ids_at / LABELMAP_SPAN * LABELMAP_SPAN, page->head.cursor + page->head.item_count);
-    return page->head.item_count;
-}
-
 void versions_go_on(struct engine *engine) {
-    uint64_t looked = 0;
-    while (versions_busy(engine) && looked < TURN_ITEMS) {
-        struct page page;
-        enum err err = store_page_from(engine->store, engine->ids_at, &page);
-        bool damaged = err == ERR_CORRUPT && page.head.item_count > 0;
-        if (err != OK && !damaged) {
-            /* At the end of the store, no earlier item is left. After a read error, every later query must use the index. */
-            engine->ids_at = err == ERR_NOT_FOUND ? store_cursor_end(engine->store) : UINT64_MAX - 1;
-            if (err != ERR_NOT_FOUND) engine->ids_end = UINT64_MAX;
-            return;
-        }
-        looked += damaged ? 1 : page_note(engine, &page);
-        engine->ids_at = page.head.cursor + page.head.item_count;
+    const uint64_t from = engine->ids_at;
+    struct walk walk = {.engine = engine,
+                        .depth = WALK_STORED,
+                        .after = from > 0 ? from - 1 : 0,
+                        .before = engine->ids_end,
+                        .items_max = TURN_ITEMS};
+    struct object_view view;
+    if (!versions_busy(engine)) return;
+    while (walk_next(&walk, &view)) {
+        labelmap_note(&engine->labels, view.cursor, view.item.tlp);
+        versions_note(engine, &view.item);
     }
+    const enum err err = walk_end(&walk);
+    /* All earlier labels are known, except for the span that this turn continues. */
+    labelmap_known(&engine->labels, from / LABELMAP_SPAN * LABELMAP_SPAN, walk.after + 1);
+    engine->ids_at = walk.done ? store_cursor_end(engine->store) : walk.after + 1;
+    if (err == OK) return;
+    /* What could not be read may be a version of anything, so every later query must use the index. */
+    engine->ids_at = UINT64_MAX - 1;
+    engine->ids_end = UINT64_MAX;
 }
 
 static bool complete(const struct engine *engine) { return engine->ids.once && engine->ids_at >= engine->ids_end; }

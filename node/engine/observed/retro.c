@@ -187,8 +187,9 @@ enum err retro_load(struct engine *engine) {
         if (schema_read(&seen, retro_seen_schema(), records_at(&retro->seen, i)) == OK)
             retro->seen.rows[i].mark = store_id_mark(engine->store, seen.object_id);
     }
-    if (err == OK && meta_numbers(engine->store, META_OBSERVED_AT, &retro->at, 1) == OK) retro->noted_at = retro->at;
-    retro->late[0] = retro->late[1] = retro->at;
+    if (err == OK && meta_numbers(engine->store, META_OBSERVED_AT, &retro->looked.after, 1) == OK)
+        retro->noted_at = retro->looked.after;
+    retro->late[0] = retro->late[1] = retro->looked.after;
     buf_free(&value);
     snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);
     DIR *folder = err == OK ? opendir(path) : NULL;
@@ -209,7 +210,6 @@ void retro_free(struct engine *engine) {
         for (size_t i = 0; i < retro->days[d].count; i++) observed_file_close(retro->days[d].parts[i].file);
     records_free(&retro->seen);
     records_free(&retro->places);
-    buf_free(&retro->page);
     sodium_memzero(retro, sizeof *retro);
     free(retro);
     retro_set(engine, NULL);

@@ -22,6 +22,7 @@
 
 #include "gossip/codec/schema.h"
 #include "node/control/matter.h"
+#include "node/engine/objects/follow.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/answer.h"
@@ -146,13 +147,11 @@ struct retro {
     size_t waiting_count;
     uint64_t join_due_ms; /* after a failure, the next merge of files of observed values waits until this monotonic time */
     struct records seen, places;
-    uint64_t seen_total; /* indicators matched in this agency's logs since the node started */
-    /* `at`: the indicators up to this cursor have been looked up among the values from this agency's logs; `noted_at`: the value of
-       `at` that is on disk */
-    uint64_t at, noted_at;
-    /* New indicators are looked up among the values seen in this agency's logs, and the member `at` is the cursor that this has
-       reached. late: where `at` stood one and two periods of OBSERVED_LATE_MS ago, so that recent indicators can be looked up again
-       when log values arrive late. late_ms: when `late` was last updated. note_due_ms: when `at` may next be saved. Both times are
+    uint64_t seen_total;  /* indicators matched in this agency's logs since the node started */
+    struct follow looked; /* the indicators that have been looked up among the values from this agency's logs */
+    uint64_t noted_at;    /* its place on disk */
+    /* late: where `looked` stood one and two periods of OBSERVED_LATE_MS ago, so that recent indicators can be looked up again
+       when log values arrive late. late_ms: when `late` was last updated. note_due_ms: when the place may next be saved. Both times are
        monotonic. */
     uint64_t late[2], late_ms, note_due_ms;
     /* monotonic time from which new indicators may next be looked up among the values from this agency's logs */
@@ -162,7 +161,6 @@ struct retro {
     uint64_t dormant[OBSERVED_DORMANT_MAX], dormant_due_ms;
     size_t dormant_count, dormant_at;
     uint64_t swept_day;
-    struct buf page; /* the store page whose indicators are being looked up among the values from this agency's logs */
 };
 MODULE_LATE_STATE(retro);
 

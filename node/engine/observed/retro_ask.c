@@ -22,7 +22,7 @@
 
 #define OFF "this node does not record values from logs; turn that on with `comity observed start --purpose TEXT`"
 /* most objects for which a sighting is reported to their authors when one value was seen in this agency's logs */
-#define TELL_MAX 64
+#define TELL_MAX 64 /* the newest so many reports of a value get its sighting */
 
 static void settings_set(struct engine *engine, const struct client *client, const char *act, struct bytes purpose, uint64_t days) {
     struct retro *retro = retro_of(engine);
@@ -39,7 +39,7 @@ static void settings_set(struct engine *engine, const struct client *client, con
         store_batch_meta(batch, META_OBSERVED_SETTINGS, bytes_of_buf(&row));
         ledger_act(engine, batch, client, act, about);
         store_commit(engine->store, batch, 0);
-        if (retro->window == 0) retro->at = retro->late[0] = retro->late[1] = last_cursor(engine);
+        if (retro->window == 0) retro->looked.after = retro->late[0] = retro->late[1] = last_cursor(engine);
         snprintf(retro->purpose, sizeof retro->purpose, "%.*s", (int)purpose.size, (const char *)purpose.data);
         retro->window = settings.days;
         retro->since_ms = settings.since_ms;
@@ -183,31 +183,25 @@ enum err retro_ask_put(struct engine *engine, struct client *client, const struc
 enum err retro_ask_tell(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_tell *ask = frame->record;
     struct object_view view;
-    uint64_t cursors[TELL_MAX], told = 0;
+    uint64_t told = 0;
     const struct observable value = ask->value;
     const uint64_t count = ask->count;
     struct verdict_reader reader;
     struct value_verdict verdict = {0};
-    size_t found = 0;
     if (value.kind == 0 || value.kind >= OBSERVABLE_KIND_COUNT || !observable_valid(value) || count == 0)
         return server_refuse(client, ERR_FORMAT, "the value is not valid, or it was never seen");
     /* Report sightings only for a value that deserves an alarm and is on no never-block list: everybody sees the popular names on
        such lists, so reporting them would only reveal who uses them. */
     verdict_reader_of(&reader, engine, &client->principal);
     verdict_of_value(&reader, value, &verdict);
-    if (verdict_alarms(verdict.reason) && neverblock_judge(engine, value).word == LISTS_FREE)
-        found = store_find_value(engine->store, value, cursors, TELL_MAX);
-    for (size_t i = 0; i < found; i++) {
-        if (object_view_at(engine, &view, cursors[i]) != OK || !sighting_may_tell(engine, &view)) continue;
-        struct buf id = {0};
-        uint8_t author[AGENCY_ID_BYTES];
-        memcpy(author, view.author, AGENCY_ID_BYTES);
-        buf_put(&id, view.item.id);
-        /* Report a sighting only for the newest version of an object. */
-        bool newest = !id.failed && object_view_newest(engine, &view, bytes_of_buf(&id), author) == OK && view.cursor == cursors[i];
-        uint64_t total, times = observed_times(observed_often(count));
-        if (newest && sighting_count(engine, &view, SIGHTING_SEEN, times, &total) == OK) told++;
-        buf_free(&id);
+    if (verdict_alarms(verdict.reason) && neverblock_judge(engine, value).word == LISTS_FREE) {
+        struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .backwards = true, .past_damage = true};
+        uint64_t total;
+        walk_find(&walk, value);
+        while (told < TELL_MAX && walk_next(&walk, &view))
+            told += sighting_may_tell(engine, &view) &&
+                    sighting_count(engine, &view, SIGHTING_SEEN, observed_times(observed_often(count)), &total) == OK;
+        walk_leave(&walk);
     }
     if (told > 0) {
         char about[40];

@@ -237,8 +237,10 @@ static void dormant_look(struct looking *looking, uint64_t now_ms) {
     retro->dormant_due_ms = now_ms + DORMANT_MS;
     if (retro->dormant_at >= retro->dormant_count) retro->dormant_at = 0;
     for (int i = 0; i < DORMANT_STEP && retro->dormant_at < retro->dormant_count; i++) {
-        if (object_copy_at(looking->engine, &view, &copy, retro->dormant[retro->dormant_at]) == OK &&
-            indicator_look(looking, &view))
+        const struct read_mark mark = store_read_mark(looking->engine->store);
+        const bool dormant = object_copy_at(looking->engine, &view, &copy, retro->dormant[retro->dormant_at]) == OK &&
+                             indicator_look(looking, &view);
+        if (dormant || store_read_since(looking->engine->store, mark) != OK)
             retro->dormant_at++;
         else
             dormant_drop(retro, retro->dormant_at);
@@ -246,34 +248,18 @@ static void dormant_look(struct looking *looking, uint64_t now_ms) {
     buf_free(&copy);
 }
 
-/* Looks up the indicators of the current page in the observed values. False: it stopped early, at `end_ms`. */
-static bool page_look(struct looking *looking, const struct page_head *head, uint64_t end_ms) {
-    struct object_view view;
-    struct engine *engine = looking->engine;
-    struct retro *retro = retro_of(engine);
-    struct cursor walk = cursor_of(bytes_of_buf(&retro->page));
-    struct bytes encoded;
-    for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
-        const char *why;
-        if (cursor <= retro->at || encoded.size == 0) continue;
-        if (object_view_of(engine, &view, head, cursor, encoded, &why) == OK && indicator_look(looking, &view))
-            dormant_add(retro, cursor);
-        retro->at = cursor;
-        if (engine_monotonic_ms(engine) >= end_ms) return false;
-    }
-    retro->at = head->cursor + head->item_count - 1;
-    return true;
-}
-
 static void note(struct looking *looking, uint64_t now_ms) {
     struct engine *engine = looking->engine;
     struct retro *retro = retro_of(engine);
-    bool due = retro->at != retro->noted_at && now_ms >= retro->note_due_ms;
+    /* What was missed is looked up after a restart too. */
+    const uint64_t at =
+        retro->looked.err != OK && retro->looked.missed <= retro->looked.after ? retro->looked.missed - 1 : retro->looked.after;
+    const bool due = at != retro->noted_at && now_ms >= retro->note_due_ms;
     if (due && !looking->batch) looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return;
-    meta_numbers_put(looking->batch, META_OBSERVED_AT, &retro->at, 1);
+    meta_numbers_put(looking->batch, META_OBSERVED_AT, &at, 1);
     store_commit(engine->store, looking->batch, 0);
-    retro->noted_at = retro->at;
+    retro->noted_at = at;
     retro->note_due_ms = now_ms + NOTE_MS;
 }
 
@@ -281,11 +267,12 @@ void retro_look_work(struct engine *engine) {
     struct retro *retro = retro_of(engine);
     struct looking looking = {.engine = engine};
     uint64_t now_ms = engine_monotonic_ms(engine);
-    bool more = true;
+    struct object_view view;
     if (retro->window == 0 || engine->replaying) return;
+    (void)follow_mended(engine, &retro->looked);
     if (now_ms >= retro->late_ms + OBSERVED_LATE_MS) {
         retro->late[1] = retro->late[0];
-        retro->late[0] = retro->at;
+        retro->late[0] = retro->looked.after;
         retro->late_ms = now_ms;
     }
     if (now_ms < retro->look_due_ms) {
@@ -293,21 +280,13 @@ void retro_look_work(struct engine *engine) {
         return;
     }
     dormant_look(&looking, now_ms);
-    while (more) {
-        struct page page;
-        enum err err = store_page_from(engine->store, retro->at + 1, &page);
-        if (err == ERR_CORRUPT && page.head.item_count > 0) {
-            retro->at = page.head.cursor + page.head.item_count - 1; /* skip the damaged page */
-            continue;
-        }
-        if (err != OK) break;
-        buf_clear(&retro->page);
-        buf_put(&retro->page, page.plain);
-        if (retro->page.failed) break;
-        more = page_look(&looking, &page.head, now_ms + TURN_MS);
-    }
+    struct walk walk = follow_walk(engine, &retro->looked, WALK_OBJECTS);
+    walk.end_ms = now_ms + TURN_MS;
+    while (walk_next(&walk, &view))
+        if (indicator_look(&looking, &view)) dormant_add(retro, view.cursor);
+    follow_end(&retro->looked, &walk);
     note(&looking, now_ms);
-    if (!more) {
+    if (!walk.done) {
         retro->look_due_ms = now_ms + TURN_MS + PAUSE_MS;
         engine_wake_at(engine, retro->look_due_ms);
     }

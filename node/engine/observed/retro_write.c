@@ -95,7 +95,7 @@ static void job_end(struct engine *engine) {
     if (job->given.entries) {
         /* Look up recent indicators again among the values from this agency's logs: indicators that arrived while the client
            collected this batch of values were not checked against the batch. */
-        if (job->err == OK && retro->late[1] < retro->at) retro->at = retro->late[1];
+        if (job->err == OK && retro->late[1] < retro->looked.after) retro->looked.after = retro->late[1];
         given_end(engine, &job->given, job->err);
     } else if (job->err != OK) {
         retro->join_due_ms = engine_monotonic_ms(engine) + AGAIN_MS;

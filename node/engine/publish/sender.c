@@ -1,7 +1,7 @@
 #include "node/engine/publish/sender.h"
 
+#include "node/engine/blocking/sight.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/blocking/egress.h"
 #include "node/control/requests_publish.h"
 #include "node/formats/values/stixid.h"
 
@@ -28,11 +28,9 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) {
 }
 
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view) {
-    struct policy_facts facts;
-    const struct egress leaving = egress_of(view, sender->exit == POLICY_LOCAL ? NULL : &sender->scope);
-    if ((sender->labels >> view->item.tlp & 1) == 0) return false;
-    policy_context_fill(&facts, engine, sender->exit, NULL);
-    return egress_allowed(engine, &facts, &leaving);
+    struct sight sight;
+    sight_open(&sight, engine, sender->exit, sender->labels, sender->exit == POLICY_LOCAL ? NULL : &sender->scope);
+    return sight_allows(&sight, view);
 }
 
 bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item) {

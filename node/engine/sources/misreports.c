@@ -1,6 +1,7 @@
 #include "node/engine/sources/misreports.h"
 
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/sighting_word.h"
@@ -166,21 +167,19 @@ static bool doubted(struct engine *engine, const struct object_view *view) {
     return doubts > 0;
 }
 
-/* Collects votes on whether the value is malicious: from the authors of all indicators that contain it, and from the agencies that
+/* Collects votes on whether the value is malicious: from the authors of the newest indicators that contain it, and from the agencies that
    sent sightings of those indicators. */
 static void value_hear(struct hearing *hearing, struct observable value) {
     struct object_view other;
-    struct buf copy = {0};
-    uint64_t cursors[HITS_MAX];
-    size_t count = store_find_value(hearing->engine->store, value, cursors, HITS_MAX);
-    for (size_t i = 0; i < count; i++) {
-        if (object_copy_at(hearing->engine, &other, &copy, cursors[i]) != OK || !bytes_equal_text(other.item.type, "indicator"))
-            continue;
+    struct walk walk = {.engine = hearing->engine, .depth = WALK_OBJECTS, .backwards = true, .items_max = HITS_MAX};
+    walk_find(&walk, value);
+    while (walk_next(&walk, &other)) {
+        if (!bytes_equal_text(other.item.type, "indicator")) continue;
         if (!other.item.revoked && !versions_superseded(hearing->engine, &other))
             said(hearing, other.author, !sources_harmless(&other.item));
         sighting_each(hearing->engine, &other, said, hearing);
     }
-    buf_free(&copy);
+    walk_leave(&walk);
 }
 
 static void dispute_add(struct engine *engine, struct misreports *misreports, const struct object_view *view, uint32_t day) {

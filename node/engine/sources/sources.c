@@ -2,7 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/objects/object.h"
+#include "node/engine/objects/follow.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/misreports.h"
@@ -65,7 +65,8 @@ struct levels {
 
 struct sources {
     struct levels last;
-    uint64_t at, end; /* the last cursor scanned, and the cursor at which the scan ends; end 0: no scan is running */
+    struct follow heard;
+    uint64_t end; /* the cursor at which the scan ends; 0: no scan is running */
     /* the cursor at which the last scan of all objects was meant to end. A scan that stopped short of its end, because the newest
        pages were not readable yet, is repeated, but only once for the same end */
     uint64_t short_end;
@@ -93,7 +94,6 @@ struct sources {
     /* agency_count: number of agencies that the scan has met; own: this agency's index among them, or RATING_NOBODY */
     uint32_t agency_count, own;
     uint8_t sighted[SIGHTED_BITS / 8]; /* bitmap, indexed by a hash of the object id, of the objects that may have sightings */
-    struct buf page;
     struct misreports *misreports;
     /* The fields below are used by the thread that computes the estimate. */
     pthread_t thread;
@@ -277,7 +277,7 @@ static bool recall_hear(void *context, const struct tombstone_row *row) {
 /* --- scanning all objects --- */
 
 static void walk_begin(struct engine *engine, struct sources *sources, uint64_t now_ms) {
-    sources->at = 0;
+    sources->heard = (struct follow){0};
     sources->end = last_cursor(engine);
     sources->seen_cursor = sources->end;
     sources->seen_sightings = sighting_rows_of(engine)->next;
@@ -298,37 +298,15 @@ static void walk_begin(struct engine *engine, struct sources *sources, uint64_t 
     if (tombstones_each(engine, 0, recall_hear, sources) != OK) engine_notice(engine, "the withdrawal list cannot be read");
 }
 
-/* Collects the votes in the current page. False: it stopped early, at `end_ms`. */
-static bool page_hear(struct engine *engine, struct sources *sources, const struct page_head *head, uint64_t end_ms) {
-    struct object_view view;
-    struct cursor walk = cursor_of(bytes_of_buf(&sources->page));
-    struct bytes encoded;
-    const char *why;
-    for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor <= sources->at || encoded.size == 0) continue;
-        if (object_view_of(engine, &view, head, cursor, encoded, &why) == OK) object_hear(engine, sources, &view);
-        sources->at = cursor;
-        if (engine_monotonic_ms(engine) >= end_ms) return false;
-    }
-    sources->at = head->cursor + head->item_count - 1;
-    return true;
-}
-
 /* Continues the scan of all objects for a few milliseconds. True: it is complete. */
 static bool walk_on(struct engine *engine, struct sources *sources, uint64_t now_ms) {
-    while (sources->at < sources->end) {
-        struct page page;
-        enum err err = store_page_from(engine->store, sources->at + 1, &page);
-        if (err == ERR_CORRUPT && page.head.item_count > 0) {
-            sources->at = page.head.cursor + page.head.item_count - 1;
-            continue;
-        }
-        if (err != OK) return true;
-        buf_clear(&sources->page);
-        buf_put(&sources->page, page.plain);
-        if (sources->page.failed || !page_hear(engine, sources, &page.head, now_ms + TURN_MS)) return false;
-    }
-    return true;
+    struct walk walk = follow_walk(engine, &sources->heard, WALK_OBJECTS);
+    struct object_view view;
+    walk.before = sources->end + 1;
+    walk.end_ms = now_ms + TURN_MS;
+    while (walk_next(&walk, &view)) object_hear(engine, sources, &view);
+    follow_end(&sources->heard, &walk);
+    return walk.done;
 }
 
 /* --- the estimate --- */
@@ -499,7 +477,6 @@ void sources_free(struct engine *engine) {
     free(sources->agencies);
     free(sources->taken_back);
     misreports_free(sources->misreports);
-    buf_free(&sources->page);
     free(sources);
     sources_set(engine, NULL);
 }
@@ -545,7 +522,7 @@ static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t no
         walk_begin(engine, sources, now_ms);
     }
     if (!walk_on(engine, sources, now_ms)) return now_ms + TURN_MS + PAUSE_MS;
-    if (sources->at < sources->end && sources->end != sources->short_end) sources->seen_cursor = sources->at;
+    if (sources->heard.after < sources->end && sources->end != sources->short_end) sources->seen_cursor = sources->heard.after;
     sources->short_end = sources->end;
     sources->end = 0;
     estimate_begin(engine, sources);
@@ -560,6 +537,7 @@ void sources_work(struct engine *engine) {
     struct sources *sources = sources_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (!sources || engine->replaying) return;
+    if (sources->end == 0 && follow_mended(engine, &sources->heard)) sources_outdated(engine);
     if (now_ms >= sources->due_ms) sources->due_ms = turn(engine, sources, now_ms);
     if (sources->due_ms == UINT64_MAX)
         sources->due_ms = now_ms;
@@ -590,7 +568,7 @@ enum err sources_ask(struct engine *engine, struct client *client, const struct 
         buf_free(&others.values);
     }
     const struct sources *sources = sources_of(engine);
-    const bool current = !sources->estimating && sources->end == 0 && !has_news(engine, sources);
+    const bool current = !sources->estimating && sources->end == 0 && sources->heard.err == OK && !has_news(engine, sources);
     document_map(&document, KEY("current", current), KEY("sources", &rows));
     buf_free(&rows.values);
     return server_document(client, frame->tag, &document);

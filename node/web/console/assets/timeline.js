@@ -107,7 +107,7 @@ function draw(events, scores, width) {
   );
 }
 
-/** @param {{events: any[], scores: any[]}} value */
+/** @param {{events: any[], events_cut?: boolean, scores: any[]}} value */
 export function timeline(value) {
   const timed = (row) => ({ ...row, at: Date.parse(row.at) || 0, until: Date.parse(row.until) || 0 });
   const events = value.events.map(timed).sort((a, b) => a.at - b.at),
@@ -138,5 +138,6 @@ export function timeline(value) {
     { head: t("timeline.until"), cell: (row) => row.until > 0 && when(row.until), class: "tight" },
   ];
   const rows = [...events, ...points].sort((a, b) => a.at - b.at);
-  return picture(t("timeline"), el("div", {}, place, legend), long_table(t("timeline"), columns, rows));
+  const cut = value.events_cut && el("p", { class: "notice" }, t("timeline.cut"));
+  return picture(t("timeline"), el("div", {}, place, legend, cut), long_table(t("timeline"), columns, rows));
 }

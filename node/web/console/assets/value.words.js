@@ -11,6 +11,7 @@ words({
     ["One event, and the score over time", "{count} events, and the score over time"],
     ["Ein Ereignis und der Verlauf der Punkte", "{count} Ereignisse und der Verlauf der Punkte"],
   ],
+  "timeline.cut": ["There are too many events to show all.", "Es sind zu viele Ereignisse, um alle zu zeigen."],
   "timeline.score": ["Score since the last event", "Punkte seit dem letzten Ereignis"],
   "timeline.ahead": [
     "bar: valid; dashed: the score if nothing else happens",
