@@ -233,7 +233,8 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     return outcome == OUTCOME_SUCCESS && within_network(candidates[0]) ? network_add(many, candidates[0]) : outcome;
 }
 
-/* A URL may have commas and other names in it, and scripts expect one answer for it. It ends where a separator is followed by a scheme. */
+/* A URL may have commas and other names in it, and scripts expect one answer for it. It ends where a separator is followed by a
+   scheme. */
 static bool one_url(struct bytes line) {
     size_t schemes = 0;
     for (size_t at = 0, word = 0; at < line.size; at++) {

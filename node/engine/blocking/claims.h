@@ -69,7 +69,8 @@ struct claims {
 /* Returns the store position (cursor) of the newest stored item that can be read. */
 uint64_t claims_end(const struct engine *engine);
 /* Begins an iteration over the indicators that follow store position `after`, up to the end of one span of positions. `after` must
-   be below claims_end. Builds and stores the span's summary if it was missing. ERR_CORRUPT, ERR_IO, ERR_MEMORY: the iteration has only the indicators that could be read. */
+   be below claims_end. Builds and stores the span's summary if it was missing. ERR_CORRUPT, ERR_IO, ERR_MEMORY: the iteration has
+   only the indicators that could be read. */
 enum err claims_after(struct claims *claims, struct engine *engine, uint64_t after) MUST_USE;
 bool claims_next(struct claims *claims);
 /* Is the iterator's current indicator one that this node shows, and its author's newest version? */

@@ -51,8 +51,8 @@ struct offer {
         /* cache for the STIX report that was loaded last (into the member `other`): its cursor, and whether the reader of the
            MISP feed may see it */
     } report;
-    /* What decides whether a report can be an object's event, by a hash of its cursor. A report is as large as its members are many,
-       so it must not be read again for each. Null before the first. */
+    /* What decides whether a report can be an object's event, by a hash of its cursor. A report is as large as its members are
+       many, so it must not be read again for each. Null before the first. */
     struct offer_naming *namings;
     struct misp_back_reader *back_reader;
     struct web_facts_reader *facts_reader;
@@ -89,7 +89,8 @@ struct misp_written offer_attribute(struct offer *offer, size_t index);
 /* Computes the verdicts on the values of the loaded object, which must be its newest version; offer_to_ids uses them to set the
    MISP flag to_ids. Returns the time, in seconds, at which the verdicts change just because time passes; 0: never. */
 uint64_t offer_judge(struct offer *offer);
-/* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block", or if it came from MISP for detection and nothing speaks against any of its values. */
+/* Returns the MISP flag to_ids for the attribute `index`: true if its verdict is "block", or if it came from MISP for detection and
+   nothing speaks against any of its values. */
 bool offer_to_ids(const struct offer *offer, size_t index);
 bool offer_never_blocked(const struct offer *offer, size_t index); /* a value of the attribute is on a never-block list */
 

@@ -150,8 +150,8 @@ struct retro {
     uint64_t seen_total;  /* indicators matched in this agency's logs since the node started */
     struct follow looked; /* the indicators that have been looked up among the values from this agency's logs */
     uint64_t noted_at;    /* its place on disk */
-    /* late: where `looked` stood one and two periods of OBSERVED_LATE_MS ago, so that recent indicators can be looked up again
-       when log values arrive late. late_ms: when `late` was last updated. note_due_ms: when the place may next be saved. Both times are
+    /* late: where `looked` stood one and two periods of OBSERVED_LATE_MS ago, so that recent indicators can be looked up again when
+       log values arrive late. late_ms: when `late` was last updated. note_due_ms: when the place may next be saved. Both times are
        monotonic. */
     uint64_t late[2], late_ms, note_due_ms;
     /* monotonic time from which new indicators may next be looked up among the values from this agency's logs */

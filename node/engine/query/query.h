@@ -66,8 +66,8 @@ struct query_client {
 };
 CLIENT_STATE(query_client);
 
-/* Writes the body of FRAME_ANSWER_OBJECT, including other agencies' feedback on the object. The author's reliability in that body is
-   estimated only from objects that the reader may see (sources_level). */
+/* Writes the body of FRAME_ANSWER_OBJECT, including other agencies' feedback on the object. The author's reliability in that body
+   is estimated only from objects that the reader may see (sources_level). */
 void query_object_counted(const struct sight *sight, struct buf *body, const struct object_view *view);
 /* Does the item really contain the value that was searched for? A hit in the index needs this check, because the index contains
    only hashes. A network also matches the addresses in it. */

@@ -27,8 +27,8 @@ enum err selection_read(struct selection *out, struct client *client, const stru
                         struct bytes text) MUST_USE;
 void selection_free(struct selection *selection);
 
-/* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in `sight`,
-   and other pages are read: the view must not point into the store's cache. */
+/* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in
+   `sight`, and other pages are read: the view must not point into the store's cache. */
 bool selection_matches(const struct selection *selection, const struct sight *sight, const struct object_view *view);
 bool selection_asks_score(const struct selection *selection);
 static inline bool selection_label(const struct selection *selection, enum tlp tlp) { return (selection->labels >> tlp) & 1; }

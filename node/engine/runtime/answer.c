@@ -57,7 +57,8 @@ void server_answer(struct client *client, enum frame_type type, uint64_t tag, st
     if (missed != OK) {
         err = incomplete_queue(client, tag, missed);
     } else if (body.size > FRAME_BODY_BYTES_MAX) {
-        /* Such as a frame that repeats a client's longest text. The request runs to its end, and the client passes over the rest. */
+        /* Such as a frame that repeats a client's longest text. The request runs to its end, and the client passes over the
+           rest. */
         err = error_queue(client, tag, ERR_TOO_BIG, "the answer is too long: shorten the request, or ask for less");
     } else {
         err = channel_queue(&client->channel, type, tag, body);

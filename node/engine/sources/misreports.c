@@ -167,8 +167,8 @@ static bool doubted(struct engine *engine, const struct object_view *view) {
     return doubts > 0;
 }
 
-/* Collects votes on whether the value is malicious: from the authors of the newest indicators that contain it, and from the agencies that
-   sent sightings of those indicators. */
+/* Collects votes on whether the value is malicious: from the authors of the newest indicators that contain it, and from the
+   agencies that sent sightings of those indicators. */
 static void value_hear(struct hearing *hearing, struct observable value) {
     struct object_view other;
     struct walk walk = {.engine = hearing->engine, .depth = WALK_OBJECTS, .backwards = true, .items_max = HITS_MAX};
