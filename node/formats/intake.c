@@ -1,5 +1,6 @@
 #include "node/formats/intake.h"
 
+#include "node/formats/table/adblock.h"
 #include "node/formats/table/blockfile.h"
 #include "node/formats/table/csv.h"
 #include "node/formats/text/encoding.h"
@@ -76,6 +77,7 @@ static enum intake_format detect(const struct intake_options *options, struct by
     while (i < head.size && (head.data[i] == ' ' || head.data[i] == '\t' || head.data[i] == '\r' || head.data[i] == '\n')) i++;
     /* "[Adblock Plus]" and "[tlp:red]" are titles of a list. */
     bool title = i + 1 < head.size && head.data[i] == '[' && head.data[i + 1] >= 'A' && head.data[i + 1] <= 'Z';
+    title = title || (head.size - i > 7 && memcmp(head.data + i, "[uBlock", 7) == 0);
     title = title || (i < head.size && markline_of(bytes_of(head.data + i, head.size - i)).size > 0);
     if (i < head.size && !title && (head.data[i] == '{' || head.data[i] == '[')) {
         bool more, misp = misp_likely(bytes_of(head.data + i, head.size - i), &more);
@@ -87,6 +89,7 @@ static enum intake_format detect(const struct intake_options *options, struct by
     }
     if (!last) return INTAKE_AUTO;
     if (options->columns && options->columns->count > 0) return INTAKE_CSV; /* the operator says so */
+    if (adblock_likely(head)) return INTAKE_LIST;
     if (markdown_likely(head)) return INTAKE_CSV;
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
 }
@@ -122,6 +125,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         if (blockfile_likely(head)) return (intake->blocks = blockfile_new(&intake->options, offset_first)) != NULL;
         intake->list = list_new(&intake->options, offset_first);
         if (intake->list && intake->section) list_continue(intake->list, intake->section);
+        if (intake->list && adblock_likely(head)) list_of_rules(intake->list);
         return intake->list != NULL;
     case INTAKE_CSV:
         if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;

@@ -51,6 +51,7 @@ static const struct word {
     {"type", COLUMN_TYPE, 0, "type of the value"},
     {"netmask", COLUMN_PREFIX, 0, "length of the network"},
     {"range_end", COLUMN_END, 0, "end of the range"},
+    {"path", COLUMN_PATH, 0, "path on the host"},
     {"marking", COLUMN_MARKING, 0, "marking"},
     {"valid_until", COLUMN_VALID_UNTIL, 0, "valid until"},
     {"description", COLUMN_DESCRIPTION, 0, "description"},
@@ -63,7 +64,7 @@ static const struct word {
 };
 const char column_words[] =
     "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, ja3, ja3s, ja4, x509, type, netmask, "
-    "range_end, marking, valid_until, description, labels, confidence, to_ids, action, status and none; for people: "
+    "range_end, path, marking, valid_until, description, labels, confidence, to_ids, action, status and none; for people: "
     "name, first_name, middle_name, last_name, alias, date_of_birth, place_of_birth, nationality, gender, phone, person_email, "
     "iban, wallet, plate, vin, passport and id_document";
 

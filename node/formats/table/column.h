@@ -13,6 +13,7 @@ enum column_use {
     COLUMN_TYPE,   /* the column says which kind of value each row has, such as "domain" */
     COLUMN_PREFIX, /* the prefix length or mask for the address in another column */
     COLUMN_END,    /* the last address of a range that starts in another column */
+    COLUMN_PATH,   /* the path of a page on the host in another column */
     COLUMN_MARKING,
     COLUMN_VALID_UNTIL,
     COLUMN_DESCRIPTION,

@@ -1,5 +1,7 @@
 #include "node/formats/table/column_names.h"
 
+#include "node/formats/text/fold.h"
+
 #include <string.h>
 
 /* Known column names, normalised by fold(): English, then German, French, Spanish, Portuguese, Italian, Dutch and Polish, also
@@ -63,4 +65,17 @@ bool column_named(const char *folded, struct column *out) {
                 return true;
             }
     return false;
+}
+
+bool column_names_path(struct bytes name) {
+    static const char words[] = "path paths pathname pfad chemin ruta caminho percorso pad ścieżka stem";
+    static const char fronts[] = "url uri http web request requested cs c2 download payload malicious";
+    char folded[64];
+    bool path = false;
+    if (!fold(folded, sizeof folded, name, true)) return false;
+    for (char *rest, *word = strtok_r(folded, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
+        if (!fold_find(words, word) && !fold_find(fronts, word)) return false;
+        path = path || fold_find(words, word);
+    }
+    return path;
 }

@@ -7,4 +7,7 @@
 /* Looks up a column's meaning by its whole name, normalised by fold(). False if the name is not known. */
 bool column_named(const char *folded, struct column *out);
 
+/* Is this the name of a column with the paths of web pages? */
+bool column_names_path(struct bytes name);
+
 #endif

@@ -75,6 +75,10 @@ void csv_free(struct csv *csv) {
 
 static void refuse(struct csv *csv, const char *reason) { csv->options->refuse(csv->options->context, &csv->place, NULL, reason); }
 
+static void leave_out(const struct csv *csv, const char *reason) {
+    if (csv->options->leave_out) csv->options->leave_out(csv->options->context, &csv->place, reason, 1);
+}
+
 /* --- a row --- */
 
 static const char *fault_text(enum csvrow_fault fault) {
@@ -174,7 +178,13 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
     bool any = taken + refused > 0;
     const bool people = csv->source.fields[COLUMN_PERSON] >= 0;
     const enum err err = people ? persontable_row(&csv->generate, &csv->source, &csv->row, source, place, &any) : OK;
-    if (!any && csvsource_needs_value(&csv->source)) refuse(csv, "the row has no value");
+    if (any) return err;
+    if (!csvsource_needs_value(&csv->source))
+        leave_out(csv, "rows whose columns of values are empty");
+    else
+        refuse(csv, people
+                        ? "the row has no name and no value in the columns that are known; say with --column which holds the names"
+                        : "the row has no value");
     return err;
 }
 
@@ -266,7 +276,10 @@ static size_t head_pass(struct csv *csv, struct bytes text) {
     size_t at = 0;
     while (at < csv->table.first_at) {
         size_t size = line_size(bytes_of(text.data + at, text.size - at));
-        line_classify(csv, bytes_of(text.data + at, size));
+        const struct bytes line = bytes_of(text.data + at, size);
+        line_classify(csv, line);
+        if (csv->place.line < csv->table.names_line && !tablerows_comment(line, csv->table.delimiter) && prose_valued(line))
+            leave_out(csv, "lines with values above the names of the columns");
         pass(csv, size, 1);
         at += size;
     }

@@ -5,6 +5,7 @@
 #include "node/formats/text/percent.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/table/tablecells.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/valueset.h"
 
 #include <stdio.h>
@@ -40,15 +41,26 @@ static void status_add(struct csvsource *reader, size_t field) {
         reader->statuses[reader->status_count++] = (struct csvsource_status){field, reading};
 }
 
+static void url_part_add(struct csvsource *reader, size_t field) {
+    const struct table_column *column = &reader->table->columns[field];
+    char folded[32];
+    if (column->column.use != COLUMN_LEFT_OUT || column->by == TABLE_BY_OPERATOR) return;
+    if (!fold(folded, sizeof folded, column->name, true)) return;
+    if (fold_find(folded, "scheme") || fold_find(folded, "protocol")) reader->scheme = (int)field;
+    if (fold_find(folded, "port") && !fold_find(folded, "src") && !fold_find(folded, "source")) reader->port = (int)field;
+    if (fold_find(folded, "query")) reader->query = (int)field;
+}
+
 void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table,
                     struct arena *names) {
-    *reader = (struct csvsource){.options = options, .table = table, .tlp = -1};
+    *reader = (struct csvsource){.options = options, .table = table, .tlp = -1, .scheme = -1, .port = -1, .query = -1};
     for (size_t i = 0; i < COLUMN_USE_COUNT; i++) reader->fields[i] = -1;
     for (size_t i = 0; i < table->count; i++) {
         const struct table_column *column = &table->columns[i];
         char folded[8];
         reader->fields[column->column.use] = (int)i;
         status_add(reader, i);
+        url_part_add(reader, i);
         if (column->column.use == COLUMN_MARKING) {
             csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
                             names);
@@ -63,7 +75,8 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
 void csvsource_free(struct csvsource *reader) { arena_free(&reader->arena); }
 
 bool csvsource_needs_value(const struct csvsource *reader) {
-    return reader->value_count == 1 && reader->values[0].kinds == KINDS_ANY;
+    return reader->fields[COLUMN_PERSON] >= 0 ? reader->value_count == 0 || intake_personal(reader->options)
+                                              : reader->value_count == 1 && reader->values[0].kinds == KINDS_ANY;
 }
 
 static struct bytes cell_of(const struct csvsource *reader, const struct csvrow *row, enum column_use use) {
@@ -307,6 +320,40 @@ static struct bytes network(struct csvsource *reader, const struct csvrow *row, 
     return bytes_of(joined, cell.size + 1 + more.size);
 }
 
+static struct bytes part_of(const struct csvrow *row, int field) {
+    const struct bytes cell = field < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)field);
+    return tablecells_empty(cell) ? bytes_of(NULL, 0) : cell;
+}
+
+/* If the row has a path, each of the hosts in `out` becomes the URL of that page. */
+static bool pages_read(struct csvsource *reader, const struct csvrow *row, struct csvsource_values *out) {
+    static const char *const secure[] = {"https", "hxxps", NULL};
+    const struct bytes path = cell_of(reader, row, COLUMN_PATH), query = part_of(row, reader->query);
+    if (tablecells_empty(path) && !bytes_equal_text(path, "/")) return true;
+    for (struct reading *host = out->list; host < out->list + out->count; host++) {
+        const struct bytes port = host->port.size > 0 ? host->port : part_of(row, reader->port);
+        const bool six = host->value.kind == OBSERVABLE_IPV6;
+        const char *reason = "out of memory";
+        struct buf url = {0};
+        if (host->value.kind != OBSERVABLE_DOMAIN && host->value.kind != OBSERVABLE_IPV4 && !six) continue;
+        buf_put_text(&url, among(part_of(row, reader->scheme), secure) || bytes_equal_text(port, "443") ? "https://" : "http://");
+        if (six) buf_put_u8(&url, '[');
+        observable_text(&url, host->value);
+        if (six) buf_put_u8(&url, ']');
+        if (port.size > 0) buf_put_u8(&url, ':');
+        buf_put(&url, port);
+        if (path.data[0] != '/') buf_put_u8(&url, '/');
+        buf_put(&url, path);
+        if (query.size > 0 && query.data[0] != '?') buf_put_u8(&url, '?');
+        buf_put(&url, query);
+        const struct bytes text = arena_copy(&reader->arena, bytes_of_buf(&url));
+        const bool good = !url.failed && reading_value(host, OBSERVABLE_URL, READING_PUBLISH, text, &reader->arena, &reason) == OK;
+        buf_free(&url);
+        if (!good) return refuse_use(reader, COLUMN_PATH, path, reason);
+    }
+    return true;
+}
+
 static int digit(uint8_t c) {
     return c >= '0' && c <= '9' ? c - '0' : (c | 0x20) >= 'a' && (c | 0x20) <= 'f' ? (c | 0x20) - 'a' + 10 : -1;
 }
@@ -415,7 +462,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     }
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);
     const struct bytes label = label_of(reader, row, column);
-    if (!value_read(reader, column->field, cell, kinds, out)) return CSVSOURCE_REFUSED;
+    if (!value_read(reader, column->field, cell, kinds, out) || !pages_read(reader, row, out)) return CSVSOURCE_REFUSED;
     const bool hash = out->count == 1 && (KINDS_OF(out->list->value.kind) & KINDS_HASH);
     const enum tlsprint print = hash ? prose_fingerprint(label) : TLSPRINT_NONE;
     if (print != TLSPRINT_NONE) {

@@ -32,6 +32,7 @@ struct csvsource {
     const struct table *table;
     int fields[COLUMN_USE_COUNT]; /* for each enum column_use, the index of the field that has it, or -1 */
     int tlp;                      /* the index of the column whose cells have to be TLP labels, or -1 */
+    int scheme, port, query;      /* the columns that hold further parts of a URL beside its path, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
     struct csvsource_status {
@@ -75,8 +76,8 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
    host. Blocking such a value would block everybody else on a shared site. Always false for a column that the operator chose. */
 bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_t index, struct observable value);
 
-/* True if a row without any value is an error in this table. That is so only if the table has just one column of values, which
-   accepts every kind; not if, for example, each kind has its own column. */
+/* True if a row without any value is an error in this table: it is about people, or has just one column of values, which accepts
+   every kind. If each kind has its own column, such a row is only left out. */
 bool csvsource_needs_value(const struct csvsource *reader);
 
 #endif

@@ -1,4 +1,5 @@
 #define _GNU_SOURCE /* memmem */
+#include "node/formats/table/adblock.h"
 #include "node/formats/table/column.h"
 #include "node/formats/table/list.h"
 
@@ -36,6 +37,7 @@ struct list {
     struct list_section *continued; /* as given to list_continue; null: the input is a whole list */
     struct bytes written;           /* the line under way */
     struct bytes remark;            /* the comment behind it */
+    bool rules;                     /* this is an ad blocker's list */
     bool bulleted;                  /* that line */
     enum tlsprint print;            /* the hashes that follow are these fingerprints, as the last heading or comment says */
     enum tlsprint labelled;         /* the same for the line under way, by its label */
@@ -51,6 +53,8 @@ struct list *list_new(const struct intake_options *options, uint64_t offset_firs
     generate_init(&list->generate, options);
     return list;
 }
+
+void list_of_rules(struct list *list) { list->rules = true; }
 
 void list_continue(struct list *list, struct list_section *section) {
     list->section = *section;
@@ -94,7 +98,8 @@ static struct bytes bared(struct bytes line) {
     line = trimmed(line);
     for (size_t i = 0; i < sizeof bullets / sizeof *bullets; i++)
         if (starts(line, bullets[i])) line = trimmed(bytes_of(line.data + strlen(bullets[i]), line.size - strlen(bullets[i])));
-    bool remark = starts(line, "!") || starts(line, "//") || (starts(line, "[Adblock") && line.data[line.size - 1] == ']');
+    bool remark = starts(line, "!") || starts(line, "//") ||
+                  ((starts(line, "[Adblock") || starts(line, "[uBlock")) && line.data[line.size - 1] == ']');
     return remark ? bytes_of(line.data, 0) : line;
 }
 
@@ -135,21 +140,12 @@ static void comment_read(struct list *list, struct bytes comment, struct generat
     if (!marks_empty(&list->marks)) source->marks = &list->marks;
 }
 
-/* Strips the ad blocker syntax around a name: ||name^, ||name^$third-party, *.name */
-static struct bytes name_bared(struct bytes text) {
-    if (starts(text, "||")) {
-        const uint8_t *end = memchr(text.data, '^', text.size);
-        if (end && end + 1 < text.data + text.size && !strchr("$|", end[1])) return text;
-        text = bytes_of(text.data + 2, (end ? (size_t)(end - text.data) : text.size) - 2);
-    }
-    return starts(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text;
-}
+/* "*.name" means the name with all below it. */
+static struct bytes name_bared(struct bytes text) { return starts(text, "*.") ? bytes_of(text.data + 2, text.size - 2) : text; }
 
 static bool is_hash(struct observable value) { return value.kind >= OBSERVABLE_MD5 && value.kind <= OBSERVABLE_SHA512; }
 
 static enum err value_read(struct list *list, struct reading *out, struct bytes text, const char **reason) {
-    if (starts(text, "@@")) *reason = "an exception in an ad blocker's list is not an indicator";
-    if (starts(text, "@@")) return ERR_SYNTAX;
     const enum err err = reading_value(out, OBSERVABLE_TEXT, READING_PUBLISH, name_bared(text), &list->arena, reason);
     const enum tlsprint print = list->labelled != TLSPRINT_NONE ? list->labelled : list->print;
     /* A hash that has a label of its own, such as "md5:", is what that says. */
@@ -314,6 +310,8 @@ static bool heading(struct list *list, struct bytes text) {
     if (people) list->field = column.field;
     list->section.begun = true;
     list->print = kinds_print(column.kinds);
+    /* Where no domains are announced, "invoice.zip" is a file, as it is below any other heading. */
+    if (!people && !(kinds_accepted(column.kinds) & KINDS_OF(OBSERVABLE_DOMAIN))) list->section.heading = PROSE_OTHER;
     list->place.index = 0;
     return true;
 }
@@ -371,6 +369,23 @@ static bool marking_line(struct list *list) {
     return true;
 }
 
+/* False: the line is no rule of an ad blocker. */
+static bool rule_put(struct list *list, struct generate_source *source, struct bytes text, enum err *err) {
+    struct bytes target;
+    struct reading reading;
+    const enum adblock_said said = adblock_rule(text, list->rules, &target);
+    const char *reason = said == ADBLOCK_CANCELS
+                             ? "an exception in an ad blocker's list is not an indicator"
+                             : "this rule of an ad blocker does not block a whole site, so it is not an indicator";
+    *err = OK;
+    if (said == ADBLOCK_NO_RULE) return false;
+    if (said == ADBLOCK_BLOCKS && value_read(list, &reading, target, &reason) == OK)
+        *err = value_put(list, source, &reading);
+    else
+        refuse(list, text, reason);
+    return true;
+}
+
 static enum err text_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct observable networks[READING_NETWORKS_MAX];
     struct reading reading;
@@ -378,6 +393,7 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     struct bytes plain = reading_plain(text, &list->arena);
     enum tlsprint print;
     enum err err;
+    if (rule_put(list, source, plain, &err)) return err;
     bool words = memchr(plain.data, ' ', plain.size) || memchr(plain.data, '\t', plain.size);
     if (words) plain = observable_refang(plain, &list->arena); /* a defanged name may have blanks in it */
     struct bytes rest = plain;

@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #define SHOWN_BYTES 40
+#define YOUTH_MS    (14 * 365 * 86400000ull) /* dates that are all older than this may be dates of birth */
 
 /* --- the columns --- */
 
@@ -59,12 +60,32 @@ static void impersonal_settle(struct table *table, char *text, size_t room) {
     }
 }
 
+/* Identifiers, dates of birth and a column of words that nobody knows: that column has the names, and the persons would be lost. */
+static bool names_lost(struct table *table, const struct intake_options *options, const struct intake_place *place) {
+    size_t words = SIZE_MAX;
+    bool born = false;
+    for (size_t i = table->count; i-- > 0;) {
+        const struct table_column *column = &table->columns[i];
+        if (column->column.use != COLUMN_LEFT_OUT || column->by == TABLE_BY_OPERATOR || column->filled == 0) continue;
+        const struct column known = column_of_name(column->name);
+        born = born || known.field == PERSON_BORN || (column->until_ms > 0 && column->until_ms + YOUTH_MS < options->now_ms);
+        if (column->words && known.use == COLUMN_LEFT_OUT) words = i;
+    }
+    if (!born || words == SIZE_MAX || columns_of(table, COLUMN_PERSON) == 0) return false;
+    table->fault_line = place->line;
+    snprintf(table->reason, sizeof table->reason,
+             "the table seems to list persons, but no column is known to hold their names: say --column %zu=name (or =last_name, "
+             "=first_name), or --column %zu=none if it holds none",
+             words + 1, words + 1);
+    return true;
+}
+
 bool persontable_settle(struct table *table, const struct intake_options *options, const struct intake_place *place) {
     char names[TABLE_REASON_BYTES / 2] = "";
     const bool persons = named(table);
     bool emails = false;
     if (intake_personal(options) && persons) records_settle(table, options, place);
-    if (intake_personal(options)) return true;
+    if (intake_personal(options)) return persons || !names_lost(table, options, place);
     impersonal_settle(table, names, sizeof names);
     if (!names[0]) return true;
     for (size_t i = 0; i < table->count; i++) emails |= table->columns[i].emails && table->columns[i].column.use == COLUMN_VALUE;

@@ -23,6 +23,7 @@ struct table_column {
     const char *doubt; /* why the column is skipped although it has values; null: it is not skipped */
     bool told;         /* the operator has been told that it is skipped */
     bool emails;       /* most of its sampled cells are e-mail addresses */
+    bool words;        /* none of its sampled cells has a digit */
     uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
 };
 

@@ -1,5 +1,6 @@
 #include "node/formats/table/tablecells.h"
 
+#include "node/formats/table/column_names.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/values/reading.h"
@@ -21,6 +22,8 @@ struct seen {
     /* number of cells that show themselves to be identifiers of each kind, and of those that the column's name promises */
     unsigned evident[IDENTIFIER_KIND_COUNT], promised;
     uint64_t latest_ms; /* the latest date among the cells */
+    unsigned rooted;    /* number of cells that begin with a slash */
+    unsigned local;     /* number of cells with a backslash */
     unsigned blanks;    /* number of cells with several words */
     /* types: number of cells that name a kind of value, supported or not; threats: number of cells that name a sort of threat, such
        as "phishing" */
@@ -119,6 +122,8 @@ static void cell_add(struct tablecells *cells, struct seen *seen, struct column 
     seen->numbers += numeric(cell);
     seen->dates += date_parse(&moment, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
     if (moment > seen->latest_ms) seen->latest_ms = moment;
+    seen->rooted += cell.data[0] == '/';
+    seen->local += memchr(cell.data, '\\', cell.size) != NULL;
     seen->blanks += memchr(cell.data, ' ', cell.size) != NULL;
     enum kindwords_said said = kindwords_type(cell, &kinds);
     seen->types +=
@@ -189,7 +194,8 @@ static bool chosen(const struct table_column *column, size_t index, struct bytes
     char a[160], b[160], number[24];
     snprintf(number, sizeof number, "%zu", index + 1);
     if (bytes_equal_text(name, number)) return true;
-    return column->name.size > 0 && fold(a, sizeof a, column->name, false) && fold(b, sizeof b, name, false) && strcmp(a, b) == 0;
+    return column->name.size > 0 && fold_scripts(a, sizeof a, column->name, false) && fold_scripts(b, sizeof b, name, false) &&
+           strcmp(a, b) == 0;
 }
 
 static bool choices_apply(struct judging *judging, const struct column_choices *choices) {
@@ -355,12 +361,34 @@ static void cells_settle(struct judging *judging) {
     }
 }
 
+/* Beside a column of hosts, a column of paths says which page is meant. The host alone would block the whole site. */
+static void paths_settle(struct judging *judging) {
+    struct table *table = judging->table;
+    struct table_column *path = NULL;
+    bool hosts = false;
+    for (size_t i = 0; i < table->count; i++) {
+        struct table_column *column = &table->columns[i];
+        const struct seen *seen = &judging->cells->columns[i];
+        const bool values = free_to_judge(column, COLUMN_VALUE), rooted = seen->rooted * 2 > seen->filled;
+        const bool urls = column_of_name(column->name).kinds == KINDS_OF(OBSERVABLE_URL);
+        const bool named = column_names_path(column->name) && seen->local * 2 <= seen->filled;
+        if (column->column.use == COLUMN_PATH || (values && urls && fitting(seen, KINDS_OF(OBSERVABLE_URL)) > seen->rooted)) return;
+        if ((values || free_to_judge(column, COLUMN_LEFT_OUT)) && (named || (rooted && (urls || column->name.size == 0))))
+            path = path ? path : column;
+        else
+            hosts = hosts || (values && fitting(seen, KINDS_ADDRESS | KINDS_OF(OBSERVABLE_DOMAIN)) > 0);
+    }
+    if (!hosts || !path) return;
+    path->column = (struct column){.use = COLUMN_PATH};
+    path->doubt = NULL;
+}
+
 /* --- columns about people --- */
 
 static bool bare_name(const struct table_column *column) {
-    char folded[16];
-    return free_to_judge(column, COLUMN_LEFT_OUT) && fold(folded, sizeof folded, column->name, false) && folded[0] &&
-           !strchr(folded, ' ') && fold_find("name names nom nombre nome naam имя фио", folded);
+    char folded[32];
+    return free_to_judge(column, COLUMN_LEFT_OUT) && fold_scripts(folded, sizeof folded, column->name, false) && folded[0] &&
+           !strchr(folded, ' ') && fold_find("name names nom nombre nome naam ονομα име имя الاسم اسم", folded);
 }
 
 /* A column holds identifiers if its name says so and some cells fit, or if most cells show it. Returns a bit for each field that
@@ -527,6 +555,7 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
     if (!generics_settle(&judging)) return false;
     named_settle(&judging);
     cells_settle(&judging);
+    paths_settle(&judging);
     labels_settle(&judging);
     if (!singles_settle(&judging)) return false;
     dates_settle(&judging, choices);
@@ -539,6 +568,7 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
         column->until_ms = seen->dates == seen->filled ? seen->latest_ms : 0;
         column->fitting = column->column.use == COLUMN_VALUE ? fitting(seen, column->column.kinds) : seen->filled;
         values = values || column->column.use == COLUMN_VALUE || column->column.use == COLUMN_PERSON;
+        column->words = seen->digits == 0 && seen->kinds[OBSERVABLE_TEXT] == seen->filled;
         column->emails = seen->kinds[OBSERVABLE_EMAIL] * 2 > seen->filled;
         table->texts = table->texts || (column->column.use != COLUMN_VALUE && seen->numbers < seen->filled);
     }

@@ -8,8 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
+#include <unistr.h>
 
-#define DAY_MS (24ull * 3600 * 1000)
+#define TEXT_BYTES_MAX 64
+#define DAY_MS         (24ull * 3600 * 1000)
 
 /* The unread part of a text. */
 struct reader {
@@ -47,8 +49,13 @@ static unsigned number(struct reader *reader, unsigned most, unsigned *out) {
 /* Reads a month's name ("Jan", "January"); 0 if there is none. */
 static unsigned month_word(struct reader *reader) {
     size_t size = 0;
-    while (reader->at + size < reader->end && letter(reader->at[size])) size++;
-    unsigned month = month_of_word(bytes_of(reader->at, size));
+    unsigned month = 0;
+    /* Four of the Arabic names have two words. */
+    for (size_t words = 0; words < 2 && month == 0; words++) {
+        if (words > 0 && !(size > 0 && *reader->at >= 0xd8 && reader->at + size < reader->end && reader->at[size++] == ' ')) break;
+        while (reader->at + size < reader->end && letter(reader->at[size])) size++;
+        month = month_of_word(bytes_of(reader->at, size));
+    }
     if (month == 0) return 0;
     reader->at += size;
     (void)take(reader, '.'); /* skip the dot of an abbreviation: "Jan.", "sept." */
@@ -171,6 +178,28 @@ static bool epoch(struct bytes text, uint64_t *out_ms) {
     return size == 10 || size == 13;
 }
 
+/* Returns the date with Western digits and plain spaces, without the marks of a text's direction, and without a last word for
+   "year" ("1985 г."). Empty if it is too long. */
+static struct bytes plain_of(uint8_t room[static TEXT_BYTES_MAX], struct bytes text) {
+    static const char *const years[] = {"г.р.", "р.н.", "года", "година", "год.", "року", "г.", "р.", "г", "р", "م"};
+    size_t size = 0;
+    if (text.size > TEXT_BYTES_MAX) return bytes_of(room, 0);
+    for (size_t at = 0, length; at < text.size; at += length) {
+        ucs4_t point = text.data[at];
+        length = point < 0x80 ? 1 : (size_t)u8_mbtouc(&point, text.data + at, text.size - at);
+        if (point == 0x200e || point == 0x200f || point == 0x61c) continue;
+        if ((point >= 0x660 && point <= 0x669) || (point >= 0x6f0 && point <= 0x6f9)) point = '0' + (point & 15);
+        if (point == 0xa0 || point == 0x202f || point == 0x60c) point = ' ';
+        if (point < 0x80) room[size++] = (uint8_t)point;
+        for (size_t i = 0; point >= 0x80 && i < length; i++) room[size++] = text.data[at + i];
+    }
+    text = blanks_off(bytes_of(room, size));
+    for (size_t i = 0; text.size > 0 && !digit(text.data[text.size - 1]) && i < sizeof years / sizeof *years; i++)
+        if (text.size > strlen(years[i]) && memcmp(text.data + text.size - strlen(years[i]), years[i], strlen(years[i])) == 0)
+            return blanks_off(bytes_of(text.data, text.size - strlen(years[i])));
+    return text;
+}
+
 /* Parses a date with an optional time. `whole_day` tells the caller that the text has no time. */
 static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order order, enum date_order *proved, bool *whole_day) {
     struct reader reader;
@@ -179,9 +208,10 @@ static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order
     long east;
     *whole_day = false;
     if (moment_parse(out_ms, text)) return DATE_GOOD;
-    text = blanks_off(text);
+    uint8_t room[TEXT_BYTES_MAX];
+    text = plain_of(room, blanks_off(text));
     reader = (struct reader){text.data, text.data + text.size};
-    if (text.size < 6 || text.size > 64) return DATE_NONE;
+    if (text.size < 6) return DATE_NONE;
     if (epoch(text, out_ms)) return DATE_GOOD;
     enum date_said said = worded(&reader, &day) ? DATE_GOOD : numbered(&reader, order, &day, proved);
     if (said == DATE_NONE || day.month < 1 || day.month > 12 || day.day < 1 || day.year < 1900) return DATE_NONE;
@@ -237,8 +267,9 @@ enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order orde
     unsigned ms;
     long east;
     *out = 0;
-    text = blanks_off(text);
-    if (text.size < 4 || text.size > 64) return DATE_NONE;
+    uint8_t room[TEXT_BYTES_MAX];
+    text = plain_of(room, blanks_off(text));
+    if (text.size < 4) return DATE_NONE;
     struct reader reader = {text.data, text.data + text.size};
     enum date_said said = DATE_GOOD;
     if (!birth_digits(text, &day)) {

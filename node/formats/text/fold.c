@@ -1,6 +1,7 @@
 #include "node/formats/text/fold.h"
 
 #include <string.h>
+#include <unicase.h>
 
 /* The size in bytes of a space, dash or other word separator at this position; 0: there is none. Covers U+00A0 to U+00BF, U+2000 to
    U+206F and U+3000. */
@@ -44,6 +45,34 @@ bool fold(char *out, size_t room, struct bytes text, bool camel) {
     }
     out[size] = 0;
     return true;
+}
+
+/* For a letter from U+0380 to U+067F; 0: it is left out. */
+static uint32_t letter_plain(uint32_t point, bool last) {
+    static const uint32_t marked[] = U"άέήίόύώϊϋΐΰёأإآى", plain[] = U"αεηιουωιυιυеاااي";
+    if (point == 0x640 || (point >= 0x64b && point <= 0x652)) return 0;
+    point = uc_tolower(point);
+    for (size_t i = 0; marked[i]; i++)
+        if (marked[i] == point) return plain[i];
+    return point == U'σ' && last ? U'ς' : point;
+}
+
+bool fold_scripts(char *out, size_t room, struct bytes text, bool camel) {
+    const bool whole = fold(out, room, text, camel);
+    uint8_t *to = (uint8_t *)out;
+    for (const uint8_t *at = to; *at;) {
+        if (at[0] < 0xce || at[0] > 0xd9 || (at[1] & 0xc0) != 0x80) {
+            *to++ = *at++;
+            continue;
+        }
+        const uint32_t point = letter_plain((at[0] & 0x1fu) << 6 | (at[1] & 0x3f), at[2] == 0 || at[2] == ' ');
+        at += 2;
+        if (point == 0) continue;
+        *to++ = (uint8_t)(0xc0 | point >> 6);
+        *to++ = (uint8_t)(0x80 | (point & 0x3f));
+    }
+    *to = 0;
+    return whole;
 }
 
 const char *fold_find(const char *folded, const char *words) {

@@ -9,6 +9,10 @@
    is zero-terminated. False: `out` was too small and is truncated. */
 bool fold(char *out, size_t room, struct bytes text, bool camel);
 
+/* The same, and Greek and Cyrillic are in lower case too, Greek without accents, and Arabic without vowel signs and with a plain
+   alef. For words of the program's own; the index's terms are made by fold(). */
+bool fold_scripts(char *out, size_t room, struct bytes text, bool camel);
+
 /* Finds these whole words in folded text; null if they are absent. */
 const char *fold_find(const char *folded, const char *words);
 

@@ -2,7 +2,7 @@
 
 #include "node/formats/text/fold.h"
 
-#define NAME_BYTES 64
+#define NAME_BYTES 96
 
 /* Names as fold() writes them: English and MISP's, then German, French, Spanish, Portuguese, Italian, Dutch and Polish. */
 static const struct {
@@ -58,22 +58,55 @@ static const struct {
     [PERSON_EMAIL] = {"person_email", "e-mail addresses of persons", "e-mail", "|person email|"},
 };
 
+/* Names as fold_scripts() writes them: Greek, Bulgarian, Ukrainian, Russian and Arabic. */
+static const char *const other_scripts[PERSON_FIELD_COUNT] = {
+    [IDENTIFIER_PHONE] = "|τηλεφωνο|τηλ|κινητο|κινητο τηλεφωνο|αριθμος τηλεφωνου|телефон|тел|телефонен номер|мобилен телефон"
+                         "|номер телефону|мобільний телефон|номер телефона|мобильный телефон|الهاتف|هاتف|رقم الهاتف|الجوال"
+                         "|رقم الجوال|",
+    [IDENTIFIER_IBAN] = "|ιβαν|αριθμος iban|ибан|номер iban|الايبان|رقم الايبان|",
+    [IDENTIFIER_PLATE] = "|πινακιδα|αριθμος κυκλοφοριας|номерний знак|номерной знак|госномер|гос номер|رقم اللوحة|",
+    [IDENTIFIER_VIN] = "|αριθμος πλαισιου|номер на рама|номер кузова|رقم الهيكل|",
+    [IDENTIFIER_DOCUMENT] = "|αδτ|α δ τ|ταυτοτητα|αριθμος ταυτοτητας|егн|лична карта|номер на лична карта|رقم الهوية|الرقم الوطني"
+                            "|الرقم القومي|",
+    [PERSON_PASSPORT] = "|διαβατηριο|αριθμος διαβατηριου|паспорт|номер на паспорт|номер паспорта|جواز السفر|رقم جواز السفر"
+                        "|رقم الجواز|",
+    [PERSON_FULL_NAME] = "|ονοματεπωνυμο|πληρες ονομα|имена|три имена|трите имена|име и фамилия|име презиме фамилия|піб|п і б"
+                         "|прізвище ім я по батькові|прізвище та ім я|повне ім я|фио|ф и о|фамилия имя отчество|фамилия и имя"
+                         "|полное имя|الاسم الكامل|الاسم الثلاثي|الاسم الرباعي|الاسم واللقب|",
+    [PERSON_FIRST_NAME] = "|μικρο ονομα|собствено име|ім я|імʼя|الاسم الاول|الاسم الشخصي|",
+    [PERSON_MIDDLE_NAME] = "|презиме|бащино име|по батькові|отчество|اسم الاب|الاسم الاوسط|",
+    [PERSON_LAST_NAME] = "|επωνυμο|επιθετο|фамилия|фамилно име|прізвище|اللقب|اسم العائلة|الاسم العائلي|الاسم الاخير|",
+    [PERSON_ALIAS] = "|ψευδωνυμο|псевдоним|прякор|псевдонім|прізвисько|кличка|прозвище|الاسم المستعار|اسم الشهرة|",
+    [PERSON_BORN] = "|ημερομηνια γεννησης|ημερομηνια γεννησεως|ημ νια γεννησης|ημ γεννησης|ημερ γεννησης|ετος γεννησης"
+                    "|дата на раждане|рождена дата|година на раждане|дата народження|рік народження|дата рождения|год рождения"
+                    "|تاريخ الميلاد|تاريخ الولادة|تاريخ الازدياد|سنة الميلاد|",
+    [PERSON_BIRTHPLACE] = "|τοπος γεννησης|τοπος γεννησεως|място на раждане|месторождение|місце народження|место рождения"
+                          "|مكان الميلاد|مكان الولادة|محل الميلاد|",
+    [PERSON_NATIONALITY] = "|υπηκοοτητα|ιθαγενεια|гражданство|громадянство|الجنسية|",
+    [PERSON_GENDER] = "|φυλο|пол|стать|الجنس|",
+};
+
 const char *person_field_word(enum person_field field) { return fields[field].word; }
 const char *person_field_text(enum person_field field) { return fields[field].text; }
 const char *person_field_relation(enum person_field field) { return fields[field].relation; }
 
-static enum person_field field_find(const char *folded) {
+static bool listed(const char *names, const char *folded) {
     const size_t size = strlen(folded);
-    for (enum person_field field = 1; field < PERSON_FIELD_COUNT && size > 0; field++)
-        for (const char *at = fields[field].names; (at = strstr(at, folded)) != NULL; at++)
-            if (at[-1] == '|' && at[size] == '|') return field;
+    for (const char *at = names; at && size > 0 && (at = strstr(at, folded)) != NULL; at++)
+        if (at[-1] == '|' && at[size] == '|') return true;
+    return false;
+}
+
+static enum person_field field_find(const char *folded) {
+    for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++)
+        if (listed((uint8_t)folded[0] < 0xce ? fields[field].names : other_scripts[field], folded)) return field;
     return PERSON_FIELD_NONE;
 }
 
 enum person_field person_field_of(struct bytes name) {
     static const char *const prefixes[] = {"x ", "misp ", "opencti ", "comity "};
     char room[NAME_BYTES], *folded = room;
-    if (!fold(room, sizeof room, name, true)) return PERSON_FIELD_NONE;
+    if (!fold_scripts(room, sizeof room, name, true)) return PERSON_FIELD_NONE;
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
         if (strncmp(folded, prefixes[i], strlen(prefixes[i])) == 0) folded += strlen(prefixes[i]);
     /* strips a trailing number, as in the column name "Phone 2" */

@@ -1,5 +1,6 @@
 /* Table layouts of people and feeds: which columns are used, the effect of a bad cell, and the messages for ambiguous tables. */
 #include "node/formats/table/column.h"
+#include "node/formats/text/date.h"
 #include "tests/unit/support/fixture_intake.h"
 
 #include <setjmp.h>
@@ -420,6 +421,81 @@ static void test_markdown(void **state) {
     assert_int_equal(taking.items[0].tlp, TLP_RED);
 }
 
+/* Of an ad blocker's rules, only those that block a whole site or an address are indicators, and commas make no table. */
+static void test_ad_blockers(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"||one.example^\n||two.example^$all\n||cdn.example^$image,domain=a.example\n||three.example^$document,popup\n",
+         "1 domain:one.example; 2 domain:two.example; 3 refused; 4 domain:three.example; "},
+        {"||a.example^$redirect=noopjs\n||b.example^$script\n||c.example^$badfilter\n||d.example^$dnsrewrite=192.0.2.1\n"
+         "||e.example^$third-party\n",
+         "1 refused; 2 refused; 3 refused; 4 refused; 5 domain:e.example; "},
+        {"[Adblock Plus 2.0]\nnews.example,shop.example##.banner\nshop.example$removeparam=id\n||ad*.example^\n"
+         "||f.example/kit/a.php$all\n@@||g.example^\n",
+         "2 refused; 3 refused; 4 refused; 5 url:http://f.example/kit/a.php; 6 refused; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+/* A host beside a path is a page, not the whole site. A path on a disk is no such path. */
+static void test_pages(void **state) {
+    (void)state;
+    static const struct layout layouts[] = {
+        {"domain,path\nflorist.example,/up/a.js\nown.example,\n", "2 url:http://florist.example/up/a.js; 3 domain:own.example; "},
+        {"scheme,host,port,uri\nhttps,florist.example,8443,/a?b=1\n", "2 url:https://florist.example:8443/a?b=1; "},
+        {"IP;URL path\n192.0.2.4;kit/a.php\n", "2 url:http://192.0.2.4/kit/a.php; "},
+        {"florist.example,/a.js,seen\nbaker.example,/b.js,seen\n",
+         "1 url:http://florist.example/a.js; 2 url:http://baker.example/b.js; "},
+        {"domain,file path\nc2.example,/tmp/a\n", "2 domain:c2.example; "},
+        {"domain,path\nc2.example,C:\\a.exe\n", "2 domain:c2.example; "},
+        {"Archive hashes\nscan_7.zip\n" MD5 "\n", "2 refused; 3 md5:" MD5 "; "},
+    };
+    layouts_check(layouts, sizeof layouts / sizeof *layouts);
+}
+
+#define IBAN "DE89370400440532013000"
+
+/* Persons are read under column names in five more languages, with their dates. */
+static void test_other_scripts(void **state) {
+    (void)state;
+    static const char *const tables[] = {
+        "ΕΠΩΝΥΜΟ;ΟΝΟΜΑ;ΗΜΕΡΟΜΗΝΙΑ ΓΕΝΝΗΣΗΣ\nB;A;9 Μαΐου 1971\n",
+        "Ονοματεπώνυμο;Ημ/νία γέννησης\nA B;9 ΜΑΪΟΥ 1971\n",
+        "Име;Фамилия;Дата на раждане\nA;B;09.05.1971 г.\n",
+        "Прізвище;Ім’я;Дата народження\nB;A;9 травня 1971 року\n",
+        "Ф.И.О.;Дата рождения\nA B;9 мая 1971г.\n",
+        "الاسم الأول;اسم العائلة;تاريخ الميلاد\nA;B;١٩٧١/٠٥/٠٩\n",
+        "الاسم;تاريخ الولادة\nA B;٩ أيار ١٩٧١ م\n",
+    };
+    const struct marks personal = {.personal = true};
+    uint32_t born;
+    taking.options.marks = &personal;
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        taking_run_text(&taking, tables[i]);
+        const char *text = taking.item_count == 1 ? taking.items[0].text : "";
+        if (!strstr(text, "\"name\":\"A B\"") || !strstr(text, "1971-05-09")) fail_msg("%s%s", tables[i], text);
+    }
+    taking.options.marks = NULL;
+    assert_int_equal(date_birth(&born, bytes_of_text("3 تشرين الثاني 1971"), DATE_ORDER_UNKNOWN), DATE_GOOD);
+    assert_int_equal(born, 19711103);
+}
+
+/* No row vanishes: it is taken, refused or counted. A table that would lose its persons is refused as a whole. */
+static void test_rows_accounted(void **state) {
+    (void)state;
+    const struct marks personal = {.personal = true};
+    taking_run_text(&taking, "Seen at mill.example\nip,md5,note\n192.0.2.1,,a\n,,b\n");
+    buf_put_u8(&taking.left, 0);
+    assert_string_equal((char *)taking.left.data,
+                        "1 lines with values above the names of the columns\n1 rows whose columns of values are empty\n");
+    taking.options.marks = &personal;
+    taking_run_text(&taking, "Sukunimi,IBAN\nAa," IBAN "\nBb,\n");
+    assert_true(taking.item_count == 1 && taking_refused(&taking, "no name"));
+    taking_run_text(&taking, "Sukunimi,Syntynyt,IBAN\nAa,23.4.1971," IBAN "\n");
+    assert_true(taking.item_count == 0 && taking_refused(&taking, "--column 1=name"));
+    taking.options.marks = NULL;
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_whole_rows),     cmocka_unit_test(test_reports),      cmocka_unit_test(test_names_like_domains),
@@ -427,6 +503,8 @@ int main(void) {
         cmocka_unit_test(test_words_in_cells), cmocka_unit_test(test_places),       cmocka_unit_test(test_bad_cells),
         cmocka_unit_test(test_end_unread),     cmocka_unit_test(test_unclear),      cmocka_unit_test(test_fingerprints),
         cmocka_unit_test(test_markdown),       cmocka_unit_test(test_enumerations), cmocka_unit_test(test_lists_with_code),
+        cmocka_unit_test(test_ad_blockers),    cmocka_unit_test(test_pages),        cmocka_unit_test(test_other_scripts),
+        cmocka_unit_test(test_rows_accounted),
     };
     return cmocka_run_group_tests_name("table", tests, setup, teardown);
 }
