@@ -4,6 +4,7 @@
 #include "node/formats/markings/answers.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/sheets.h"
 #include "node/formats/table/table.h"
 
 #include <sodium.h>
@@ -45,6 +46,7 @@ static struct intake *reader_new(struct derived *derived, void (*layout)(void *c
                                      .answers = derived->options.answers,
                                      .source = derived->options.source,
                                      .columns = derived->options.columns,
+                                     .survey = derived->options.survey,
                                      .context = derived,
                                      .accept = on_accept,
                                      .refuse = on_refuse,
@@ -66,6 +68,10 @@ static void on_layout(void *context, const struct table *table) {
 
 /* Detects the input's format from its first bytes, in the same way as the later conversion into objects will. */
 static enum err format_find(struct derived *derived, struct bytes head) {
+    if (sheets_likely(head)) { /* each sheet has a format of its own */
+        derived->sheets = true;
+        return OK;
+    }
     struct intake *probe = reader_new(derived, on_layout);
     if (!probe) return ERR_MEMORY;
     if (head.size > HEAD_BYTES) head.size = HEAD_BYTES;
@@ -83,12 +89,13 @@ enum err derived_begin(struct derived *derived, const struct intake_options *opt
     derived->intake = NULL;
     derived->options = *options;
     derived->prescan = (struct prescan){0};
-    derived->active = derived->values = derived->full = derived->put_off = derived->unlabelled = false;
+    derived->active = derived->values = derived->full = derived->put_off = derived->unlabelled = derived->sheets = false;
     randombytes_buf(derived->strictest.key, sizeof derived->strictest.key);
     return format_find(derived, head);
 }
 
 bool derived_wants_prescan(const struct derived *derived) {
+    if (derived->sheets) return false;
     return derived->options.format == INTAKE_STIX || derived->options.format == INTAKE_LIST ||
            (derived->options.format == INTAKE_CSV && derived->unlabelled);
 }

@@ -1,5 +1,7 @@
 #include "node/formats/intake.h"
 
+#include "node/formats/sheets.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/table/adblock.h"
 #include "node/formats/table/blockfile.h"
 #include "node/formats/table/csv.h"
@@ -14,11 +16,15 @@
 #include "node/formats/table/table.h"
 #include "node/formats/values/prose.h"
 
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* The format must show within so many bytes; longer openings of comments are those of a list. */
 #define HEAD_BYTES_MAX (64 * 1024)
+#define PIECE_BYTES    (256 * 1024)
 #define BOM            "\xef\xbb\xbf"
 #define BOM_BYTES      3
 
@@ -35,6 +41,7 @@ struct intake {
     struct csv *csv;
     struct jsonrows *rows;     /* a table, too */
     struct markdown *markdown; /* tables, too */
+    struct sheets *sheets;     /* a workbook's lists and tables */
     struct misp *misp;
     enum err error; /* sticky */
 };
@@ -57,6 +64,7 @@ void intake_free(struct intake *intake) {
     csv_free(intake->csv);
     jsonrows_free(intake->rows);
     markdown_free(intake->markdown);
+    sheets_free(intake->sheets);
     misp_free(intake->misp);
     free(intake);
 }
@@ -75,11 +83,10 @@ static enum intake_format detect(const struct intake_options *options, struct by
     size_t i = 0;
     last = last || head.size >= HEAD_BYTES_MAX;
     while (i < head.size && (head.data[i] == ' ' || head.data[i] == '\t' || head.data[i] == '\r' || head.data[i] == '\n')) i++;
-    /* "[Adblock Plus]" and "[tlp:red]" are titles of a list. */
-    bool title = i + 1 < head.size && head.data[i] == '[' && head.data[i + 1] >= 'A' && head.data[i + 1] <= 'Z';
-    title = title || (head.size - i > 7 && memcmp(head.data + i, "[uBlock", 7) == 0);
+    /* "[Adblock Plus]", "[server]" and "[tlp:red]" are titles of a text. */
+    bool title = i + 1 < head.size && head.data[i] == '[' && isalpha(head.data[i + 1]);
     title = title || (i < head.size && markline_of(bytes_of(head.data + i, head.size - i)).size > 0);
-    if (i < head.size && !title && (head.data[i] == '{' || head.data[i] == '[')) {
+    if (i < head.size && !title && options->sheet == 0 && (head.data[i] == '{' || head.data[i] == '[')) {
         bool more, misp = misp_likely(bytes_of(head.data + i, head.size - i), &more);
         if (more && !last) return INTAKE_AUTO;
         if (misp) return INTAKE_MISP;
@@ -89,21 +96,33 @@ static enum intake_format detect(const struct intake_options *options, struct by
     }
     if (!last) return INTAKE_AUTO;
     if (options->columns && options->columns->count > 0) return INTAKE_CSV; /* the operator says so */
+    if (sheets_likely(head)) return INTAKE_CSV;
     if (adblock_likely(head)) return INTAKE_LIST;
     if (markdown_likely(head)) return INTAKE_CSV;
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
 }
 
-/* Reports name their sources, victims and files, none of which is to be blocked. The operator's word on format or columns holds. */
-static bool is_report(const struct intake *intake, struct bytes head) {
+static bool text_format(enum intake_format format) { return format == INTAKE_LIST || format == INTAKE_CSV; }
+
+/* Why a text that was taken for a list or table is none; null: it is one. The operator's word on format or columns holds. */
+static const char *objection(const struct intake *intake, struct bytes head) {
     const struct intake_options *options = &intake->options;
+    const char *surveyed = options->survey && options->survey->refusal[0] ? options->survey->refusal : NULL;
     bool more;
-    if (options->format != INTAKE_AUTO || (options->columns && options->columns->count > 0)) return false;
-    if (intake->format != INTAKE_LIST && (intake->format != INTAKE_CSV || jsonrows_likely(head, &more))) return false;
-    return prose_mostly(head) && !foreign_file(head) && !blockfile_likely(head) && !table_named(head, head.size < HEAD_BYTES_MAX);
+    if (options->format != INTAKE_AUTO || (options->columns && options->columns->count > 0)) return NULL;
+    if (!text_format(intake->format)) return NULL;
+    if (sheets_likely(head) || (intake->format == INTAKE_CSV && jsonrows_likely(head, &more))) return surveyed;
+    if (foreign_file(head)) return foreign_file(head);
+    if (foreign_text(head)) return foreign_text(head);
+    /* Reports name their sources, victims and files, none of which is to be blocked. */
+    if (!prose_mostly(head) || blockfile_likely(head) || table_named(head, head.size < HEAD_BYTES_MAX)) return surveyed;
+    if (options->sheet > 0) survey_sentence(options->survey, head);
+    return "this is mostly prose, so nothing of it is published: `comity extract` takes the indicators out of a report; if it is a "
+           "list, say so with --format list";
 }
 
 static enum err forward(struct intake *intake, struct bytes chunk) {
+    if (intake->sheets) return sheets_feed(intake->sheets, chunk);
     switch (intake->format) {
     case INTAKE_STIX: return stix_feed(intake->stix, chunk);
     case INTAKE_LIST: return intake->blocks ? blockfile_feed(intake->blocks, chunk) : list_feed(intake->list, chunk);
@@ -119,6 +138,8 @@ static enum err forward(struct intake *intake, struct bytes chunk) {
 /* Lists and tables come in several forms, which the first lines tell. */
 static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset_first) {
     bool more;
+    if (text_format(intake->format) && sheets_likely(head) && !intake->section)
+        return (intake->sheets = sheets_new(&intake->options)) != NULL;
     switch (intake->format) {
     case INTAKE_STIX: return (intake->stix = stix_new(&intake->options, offset_first)) != NULL;
     case INTAKE_LIST:
@@ -138,14 +159,25 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
 }
 
 static bool started(const struct intake *intake) {
-    return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->misp;
+    return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->sheets ||
+           intake->misp;
 }
-
-static bool text_format(enum intake_format format) { return format == INTAKE_LIST || format == INTAKE_CSV; }
 
 static void head_set(struct intake *intake, struct bytes text) {
     buf_clear(&intake->head);
     buf_put(&intake->head, text);
+}
+
+/* Tells the operator if the input's own label says more than theirs. */
+static void label_note(const struct intake_options *options) {
+    struct buf text = {0};
+    if (!options->note || !options->survey || !textlabel_beyond(&options->survey->label, options->tlp)) return;
+    buf_put_text(&text, "the input is marked \"");
+    textlabel_put(&text, &options->survey->label);
+    buf_put_text(&text, "\", which covers all of it");
+    buf_put_u8(&text, 0);
+    if (!text.failed) options->note(options->context, &(struct intake_place){.line = 1}, (const char *)text.data);
+    buf_free(&text);
 }
 
 /* Decides on what stands in `head`, if it can, and hands it on. */
@@ -168,13 +200,13 @@ static enum err start(struct intake *intake, bool last) {
     if (text && !last) return OK;
     intake->format = intake->options.format != INTAKE_AUTO ? intake->options.format : detect(&intake->options, head, last);
     if (intake->format == INTAKE_AUTO) return OK;
-    if (is_report(intake, head)) {
-        intake->options.refuse(
-            intake->options.context, &(struct intake_place){.line = 1}, NULL,
-            "this is mostly prose, so nothing of it is published: `comity extract` takes the indicators out of a "
-            "report; if it is a list, say so with --format list");
+    const char *reason = objection(intake, head);
+    if (reason) {
+        intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1, .sheet = intake->options.sheet}, NULL,
+                               reason);
         return ERR_SYNTAX;
     }
+    if (text_format(intake->format) && intake->options.sheet == 0) label_note(&intake->options);
     if (!reader_new(intake, head, skipped)) return ERR_MEMORY;
     enum err error = forward(intake, head);
     buf_free(&intake->head);
@@ -199,6 +231,7 @@ enum err intake_finish(struct intake *intake) {
     if (intake->error != OK) return intake->error;
     if (!started(intake)) intake->error = intake->head.size == 0 ? OK : start(intake, true);
     if (intake->error != OK || !started(intake)) return intake->error;
+    if (intake->sheets) return intake->error = sheets_finish(intake->sheets);
     switch (intake->format) {
     case INTAKE_STIX: return intake->error = stix_finish(intake->stix);
     case INTAKE_LIST: return intake->error = intake->blocks ? blockfile_finish(intake->blocks) : list_finish(intake->list);
@@ -209,4 +242,71 @@ enum err intake_finish(struct intake *intake) {
     case INTAKE_AUTO: break;
     }
     return ERR_INTERNAL;
+}
+
+/* --- whole inputs --- */
+
+static ssize_t memory_read(const void *context, uint64_t at, uint8_t *out, size_t size) {
+    const struct bytes *text = context;
+    const size_t left = at < text->size ? text->size - (size_t)at : 0, got = left < size ? left : size;
+    if (got > 0) memcpy(out, text->data + at, got);
+    return (ssize_t)got;
+}
+
+struct intake_input intake_input_of(const struct bytes *text) {
+    return (struct intake_input){text, memory_read};
+}
+
+enum err intake_read(const struct intake_options *options, struct intake_input input, enum intake_format *format) {
+    const bool surveys = options->survey && options->survey->running;
+    uint8_t *piece = malloc(PIECE_BYTES);
+    struct intake *intake = intake_new(options);
+    enum err err = piece && intake ? OK : ERR_MEMORY;
+    ssize_t got = 1;
+    for (uint64_t at = 0; err == OK && got > 0 && !(surveys && (intake->stix || intake->misp)); at += (uint64_t)got) {
+        got = input.read_at(input.context, at, piece, PIECE_BYTES);
+        err = got < 0 ? ERR_IO : got > 0 ? intake_feed(intake, bytes_of(piece, (size_t)got)) : intake_finish(intake);
+    }
+    if (format && intake) *format = intake->format;
+    intake_free(intake);
+    free(piece);
+    return err;
+}
+
+/* Only STIX and MISP deliver objects to a survey, which then has nothing to find. */
+static enum err object_stop(void *context, const struct item *item, const struct intake_place *place) {
+    (void)context;
+    (void)item;
+    (void)place;
+    return ERR_CLOSED;
+}
+
+static void refusal_pass(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    (void)context;
+    (void)place;
+    (void)id;
+    (void)reason;
+}
+
+enum err intake_survey(struct survey *survey, struct intake_options *options, struct intake_input input) {
+    const struct intake_options first = {.format = options->format,
+                                         .now_ms = options->now_ms,
+                                         .marks = options->marks,
+                                         .columns = options->columns,
+                                         .survey = survey,
+                                         .accept = object_stop,
+                                         .refuse = refusal_pass};
+    survey_free(survey);
+    options->survey = survey;
+    if (options->format != INTAKE_AUTO && !text_format(options->format)) return OK;
+    survey->running = true;
+    const enum err err = intake_read(&first, input, NULL);
+    survey_end(survey);
+    return survey->failed ? ERR_MEMORY : err == ERR_IO || err == ERR_MEMORY ? err : OK; /* the real reading reports the others */
+}
+
+const char *intake_line_text(char out[static INTAKE_LINE_BYTES], const struct intake_place *place) {
+    const int size = snprintf(out, INTAKE_LINE_BYTES, "line %" PRIu64, place->line);
+    if (place->sheet > 0) snprintf(out + size, INTAKE_LINE_BYTES - (size_t)size, " of sheet %" PRIu32, place->sheet);
+    return out;
 }

@@ -4,6 +4,8 @@
 
 #include "node/formats/text/input.h"
 
+#include <sys/types.h>
+
 struct intake;
 struct list_section;
 
@@ -21,6 +23,25 @@ enum err intake_feed(struct intake *intake, struct bytes chunk) MUST_USE;
 
 /* The end of the input: delivers what was pending. ERR_TRUNCATED when it ends inside an object. */
 enum err intake_finish(struct intake *intake) MUST_USE;
+
+/* An input that can be read more than once. `read_at` works as pread(2) does. */
+struct intake_input {
+    const void *context;
+    ssize_t (*read_at)(const void *context, uint64_t at, uint8_t *out, size_t size);
+};
+struct intake_input intake_input_of(const struct bytes *text); /* `text` is borrowed */
+
+/* Decide first, publish then: reads a whole list, table or workbook without delivering anything, and sets options->survey to
+   `survey`, by which every later reading with these options goes. Every door does this; only a stream cannot. Of STIX and MISP it
+   reads no more than the start. `survey` is zeroed or an earlier one. Fails with ERR_IO or ERR_MEMORY. */
+enum err intake_survey(struct survey *survey, struct intake_options *options, struct intake_input input) MUST_USE;
+
+/* Reads a whole input: intake_new, intake_feed and intake_finish, with their results, or ERR_IO. `format` may be null. */
+enum err intake_read(const struct intake_options *options, struct intake_input input, enum intake_format *format) MUST_USE;
+
+/* "line 7" or "line 7 of sheet 2"; returns `out`. */
+#define INTAKE_LINE_BYTES 64
+const char *intake_line_text(char out[static INTAKE_LINE_BYTES], const struct intake_place *place);
 
 /* The format that AUTO detected; INTAKE_AUTO while only whitespace has been seen. */
 enum intake_format intake_format(const struct intake *intake);

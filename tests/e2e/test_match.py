@@ -8,13 +8,12 @@ import io
 import json
 import lzma
 import os
-import shutil
 import subprocess
 import zipfile
 
 import zstandard
 
-from lib import COMITY, NOT_FOUND, OK, check, check_equal, indicator, main, must, skip, story
+from lib import COMITY, NOT_FOUND, OK, check, check_equal, indicator, main, must, story
 
 
 def observed(place, b, joined):
@@ -172,7 +171,7 @@ def containers(place):
     both = a("match", place.path("noise"), place.path("utf-8.gz"), "--json")
     check(both.code > NOT_FOUND and len(both.values) == 2, "the other logs are still checked", both)
     sheets = place.path("sheets.xlsx", workbook([[values[0]]], [[values[1]]]))
-    check(a("publish", sheets, "--tlp", "green", "--to-all").code > NOT_FOUND, "a second sheet is not dropped")
+    check_equal(a("publish", sheets, "--tlp", "green", "--to-all", "--json").value["known"], 2, "each sheet is a table")
     check_equal(len(a("extract", sheets, "--json").values), 2, "and extract reads both")
     word = zipped(
         {"word/document.xml": "<w:document><w:body><w:p><w:r><w:t>It calls first[.]example "
@@ -182,19 +181,6 @@ def containers(place):
                 "a Word document")
     long = place.path("long.log", "x " * 3000000 + "first.example\n45.77.1.9\n")
     check_equal([hit["line"] for hit in a("match", long, "--json").values], [1, 2], "a very long line has one number")
-
-
-@story
-def converters(place):
-    """A converter runs nothing from the current folder, and its settings there have no say."""
-    if not shutil.which("docx2txt"):
-        skip("docx2txt is not installed")
-    word = zipped({"word/document.xml": "<w:document><w:p><w:r><w:t>first[.]example</w:t></w:r></w:p></w:document>",
-                   "word/_rels/document.xml.rels": "<Relationships/>"})
-    place.path("docx2txt.config", "open my $file, '>', '%s'; (config_unzip => '/nonexistent')" % place.path("written"))
-    ran = subprocess.run([os.path.abspath(COMITY), "extract", place.path("report.docx", word), "--json"], cwd=place.path(""),
-                         capture_output=True, check=False)
-    check(b"first.example" in ran.stdout and not os.path.exists(place.path("written")), "the document is read", ran)
 
 
 @story

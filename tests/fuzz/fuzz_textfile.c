@@ -10,7 +10,7 @@
 
 static enum err text_of(struct buf *out, int fd, size_t room) {
     static uint8_t piece[65536];
-    struct textfile file = {.fd = fd, .table = true, .bytes_max = TEXT_BYTES_MAX};
+    struct textfile file = {.fd = fd, .purpose = CONVERSION_TABLES, .bytes_max = TEXT_BYTES_MAX};
     enum err err = lseek(fd, 0, SEEK_SET) == 0 ? OK : ERR_IO;
     /* The encoding is detected from the first read, so that read has the same size in every run. */
     for (size_t got = 1; err == OK && got > 0;) {
@@ -25,7 +25,7 @@ static enum err text_of(struct buf *out, int fd, size_t room) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct buf large = {0}, small = {0};
-    /* skip Excel workbooks, which would start an external converter */
+    /* skip Excel workbooks, which would start a process; fuzz_office reads them */
     if (size > 0 && memmem(data, size, "xl/workbook.xml", 15)) return 0;
     int fd = memfd_create("input", 0);
     if (fd < 0 || write(fd, data, size) != (ssize_t)size) abort();

@@ -42,8 +42,6 @@ INSTALLED = {
     "softhsm2": r"softhsm2|fixture_token",
     "valgrind": r"\bvalgrind\b",
     "poppler-utils": r"pdftotext|\bdef pdf\b",
-    "xlsx2csv": r"xlsx2csv",
-    "docx2txt": r"docx2txt",
     "node-typescript": r"\btsc -",
     "shellcheck pyflakes3 mypy": r"\bpyflakes3\b",
 }

@@ -12,6 +12,8 @@
 #include "node/control/requests_cases.h"
 #include "node/formats/json/document.h"
 #include "node/formats/stix/comparison_keys.h"
+#include "node/formats/table/survey.h"
+#include "node/formats/text/left_out.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -31,6 +33,8 @@ struct adding {
     struct buf batch, item;
     uint32_t batch_count;
     uint64_t added, known, refused;
+    struct left_out left;
+    bool dry;             /* the input is only read */
     enum outcome outcome; /* of a failure that was reported already */
 };
 
@@ -40,7 +44,9 @@ static enum err batch_send(struct adding *adding) {
     const struct ask_case_add ask = {bytes_of_text(adding->invocation->arguments[1]),
                                      {adding->batch_count, bytes_of_buf(&adding->batch)}};
     uint64_t counts[2] = {0};
-    if (adding->outcome == OUTCOME_SUCCESS && adding->batch_count > 0)
+    if (adding->dry)
+        counts[0] = adding->batch_count;
+    else if (adding->outcome == OUTCOME_SUCCESS && adding->batch_count > 0)
         adding->outcome = client_counts(&adding->client, QUESTION_OF(CASE, ask_case_add, &ask), NULL, NULL, counts, 2);
     adding->added += counts[0];
     adding->known += counts[1];
@@ -51,18 +57,27 @@ static enum err batch_send(struct adding *adding) {
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct adding *adding = context;
+    char line[INTAKE_LINE_BYTES];
     if (adding->refused++ >= LISTED_MAX) return;
-    command_fail(adding->invocation, OUTCOME_REFUSED, "refused: line %" PRIu64 " of %s%s%s: %s", place->line, adding->path,
+    command_fail(adding->invocation, OUTCOME_REFUSED, "refused: %s of %s%s%s: %s", intake_line_text(line, place), adding->path,
                  id ? ", " : "", id ? id : "", reason);
 }
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
-    command_fail(((struct adding *)context)->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place->line, text);
+    input_format_note(((struct adding *)context)->invocation, place, text);
 }
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
     (void)place;
-    command_fail(((struct adding *)context)->invocation, OUTCOME_SUCCESS, "note: %" PRIu64 " left out: %s", count, reason);
+    left_out_add(&((struct adding *)context)->left, reason, count);
+}
+
+static void on_layout(void *context, const struct table *table) {
+    const struct adding *adding = context;
+    struct buf text = {0};
+    if (adding->dry && !adding->invocation->json) table_options_text(&text, table);
+    command_print_buf(&text);
+    buf_free(&text);
 }
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
@@ -81,19 +96,16 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 
 /* Reads the open file, or (fd -1) the data. */
 static enum outcome input_add(struct adding *adding, int fd, struct bytes data) {
-    uint8_t chunk[64 * 1024];
     struct source source;
-    ssize_t got = 0;
+    struct survey survey = {0};
+    struct intake_options options = adding->options;
     enum err err = source_open(&source, fd, data, adding->invocation->dir);
     if (err != OK) return command_fail(adding->invocation, command_outcome(err), "%s: %s", adding->path, source.reason);
-    struct intake *intake = intake_new(&adding->options);
-    if (!intake) err = ERR_MEMORY;
-    while (err == OK && (got = source_read(&source, chunk, sizeof chunk)) > 0)
-        err = intake_feed(intake, bytes_of(chunk, (size_t)got));
-    if (got < 0)
+    err = intake_survey(&survey, &options, source_input(&source));
+    if (err == OK) err = intake_read(&options, source_input(&source), NULL);
+    if (err == ERR_IO)
         adding->outcome = command_fail(adding->invocation, OUTCOME_INTERNAL, "reading %s: %s", adding->path, strerror(errno));
-    if (err == OK && got == 0) err = intake_finish(intake);
-    intake_free(intake);
+    survey_free(&survey);
     source_close(&source);
     if (err == ERR_MEMORY) return command_fail(adding->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     if (batch_send(adding) != OK) return adding->outcome;
@@ -239,6 +251,7 @@ static enum outcome options_read(struct adding *adding) {
                                               .accept = on_accept,
                                               .refuse = on_refuse,
                                               .note = on_note,
+                                              .layout = on_layout,
                                               .leave_out = on_leave_out};
     enum outcome outcome = marking_options(invocation, &adding->marks);
     adding->marks.personal |= command_has(invocation, "about");
@@ -258,12 +271,18 @@ static enum err result_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static enum err dry_words(struct buf *out, struct bytes document) {
+    buf_put_format(out, "%" PRIu64 " records read, %" PRIu64 " refused. Nothing was added, and the node was not asked.\n",
+                   document_number(document, "read"), document_number(document, "refused"));
+    return buf_result(out);
+}
+
 enum outcome case_add(const struct invocation *invocation) {
-    struct adding adding = {.invocation = invocation, .client.link.channel.fd = -1};
+    struct adding adding = {.invocation = invocation, .client.link.channel.fd = -1, .dry = command_has(invocation, "dry-run")};
     struct buf document = {0};
     enum outcome outcome = options_read(&adding);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_open(&adding.client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = label_find(&adding);
+    if (outcome == OUTCOME_SUCCESS && !adding.dry) outcome = client_open(&adding.client, invocation);
+    if (outcome == OUTCOME_SUCCESS && !adding.dry) outcome = label_find(&adding);
     if (outcome == OUTCOME_SUCCESS && invocation->argument_count > 2)
         outcome = file_add(&adding, invocation->arguments[2]);
     else if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "value"))
@@ -273,9 +292,14 @@ enum outcome case_add(const struct invocation *invocation) {
         outcome = value_add(&adding, value);
     if (outcome == OUTCOME_SUCCESS && adding.added + adding.known == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s has nothing to add", adding.path);
-    document_map(&document, KEY("added", adding.added), KEY("known", adding.known), KEY("refused", adding.refused));
+    uint64_t left = 0;
+    for (size_t i = 0; i < adding.left.count; left += adding.left.list[i++].count)
+        command_fail(invocation, OUTCOME_SUCCESS, "note: %" PRIu64 " left out: %s", adding.left.list[i].count,
+                     adding.left.list[i].reason);
+    document_map(&document, KEY("added", adding.dry ? 0 : adding.added), KEY("known", adding.known), KEY("refused", adding.refused),
+                 KEY_IF(left > 0, KEY("left_out", left)), KEY_IF(adding.dry, KEY("read", adding.added)));
     if (adding.added + adding.known + adding.refused > 0)
-        (void)client_document_print(invocation, bytes_of_buf(&document), result_words);
+        (void)client_document_print(invocation, bytes_of_buf(&document), adding.dry ? dry_words : result_words);
     client_close(&adding.client);
     buf_free(&document);
     buf_free(&adding.batch);

@@ -136,6 +136,7 @@ static const struct command_option options[] = {
     {"file", NULL, "add: FILE is a photograph, a warrant or similar; `comity get ID --out FILE` retrieves it"},
     FILE_LINK_OPTIONS("add: "),
     {"format", "FORMAT", "add: the file's format, as for publish"},
+    {"dry-run", NULL, "add: show how the file is read, and which rows are refused; change nothing"},
     TABLE_OPTIONS,
     MARKING_OPTIONS,
     {"reason", "TEXT", "erase, list, show, find, export: the reason, which the ledger records"},

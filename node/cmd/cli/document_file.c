@@ -1,28 +1,42 @@
 #define _GNU_SOURCE /* needed for pipe2 and execvpe */
 #include "node/cmd/cli/document_file.h"
 
+#include "node/formats/office/paragraphs.h"
+#include "node/formats/office/pdf_words.h"
+#include "node/formats/office/workbook.h"
 #include "node/process/sandbox_program.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <minizip/unzip.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #define PIECE_BYTES            65536
-#define NOT_INSTALLED          127
-#define NO_SANDBOX             126
-#define CONVERTER_SECONDS      600 /* limit on the processor time of a program that converts a document to text */
+#define CONVERTER_SECONDS      600 /* limit on the processor time of a process that converts a document to text */
 #define CONVERTER_MEMORY_BYTES (UINT64_C(4) << 30)
-#define SHEET_MARK             '\f' /* xlsx2csv writes this before each sheet's name; it cannot occur in XML */
+
+/* How a converter ends. Our own write the lines about what they left out, a zero byte and the text; or the reason of a refusal. */
+enum { REFUSED = 120, REFUSED_BIG = 121, NO_SANDBOX = 126, NOT_INSTALLED = 127 };
 
 struct job {
-    struct buf *out;
+    struct buf *text, *left_out;
     int file;
+    enum conversion_purpose purpose;
+    struct bytes data; /* the file, mapped */
+    struct package package;
     char *reason;
+};
+
+struct converter {
+    const char *what;
+    const char *package; /* that it needs at run time, or null */
+    bool prose;          /* it cannot be published as it is */
+    /* Runs in the sandbox, with the file on standard input. An error leaves its reason in job->package. */
+    enum err (*run)(struct conversion *out, struct job *job);
 };
 
 static enum err fail(const struct job *job, enum err err, const char *reason) {
@@ -30,26 +44,80 @@ static enum err fail(const struct job *job, enum err err, const char *reason) {
     return err;
 }
 
-static enum err too_big(const struct job *job) {
-    return fail(job, ERR_TOO_BIG, "it unpacks to more than 1 GB: unpack it yourself");
-}
-
 bool document_file_begins(struct bytes head) {
     return head.size >= 5 && (memcmp(head.data, "%PDF-", 5) == 0 || memcmp(head.data, "PK\x03\x04", 4) == 0 ||
                               memcmp(head.data, "PK\x05\x06", 4) == 0);
 }
 
-/* --- converters --- */
+/* --- in the sandbox --- */
 
-struct converter {
-    const char *what, *package;
-    const char *arguments[10];
-};
+/* The file is untrusted, so pdftotext gets it on standard input and never sees its name. */
+static enum err pdf_run(struct conversion *out, struct job *job) {
+    static const char *const arguments[] = {"pdftotext", "-q", "-tsv", "-enc", "UTF-8", "-", "-", NULL};
+    char search[4096], locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
+    (void)out;
+    (void)job;
+    snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
+    execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
+    _exit(NOT_INSTALLED);
+}
 
-static const struct converter pdf = {"a PDF", "poppler-utils", {"pdftotext", "-q", "-enc", "UTF-8", "-", "-"}};
-static const struct converter word = {"a Word document", "docx2txt", {"docx2txt", "/dev/stdin", "-"}};
-static const struct converter excel = {
-    "an Excel workbook", "xlsx2csv", {"xlsx2csv", "--all", "-p", "\\f", "-f", "%Y-%m-%d %H:%M:%S", "/dev/stdin"}};
+static enum err word_run(struct conversion *out, struct job *job) { return paragraphs_word(out, &job->package); }
+static enum err excel_run(struct conversion *out, struct job *job) { return workbook_read(out, &job->package); }
+
+static const struct converter pdf = {"a PDF", "poppler-utils", true, pdf_run};
+static const struct converter word = {"a Word document", NULL, true, word_run};
+static const struct converter excel = {"an Excel workbook", NULL, false, excel_run};
+
+/* The limit is on top of what the command has mapped already. */
+static rlim_t memory_limit(void) {
+    char pages[64] = "";
+    const int fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
+    const bool known = fd >= 0 && read(fd, pages, sizeof pages - 1) > 0;
+    if (fd >= 0) close(fd);
+    return CONVERTER_MEMORY_BYTES + (known ? strtoull(pages, NULL, 10) * (rlim_t)getpagesize() : 0);
+}
+
+static void output_write(struct bytes text) {
+    for (ssize_t put; text.size > 0; text = bytes_of(text.data + put, text.size - (size_t)put))
+        if ((put = write(STDOUT_FILENO, text.data, text.size)) <= 0) _exit(EXIT_FAILURE);
+}
+
+/* Runs in the forked child, which can then read only installed software, write no file, and open no socket. */
+static _Noreturn void converter_run(const struct converter *converter, struct job *job, int output) {
+    static const struct landlock_path paths[] = {
+        {"/usr", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/bin", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/lib", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/lib64", LANDLOCK_READ | LANDLOCK_RUN, true},
+        {"/etc/ld.so.cache", LANDLOCK_READ, true},
+        {"/etc/fonts", LANDLOCK_READ, true},
+        {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
+    };
+    const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONVERTER_SECONDS};
+    const rlim_t memory = memory_limit();
+    struct conversion out = {.purpose = job->purpose};
+    struct buf head = {0};
+    char why[256];
+    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
+    if (dup2(job->file, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(NO_SANDBOX);
+    closefrom(3);
+    if (sandbox_program_enter(&wish, why) != OK) _exit(NO_SANDBOX);
+    /* a failure is harmless: it means that the memory limit is lower already */
+    (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});
+    const enum err err = converter->run(&out, job);
+    if (err != OK) {
+        output_write(bytes_of_text(job->package.reason[0] ? job->package.reason : err_text(err)));
+        _exit(err == ERR_TOO_BIG ? REFUSED_BIG : REFUSED);
+    }
+    left_out_text(&head, &out.left);
+    buf_put_u8(&head, 0);
+    output_write(bytes_of_buf(&head));
+    output_write(bytes_of_buf(&out.text));
+    _exit(head.failed ? EXIT_FAILURE : EXIT_SUCCESS);
+}
+
+/* --- outside it --- */
 
 static enum err output_read(struct buf *out, int fd) {
     while (out->size <= DOCUMENT_FILE_BYTES_MAX) {
@@ -62,158 +130,98 @@ static enum err output_read(struct buf *out, int fd) {
     return ERR_TOO_BIG;
 }
 
-static bool blank(struct bytes text) {
-    for (size_t i = 0; i < text.size; i++)
-        if (text.data[i] > ' ' && text.data[i] != ',' && text.data[i] != '"') return false;
-    return true;
+/* Turns what the converter wrote into the text. */
+static enum err output_take(const struct job *job, const struct converter *converter) {
+    struct buf *text = job->text;
+    if (converter == &pdf) {
+        struct buf table = *text;
+        *text = (struct buf){0};
+        pdf_words_text(text, bytes_of_buf(&table));
+        buf_free(&table);
+    } else if (text->size > 0) {
+        const size_t head = strnlen((const char *)text->data, text->size - 1);
+        buf_put_raw(job->left_out, text->data, head);
+        text->size -= head + 1;
+        memmove(text->data, text->data + head + 1, text->size);
+    }
+    if (text->failed || job->left_out->failed) return fail(job, ERR_MEMORY, err_text(ERR_MEMORY));
+    for (size_t i = 0; i < text->size; i++)
+        if (text->data[i] > ' ') return OK;
+    snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s without text%s", converter->what,
+             converter == &excel ? "" : ": a scan needs text recognition first");
+    return ERR_FORMAT;
 }
 
-/* Runs a document converter in the forked child, in a sandbox: it can read only installed software, write no file, and open no
-   socket. It starts in the root folder, because docx2txt would run a file docx2txt.config in the current folder as a program. */
-static _Noreturn void converter_run(const struct converter *converter, int input, int output) {
-    static const struct landlock_path paths[] = {
-        {"/usr", LANDLOCK_READ | LANDLOCK_RUN, true},  {"/bin", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/lib", LANDLOCK_READ | LANDLOCK_RUN, true},  {"/lib64", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/etc/ld.so.cache", LANDLOCK_READ, true},     {"/etc/fonts", LANDLOCK_READ, true},
-        {"/etc/docx2txt.config", LANDLOCK_READ, true}, {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
-    };
-    const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONVERTER_SECONDS};
-    char why[256], search[4096];
-    snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
-    char locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
-    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    if (dup2(input, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(NO_SANDBOX);
-    closefrom(3);
-    if (sandbox_program_enter(&wish, why) != OK) _exit(NO_SANDBOX);
-    /* a failure is harmless: it means that the memory limit is lower already */
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){CONVERTER_MEMORY_BYTES, CONVERTER_MEMORY_BYTES});
-    execvpe(converter->arguments[0], (char *const *)(uintptr_t)converter->arguments, environment);
-    _exit(NOT_INSTALLED);
-}
-
-/* The file is untrusted, so the converter gets it on standard input and never sees its name. */
-static enum err convert(const struct job *job, const struct converter *converter) {
-    const char *program = converter->arguments[0];
+static enum err convert(struct job *job, const struct converter *converter) {
+    const char *what = converter->what;
     int ends[2], status = 0;
+    if (converter->prose && job->purpose == CONVERSION_TABLES) {
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
+                 "this is %s, and no list: `comity extract` takes the indicators out of it", what);
+        return ERR_FORMAT;
+    }
     if (lseek(job->file, 0, SEEK_SET) < 0 || pipe2(ends, O_CLOEXEC) != 0) return fail(job, ERR_IO, strerror(errno));
     pid_t pid = fork();
-    if (pid == 0) converter_run(converter, job->file, ends[1]);
+    if (pid == 0) converter_run(converter, job, ends[1]);
     close(ends[1]);
-    enum err err = pid > 0 ? output_read(job->out, ends[0]) : ERR_IO;
+    enum err err = pid > 0 ? output_read(job->text, ends[0]) : ERR_IO;
     close(ends[0]);
     if (pid > 0) waitpid(pid, &status, 0);
-    if (err != OK) return err == ERR_TOO_BIG ? too_big(job) : fail(job, err, err_text(err));
-    if (WIFEXITED(status) && WEXITSTATUS(status) == NOT_INSTALLED)
-        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s, which %s reads: install the package %s", converter->what,
-                 program, converter->package);
-    else if (WIFEXITED(status) && WEXITSTATUS(status) == NO_SANDBOX)
+    if (err != OK) return fail(job, err, err == ERR_TOO_BIG ? "it unpacks to more than 1 GB: unpack it yourself" : err_text(err));
+    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_FAILURE;
+    if (code == EXIT_SUCCESS) return output_take(job, converter);
+    if (code == REFUSED || code == REFUSED_BIG)
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "%.*s", (int)job->text->size, (const char *)job->text->data);
+    else if (code == NOT_INSTALLED && converter->package)
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s: to read it, install the package %s", what,
+                 converter->package);
+    else if (code == NO_SANDBOX)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
-                 "this is %s, and this system allows no sandbox for %s: convert it yourself", converter->what, program);
-    else if (status != 0)
-        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s that %s cannot read: it is damaged, or locked by a password",
-                 converter->what, program);
-    else if (blank(bytes_of_buf(job->out)))
-        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s without text: a scan needs text recognition first",
-                 converter->what);
+                 "this is %s, and this system allows no sandbox to read it in: convert it yourself", what);
     else
-        return OK;
-    return ERR_FORMAT;
-}
-
-/* Removes empty sheets, and the lines with the sheets' names, from the CSV text of a converted workbook. Returns how many sheets
-   are left. */
-static size_t sheets_bare(struct buf *text) {
-    size_t count = 0, kept = 0;
-    for (size_t at = 0; at < text->size;) {
-        const uint8_t *end = text->data + text->size, *name_end = memchr(text->data + at, '\n', text->size - at);
-        if (!name_end) break;
-        const uint8_t *rows = name_end + 1, *next = memchr(rows, SHEET_MARK, (size_t)(end - rows));
-        const struct bytes sheet = bytes_of(rows, (size_t)((next ? next : end) - rows));
-        at = (size_t)(rows - text->data) + sheet.size;
-        if (blank(sheet)) continue;
-        memmove(text->data + kept, sheet.data, sheet.size);
-        kept += sheet.size;
-        count++;
-    }
-    text->size = kept;
-    return count;
-}
-
-static enum err workbook_read(const struct job *job, bool table) {
-    enum err err = convert(job, &excel);
-    if (err != OK || sheets_bare(job->out) <= 1 || !table) return err;
-    return fail(job, ERR_FORMAT,
-                "this workbook has several sheets: publish each by itself (xlsx2csv --sheet N FILE | comity publish -)");
-}
-
-static enum err report_read(const struct job *job, const struct converter *converter, bool table) {
-    if (!table) return convert(job, converter);
-    snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s, and no list: `comity extract` takes the indicators out of it",
-             converter->what);
-    return ERR_FORMAT;
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
+                 "this is %s that cannot be read: it is damaged, too large, or locked by a password", what);
+    return code == REFUSED_BIG ? ERR_TOO_BIG : ERR_FORMAT;
 }
 
 /* --- ZIP --- */
 
-struct listing {
-    size_t files;
-    unz64_file_pos last; /* position in the ZIP archive of its last file, ignoring folders and macOS metadata */
-    uint64_t bytes;      /* the file's unpacked size, as the archive claims it */
-    bool workbook, word, open_document, locked;
-};
+static enum err piece_take(void *text, struct bytes piece) {
+    buf_put(text, piece);
+    return buf_result(text);
+}
 
-static bool zip_list(unzFile zip, struct listing *out) {
-    int result = unzGoToFirstFile(zip);
-    for (; result == UNZ_OK; result = unzGoToNextFile(zip)) {
-        unz_file_info64 about;
-        char name[512] = "";
-        if (unzGetCurrentFileInfo64(zip, &about, name, sizeof name - 1, NULL, 0, NULL, 0) != UNZ_OK) return false;
-        if (!*name || name[strlen(name) - 1] == '/' || strncmp(name, "__MACOSX/", 9) == 0) continue;
-        if (unzGetFilePos64(zip, &out->last) != UNZ_OK) return false;
-        out->files++;
-        out->bytes += about.uncompressed_size < DOCUMENT_FILE_BYTES_MAX ? about.uncompressed_size : DOCUMENT_FILE_BYTES_MAX + 1ull;
-        out->workbook |= strcmp(name, "xl/workbook.xml") == 0;
-        out->word |= strcmp(name, "word/document.xml") == 0;
-        out->open_document |= strcmp(name, "META-INF/manifest.xml") == 0;
-        out->locked |= (about.flag & 1) != 0;
+static enum err zip_read(struct job *job) {
+    struct package *package = &job->package;
+    enum err err = package_open(package, job->data);
+    if (err != OK) return fail(job, err, package->reason);
+    if (package_find(package, WORKBOOK_PART)) return convert(job, &excel);
+    for (size_t i = 0; i < package->count; i++)
+        if (package_named(&package->members[i], "word/document", ".xml")) return convert(job, &word);
+    if (package_find(package, "meta-inf/manifest.xml"))
+        return fail(job, ERR_FORMAT, "this is an OpenDocument file: save it as CSV, text, .xlsx or .docx");
+    if (package_find(package, "[content_types].xml"))
+        return fail(job, ERR_FORMAT, "this is another kind of Office file (.xlsb, .pptx): save it as .xlsx, .docx or PDF");
+    if (package->count > 1) {
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this ZIP archive holds %zu files: unpack it, and name them",
+                 package->count);
+        return ERR_FORMAT;
     }
-    return result == UNZ_END_OF_LIST_OF_FILE;
+    err = package_read(package, package->members, piece_take, job->text);
+    return err == OK ? OK : fail(job, err, package->reason[0] ? package->reason : err_text(err));
 }
 
-/* Unpacks the only file of a ZIP archive into job->out. The ZIP library stops at the size that the archive claims, and checks the
-   CRC at the end. */
-static enum err member_read(const struct job *job, unzFile zip, const struct listing *listing) {
-    int got = unzGoToFilePos64(zip, &listing->last) == UNZ_OK && unzOpenCurrentFile(zip) == UNZ_OK ? 1 : -1;
-    while (got > 0) {
-        if (!buf_reserve(job->out, PIECE_BYTES)) return fail(job, ERR_MEMORY, err_text(ERR_MEMORY));
-        got = unzReadCurrentFile(zip, job->out->data + job->out->size, PIECE_BYTES);
-        if (got > 0) job->out->size += (size_t)got;
-    }
-    if (got == 0 && unzCloseCurrentFile(zip) == UNZ_OK && job->out->size == listing->bytes) return OK;
-    return fail(job, ERR_CORRUPT, "the file in this ZIP archive is damaged, or packed by another method than deflate");
-}
-
-static enum err zip_read(const struct job *job, unzFile zip, bool table) {
-    struct listing listing = {0};
-    if (!zip || !zip_list(zip, &listing)) return fail(job, ERR_CORRUPT, "this ZIP archive is damaged or empty, or ends early");
-    if (listing.locked) return fail(job, ERR_FORMAT, "this ZIP archive is locked by a password: unpack it first");
-    if (listing.bytes > DOCUMENT_FILE_BYTES_MAX) return too_big(job);
-    if (listing.workbook) return workbook_read(job, table);
-    if (listing.word) return report_read(job, &word, table);
-    if (listing.open_document) return fail(job, ERR_FORMAT, "this is an OpenDocument file: save it as CSV, text, .xlsx or .docx");
-    if (listing.files == 1) return member_read(job, zip, &listing);
-    snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this ZIP archive holds %zu files: unpack it, and name them", listing.files);
-    return ERR_FORMAT;
-}
-
-enum err document_file_read(struct buf *out, int file, bool table, char reason[static DOCUMENT_FILE_REASON_BYTES]) {
-    const struct job job = {out, file, reason};
-    char path[32], first = 0;
+enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
+                            char reason[static DOCUMENT_FILE_REASON_BYTES]) {
+    struct job job = {.text = text, .left_out = left_out, .file = file, .purpose = purpose, .reason = reason};
+    const off_t size = lseek(file, 0, SEEK_END);
+    void *data = size > 0 ? mmap(NULL, (size_t)size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
     reason[0] = 0;
-    if (pread(file, &first, 1, 0) == 1 && first == '%') return report_read(&job, &pdf, table);
-    snprintf(path, sizeof path, "/proc/self/fd/%d", file);
-    unzFile zip = unzOpen64(path);
-    enum err err = zip_read(&job, zip, table);
-    if (zip) unzClose(zip);
+    if (data == MAP_FAILED) return fail(&job, ERR_IO, strerror(errno));
+    job.data = bytes_of(data, (size_t)size);
+    const enum err err = job.data.data[0] == '%' ? convert(&job, &pdf) : zip_read(&job);
+    package_close(&job.package);
+    munmap(data, (size_t)size);
+    if (err != OK) text->size = 0;
     return err;
 }

@@ -11,10 +11,6 @@
 #include <unistd.h>
 
 #define RAW_BYTES (256 * 1024)
-/* Limit on the compression ratio. Real logs and feeds shrink to a hundredth at best; a decompression bomb shrinks to a thousandth
-   or less. */
-#define RATIO_MAX        700
-#define RATIO_FREE_BYTES (256u << 20)
 
 static enum err fail(struct textfile *file, enum err err, const char *reason) {
     snprintf(file->reason, sizeof file->reason, "%s", reason);
@@ -23,6 +19,7 @@ static enum err fail(struct textfile *file, enum err err, const char *reason) {
 
 void textfile_close(struct textfile *file) {
     buf_free(&file->raw);
+    buf_free(&file->left_out);
     decompress_free(file->stream);
     encoding_free(&file->encoding);
     *file = (struct textfile){.fd = -1};
@@ -63,7 +60,7 @@ static enum err document_read(struct textfile *file) {
         buf_clear(&file->raw);
         if (err == OK) err = raw_fill(file, &got);
     }
-    if (err == OK) err = document_file_read(&file->raw, copy, file->table, file->reason);
+    if (err == OK) err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->reason);
     file->raw_left = bytes_of_buf(&file->raw);
     if (copy >= 0) close(copy);
     return err;
@@ -86,7 +83,7 @@ static enum err begin(struct textfile *file) {
 }
 
 static enum err size_check(struct textfile *file) {
-    bool implausible = file->bytes_unpacked > RATIO_FREE_BYTES && file->bytes_unpacked / RATIO_MAX > file->bytes_read;
+    bool implausible = file->bytes_unpacked > decompress_plausible(file->bytes_read);
     if (!implausible && (file->bytes_max == 0 || file->bytes_unpacked <= file->bytes_max)) return OK;
     snprintf(file->reason, sizeof file->reason,
              "%" PRIu64 " bytes of it unpack to more than %" PRIu64 " MB: unpack it yourself if that is right", file->bytes_read,

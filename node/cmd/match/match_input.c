@@ -41,6 +41,7 @@ static size_t tail_read(const struct match_input *input, uint8_t out[static MATC
 static enum err fill(struct match_input *input) {
     bool regular = lseek(input->fd, 0, SEEK_CUR) >= 0;
     enum err err = OK;
+    input->text.growing = input->follow;
     while (err == OK && input->size < MATCH_PIECE_BYTES && !input->ended) {
         size_t got;
         err = textfile_read(&input->text, input->data + input->size, MATCH_PIECE_BYTES - input->size, &got);

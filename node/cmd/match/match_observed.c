@@ -45,7 +45,7 @@ bool match_observed_likely(const char *path) {
     struct stat status;
     int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
     if (fd < 0) return false;
-    struct textfile file = {.fd = fd, .table = true};
+    struct textfile file = {.fd = fd, .purpose = CONVERSION_TABLES};
     size_t got = 0;
     bool regular = fstat(fd, &status) == 0 && S_ISREG(status.st_mode);
     ssize_t size = regular && textfile_read(&file, (uint8_t *)head, sizeof head, &got) == OK ? (ssize_t)got : 0;

@@ -2,6 +2,7 @@
    node. */
 #define _GNU_SOURCE /* memmem */
 #include "node/base/dir.h"
+#include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/textfile.h"
@@ -29,10 +30,14 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     int fd;
     enum outcome outcome = setup_input(invocation, path, &fd);
     if (outcome != OUTCOME_SUCCESS) return outcome == OUTCOME_NOT_FOUND ? OUTCOME_USAGE : outcome;
-    struct textfile file = {.fd = fd};
+    struct textfile file = {.fd = fd, .purpose = CONVERSION_REPORT};
     text->size_max = TEXT_BYTES_MAX;
     enum err err = textfile_read_all(&file, text);
     if (err != OK) outcome = command_fail(invocation, command_outcome(err), "%s: %s", path, file.reason);
+    for (struct bytes rest = bytes_of_buf(&file.left_out); err == OK && rest.size > 0;) {
+        const struct bytes line = fields_split(&rest, '\n');
+        command_fail(invocation, OUTCOME_SUCCESS, "note: %.*s", (int)line.size, (const char *)line.data);
+    }
     textfile_close(&file);
     if (fd != STDIN_FILENO) close(fd);
     return outcome;
@@ -164,7 +169,7 @@ const struct command cmd_extract = {
     .synopsis = "FILE|- [--all]",
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
-        "FILE is text, HTML, PDF, .docx or .xlsx (read by the packages poppler-utils, docx2txt and xlsx2csv), and may be packed.\n"
+        "FILE is text, HTML, .docx, .xlsx or PDF (which needs the package poppler-utils), and may be packed.\n"
         "The table omits values on the never-block list, addresses of private networks, references, links, file names, pieces of\n"
         "code, and fingerprints that are not file hashes (certificates, JA3); the last line counts them. If the report\n"
         "defangs some addresses or names (evil[.]example), the table also omits the plain ones in its sentences, and plain URLs.\n"

@@ -90,13 +90,9 @@ static void refusal_json(struct work *work, const struct intake_place *place, st
     }
     json.comma = work->refusals.size > 0;
     json_out_object(&json);
-    if (work->lint) {
-        json_out_keys(&json, KEY("allow", allow));
-    }
-    json_out_keys(&json, KEY("file", path_of(work, place)), KEY("line", place->line));
-    if (place->column > 0) {
-        json_out_keys(&json, KEY("column", place->column));
-    }
+    if (work->lint) json_out_keys(&json, KEY("allow", allow));
+    json_out_keys(&json, KEY("file", path_of(work, place)), KEY("line", place->line),
+                  KEY_IF(place->sheet > 0, KEY("sheet", place->sheet)), KEY_IF(place->column > 0, KEY("column", place->column)));
     json_out_keys(&json, KEY("byte", place->byte_offset), KEY("index", place->index), id.size > 0 ? KEY("id", id) : KEY_NIL("id"),
                   rule.size > 0 ? KEY("rule", rule) : KEY_NIL("rule"), KEY("reason", reason));
     json_out_object_end(&json);
@@ -104,7 +100,7 @@ static void refusal_json(struct work *work, const struct intake_place *place, st
 
 static void refusal_text(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
                          struct bytes reason, bool allow) {
-    char safe[2048];
+    char safe[2048], line[INTAKE_LINE_BYTES];
     struct buf *out = &work->refusals;
     if (work->listed == LISTED_MAX && !work->lint && !command_has(work->invocation, "verbose")) {
         work->left_out++;
@@ -113,7 +109,7 @@ static void refusal_text(struct work *work, const struct intake_place *place, st
     progress_end(&work->progress);
     work->listed++;
     log_escape(safe, sizeof safe, bytes_of_text(path_of(work, place)));
-    buf_put_format(out, "%s: line %" PRIu64, allow ? "may go" : "refused", place->line);
+    buf_put_format(out, "%s: %s", allow ? "may go" : "refused", intake_line_text(line, place));
     if (place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
     buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
     if (id.size > 0) {
@@ -196,13 +192,14 @@ static void on_note(void *context, const struct intake_place *place, const char 
     struct work *work = context;
     if (command_has(work->invocation, "quiet") || told_before(work)) return;
     progress_end(&work->progress);
-    command_fail(work->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place_here(work, place).line, text);
+    const struct intake_place here = place_here(work, place);
+    input_format_note(work->invocation, &here, text);
 }
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
     struct work *work = context;
     (void)place;
-    if (!told_before(work)) misp_side_leave_out(&work->misp, reason, count);
+    if (!told_before(work)) left_out_add(&work->left, reason, count);
 }
 
 static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
@@ -285,7 +282,8 @@ static enum outcome input_read(struct work *work, int fd) {
     const char *path = work->folder ? "an event of the feed" : work->path;
     enum err err = source_open(&source, fd, work->task->data, work->invocation->dir);
     if (err != OK) return command_fail(work->invocation, command_outcome(err), "%s: %s", path, source.reason);
-    enum outcome outcome = preview(&work->derived, work->invocation, &work->options, &source, path, true);
+    enum outcome outcome =
+        preview(&work->derived, work->task->part ? NULL : &work->survey, work->invocation, &work->options, &source, path, true);
     publication_input_begin(work->publication, &work->derived, &source);
     if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);
     publication_input_end(work->publication);
@@ -445,6 +443,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     if (task->sourceless) *task->sourceless = work->sourceless;
     publication_free(work->publication);
     derived_free(&work->derived);
+    survey_free(&work->survey);
     buf_free(&work->refusals);
     buf_free(&work->layout);
     still_recalled_free(&work->recalled);
@@ -567,7 +566,7 @@ const struct command cmd_publish = {
                 "| --again-to NAME | --again-forked",
     .summary = "publish the objects of a file; returns when they are on disk",
     .details =
-        "FILE is STIX 2.0 or 2.1, a MISP event, a list of values or CSV; - is standard input. Objects without their own label\n"
+        "FILE is STIX 2.0 or 2.1, a MISP event, a list, CSV or .xlsx; - is standard input. Objects without their own label\n"
         "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
         "objects are not duplicated.\n"
         "An object may have 1,000 KiB, and must fit into 256 KiB when compressed: a report may list about 12,000 objects.\n"

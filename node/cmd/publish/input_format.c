@@ -17,3 +17,8 @@ void input_format_prose(struct buf *out, enum intake_format format) {
     if (format == INTAKE_LIST || format == INTAKE_CSV)
         buf_put_text(out, "If it is a report and not a list, `comity extract` extracts its indicators.\n");
 }
+
+void input_format_note(const struct invocation *invocation, const struct intake_place *place, const char *text) {
+    char line[INTAKE_LINE_BYTES];
+    command_fail(invocation, OUTCOME_SUCCESS, "note: %s: %s", intake_line_text(line, place), text);
+}

@@ -11,4 +11,7 @@ enum outcome input_format(const struct invocation *invocation, enum intake_forma
 /* Appends a hint for an input without any valid value: prose may have been mistaken for a list or a table. */
 void input_format_prose(struct buf *out, enum intake_format format);
 
+/* Prints a reader's remark about a place in the input. */
+void input_format_note(const struct invocation *invocation, const struct intake_place *place, const char *text);
+
 #endif

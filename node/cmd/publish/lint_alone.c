@@ -5,7 +5,8 @@
 #include "node/base/log.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/setup.h"
-#include "node/cmd/cli/textfile.h"
+#include "node/formats/json/left_out_json.h"
+#include "node/formats/table/survey.h"
 #include "node/cmd/publish/source.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/formats/values/observable.h"
@@ -16,12 +17,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#define CHUNK_BYTES (256 * 1024)
-#define LISTED_MAX  20 /* the most refusals that are listed without --verbose */
+#define LISTED_MAX 20 /* the most refusals that are listed without --verbose */
 
 struct reading {
     const struct invocation *invocation;
     struct buf out, columns, refusals;
+    struct left_out left;
     uint64_t objects, values[OBSERVABLE_KIND_COUNT], refused;
 };
 
@@ -35,29 +36,34 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct reading *reading = context;
-    char safe[1024];
+    char safe[1024], line[INTAKE_LINE_BYTES];
     (void)id;
     reading->refused++;
     if (reading->refused > LISTED_MAX && !command_has(reading->invocation, "verbose")) return;
     if (!reading->invocation->json) {
         log_escape(safe, sizeof safe, bytes_of_text(reason));
-        buf_put_format(&reading->refusals, "refused: line %" PRIu64 ": %s\n", place->line, safe);
+        buf_put_format(&reading->refusals, "refused: %s: %s\n", intake_line_text(line, place), safe);
         return;
     }
     struct json_out json = json_out_of(&reading->refusals);
     json.comma = reading->refusals.size > 0;
-    json_out_map(&json, KEY("line", place->line), KEY("reason", reason));
+    json_out_map(&json, KEY("line", place->line), KEY_IF(place->sheet > 0, KEY("sheet", place->sheet)), KEY("reason", reason));
 }
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
     const struct reading *reading = context;
-    if (!command_has(reading->invocation, "quiet"))
-        command_fail(reading->invocation, OUTCOME_SUCCESS, "note: line %" PRIu64 ": %s", place->line, text);
+    if (!command_has(reading->invocation, "quiet")) input_format_note(reading->invocation, place, text);
+}
+
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)place;
+    left_out_add(&((struct reading *)context)->left, reason, count);
 }
 
 static void on_layout(void *context, const struct table *table) {
     struct reading *reading = context;
     struct json_out json = json_out_of(&reading->columns);
+    if (reading->invocation->json) buf_clear(&reading->columns); /* of several tables, JSON has the last */
     if (reading->invocation->json)
         table_options_json(&json, table);
     else
@@ -70,6 +76,7 @@ static void report_text(struct reading *reading, enum intake_format format) {
     buf_put(out, bytes_of_buf(&reading->refusals));
     if (reading->refused > LISTED_MAX && !command_has(reading->invocation, "verbose"))
         buf_put_format(out, "... and %" PRIu64 " more refusals; --verbose lists all\n", reading->refused - LISTED_MAX);
+    left_out_text(out, &reading->left);
     buf_put_format(out, "%" PRIu64 " objects, %" PRIu64 " refused (%s)", reading->objects, reading->refused,
                    intake_format_name(format));
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
@@ -94,6 +101,7 @@ static void report_json(struct reading *reading, enum intake_format format) {
         buf_put_u8(&reading->out, ',');
         buf_put(&reading->out, bytes_of_buf(&reading->columns));
     }
+    left_out_json(&json, &reading->left);
     json_out_key(&json, "refusals");
     json_out_array(&json);
     if (reading->refusals.size > 0) json_out_raw(&json, bytes_of_buf(&reading->refusals));
@@ -102,17 +110,18 @@ static void report_json(struct reading *reading, enum intake_format format) {
     json_out_line(&json);
 }
 
-static enum outcome file_read(struct reading *reading, int fd, struct intake *intake, const char *path) {
-    uint8_t *chunk = malloc(CHUNK_BYTES);
-    struct textfile file = {.fd = fd, .table = true, .bytes_max = SOURCE_UNPACKED_MAX};
-    enum err err = chunk && intake ? OK : ERR_MEMORY;
-    for (size_t got = 1; err == OK && got > 0;) {
-        err = textfile_read(&file, chunk, CHUNK_BYTES, &got);
-        if (err != OK) on_refuse(reading, &(struct intake_place){.line = 1}, NULL, file.reason);
-        if (err == OK) err = got > 0 ? intake_feed(intake, bytes_of(chunk, got)) : intake_finish(intake);
+static enum outcome file_read(struct reading *reading, int fd, struct intake_options options, const char *path,
+                              enum intake_format *format) {
+    struct source source;
+    struct survey survey = {0};
+    enum err err = source_open(&source, fd, bytes_of(NULL, 0), reading->invocation->dir);
+    if (err != OK) on_refuse(reading, &(struct intake_place){.line = 1}, NULL, source.reason);
+    if (err == OK) {
+        err = intake_survey(&survey, &options, source_input(&source));
+        if (err == OK) err = intake_read(&options, source_input(&source), format);
+        source_close(&source);
     }
-    textfile_close(&file);
-    free(chunk);
+    survey_free(&survey);
     if (err == ERR_IO) return command_fail(reading->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(errno));
     if (err == ERR_MEMORY) return command_fail(reading->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     return err != OK || reading->refused > 0 ? OUTCOME_REFUSED : OUTCOME_SUCCESS;
@@ -132,6 +141,7 @@ enum outcome lint_alone(const struct invocation *invocation) {
                                      .accept = on_accept,
                                      .refuse = on_refuse,
                                      .note = on_note,
+                                     .leave_out = on_leave_out,
                                      .layout = on_layout};
     enum outcome outcome = table_options(invocation, &choices);
     if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &options.format);
@@ -139,16 +149,15 @@ enum outcome lint_alone(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = setup_input(invocation, path, &fd);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     bool standard = fd == STDIN_FILENO;
-    struct intake *intake = intake_new(&options);
-    outcome = file_read(&reading, fd, intake, standard ? "standard input" : path);
+    enum intake_format format = INTAKE_AUTO;
+    outcome = file_read(&reading, fd, options, standard ? "standard input" : path, &format);
     if (outcome == OUTCOME_SUCCESS || outcome == OUTCOME_REFUSED) {
         if (invocation->json)
-            report_json(&reading, intake_format(intake));
+            report_json(&reading, format);
         else
-            report_text(&reading, intake_format(intake));
+            report_text(&reading, format);
         command_print_buf(&reading.out);
     }
-    intake_free(intake);
     buf_free(&reading.out);
     buf_free(&reading.columns);
     buf_free(&reading.refusals);

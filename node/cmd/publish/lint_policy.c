@@ -6,6 +6,8 @@
 #include "node/base/log.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/publish/preview.h"
+#include "node/formats/json/left_out_json.h"
+#include "node/formats/table/survey.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/source.h"
 #include "node/cmd/publish/table_options.h"
@@ -17,7 +19,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define CHUNK_BYTES   (256 * 1024)
 #define READERS_MAX   64
 #define LISTED_MAX    20 /* the most refusals that are listed without --verbose */
 #define OBJECTS_BYTES (64 * 1024 * 1024)
@@ -26,6 +27,8 @@ struct linting {
     const struct invocation *invocation;
     struct policy_settings settings;
     struct derived derived;
+    struct survey survey;
+    struct left_out left;
     char names[READERS_MAX][POLICY_NAME_BYTES];
     size_t name_count;
     bool to_all;
@@ -154,19 +157,9 @@ static enum outcome readers_find(struct linting *linting, const struct audience_
 
 /* --- the file --- */
 
-static enum err file_read(const struct intake_options *options, struct source *source, enum intake_format *format) {
-    uint8_t *chunk = malloc(CHUNK_BYTES);
-    struct intake *intake = intake_new(options);
-    enum err err = chunk && intake ? OK : ERR_MEMORY;
-    ssize_t got = 0;
-    while (err == OK && (got = source_read(source, chunk, CHUNK_BYTES)) > 0)
-        err = intake_feed(intake, bytes_of(chunk, (size_t)got));
-    if (err == OK && got < 0) err = ERR_IO;
-    if (err == OK) err = intake_finish(intake);
-    if (intake) *format = intake_format(intake);
-    intake_free(intake);
-    free(chunk);
-    return err;
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)place;
+    left_out_add(&((struct linting *)context)->left, reason, count);
 }
 
 static void report(struct linting *linting, enum intake_format format, bool complete) {
@@ -175,6 +168,7 @@ static void report(struct linting *linting, enum intake_format format, bool comp
     if (!linting->invocation->json) {
         if (linting->left_out > 0)
             buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", linting->left_out);
+        left_out_text(&out, &linting->left);
         buf_put_format(&out, "%" PRIu64 " could be published, %" PRIu64 " would be refused (%s). No node was asked.\n",
                        linting->allowed, linting->refused, intake_format_name(format));
         command_print_buf(&out);
@@ -190,6 +184,7 @@ static void report(struct linting *linting, enum intake_format format, bool comp
     json_out_bool(&json, complete);
     json_out_key(&json, "format");
     json_out_text(&json, intake_format_name(format));
+    left_out_json(&json, &linting->left);
     json_out_key(&json, "objects");
     json_out_array(&json);
     if (linting->out.size > 0) json_out_raw(&json, bytes_of_buf(&linting->out));
@@ -202,7 +197,7 @@ static void report(struct linting *linting, enum intake_format format, bool comp
     buf_free(&out);
 }
 
-static enum outcome lint(struct linting *linting, const struct intake_options *options, const char *path) {
+static enum outcome lint(struct linting *linting, struct intake_options *options, const char *path) {
     int fd;
     struct source source;
     enum intake_format format = INTAKE_AUTO;
@@ -212,9 +207,9 @@ static enum outcome lint(struct linting *linting, const struct intake_options *o
     if (err != OK)
         outcome = command_fail(linting->invocation, command_outcome(err), "%s: %s", path, source.reason);
     else
-        outcome = preview(&linting->derived, linting->invocation, options, &source, path, false);
+        outcome = preview(&linting->derived, &linting->survey, linting->invocation, options, &source, path, false);
     if (outcome == OUTCOME_SUCCESS) {
-        err = file_read(options, &source, &format);
+        err = intake_read(options, source_input(&source), &format);
         report(linting, format, err == OK);
         if (err == ERR_MEMORY || err == ERR_IO)
             outcome = command_fail(linting->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, err_text(err));
@@ -246,12 +241,14 @@ enum outcome lint_policy(const struct invocation *invocation, const struct audie
                                      .context = linting,
                                      .accept = on_accept,
                                      .refuse = on_refuse,
+                                     .leave_out = on_leave_out,
                                      .containers = on_containers};
     enum err err = policy_file_read(&linting->settings, command_value(invocation, "policy"), message);
     outcome = err == OK ? readers_find(linting, request) : command_fail(invocation, OUTCOME_REFUSED, "%s", message);
     if (outcome == OUTCOME_SUCCESS) outcome = lint(linting, &options, invocation->arguments[0]);
     policy_file_free(&linting->settings);
     derived_free(&linting->derived);
+    survey_free(&linting->survey);
     buf_free(&linting->out);
     free(linting);
     return outcome;

@@ -13,19 +13,6 @@
 
 void misp_side_free(struct misp_side *side) { buf_free(&side->ids); }
 
-void misp_side_leave_out(struct misp_side *side, const char *reason, uint64_t count) {
-    size_t at = 0;
-    while (at < side->left_count && strcmp(side->left[at].reason, reason) != 0) at++;
-    if (at == MISP_SIDE_REASONS_MAX) {
-        at = MISP_SIDE_REASONS_MAX - 1;
-        snprintf(side->left[at].reason, sizeof side->left[at].reason, "several other reasons");
-    } else if (at == side->left_count) {
-        snprintf(side->left[at].reason, sizeof side->left[at].reason, "%s", reason);
-        side->left[side->left_count++].count = 0;
-    }
-    side->left[at].count += count;
-}
-
 void misp_side_withdraw(struct misp_side *side, const char *id) {
     pack_write_str(&side->ids, bytes_of_text(id));
     side->id_count++;
@@ -100,19 +87,7 @@ enum outcome misp_side_settle(struct misp_side *side, const struct invocation *i
     return outcome;
 }
 
-void misp_side_json(const struct misp_side *side, struct json_out *json) {
-    json_out_keys(json, KEY("withdrawn", side->withdrawn));
-    json_out_key(json, "left_out");
-    json_out_array(json);
-    for (size_t i = 0; i < side->left_count; i++) {
-        json_out_map(json, KEY("reason", side->left[i].reason), KEY("count", side->left[i].count));
-    }
-    json_out_array_end(json);
-}
-
 void misp_side_text(const struct misp_side *side, struct buf *out) {
-    for (size_t i = 0; i < side->left_count; i++)
-        buf_put_format(out, "left out %" PRIu64 ": %s\n", side->left[i].count, side->left[i].reason);
     if (side->withdrawn > 0)
         buf_put_format(out, "%" PRIu64 " objects withdrawn that are no longer in their events.\n", side->withdrawn);
 }

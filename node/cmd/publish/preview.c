@@ -19,11 +19,12 @@ enum err preview_whole(struct derived *derived, const struct source *source) {
     return got < 0 ? ERR_IO : err == OK ? end : err;
 }
 
-enum outcome preview(struct derived *derived, const struct invocation *invocation, const struct intake_options *options,
-                     struct source *source, const char *path, bool may_put_off) {
+enum outcome preview(struct derived *derived, struct survey *survey, const struct invocation *invocation,
+                     struct intake_options *options, struct source *source, const char *path, bool may_put_off) {
     uint8_t *window = malloc(WINDOW_BYTES);
     ssize_t got = window ? source_read(source, window, WINDOW_BYTES) : 0;
-    enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : derived_begin(derived, options, bytes_of(window, (size_t)got));
+    enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : survey ? intake_survey(survey, options, source_input(source)) : OK;
+    if (err == OK) err = derived_begin(derived, options, bytes_of(window, (size_t)got));
     if (err == OK && derived_wants_prescan(derived)) err = prescan_source(&derived->prescan, source, PRESCAN_HALVED_MIN);
     if (err == OK && derived_wants_full_pass(derived) && !(may_put_off && derived_put_off(derived)))
         err = preview_whole(derived, source);

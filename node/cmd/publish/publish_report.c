@@ -38,9 +38,10 @@ static void report_json(const struct work *work, struct bytes audience, bool com
         links_awaited_json(&json, work->invocation, audience);
     }
     json_out_keys(&json, KEY("complete", work->complete), KEY("format", intake_format_name(work->format)));
+    if (work->format == INTAKE_MISP || work->left.count > 0) left_out_json(&json, &work->left);
     if (work->format == INTAKE_MISP) {
-        misp_side_json(&work->misp, &json);
-        json_out_keys(&json, KEY("events_gone", work->losses.events), KEY("missing_kept", work->losses.kept + work->losses.parts));
+        json_out_keys(&json, KEY("withdrawn", work->misp.withdrawn), KEY("events_gone", work->losses.events),
+                      KEY("missing_kept", work->losses.kept + work->losses.parts));
     }
     if (work->folder) {
         json_out_keys(&json, KEY("unchanged_events", misp_folder_unchanged(work->folder)));
@@ -100,6 +101,7 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
     if (work->task->talk && (part || !marking_talk_asks(work->invocation, work->task->path)))
         marking_questions_text(&work->task->talk->questions, &out);
+    left_out_text(&out, &work->left);
     misp_side_text(&work->misp, &out);
     losses_text(&work->losses, &out);
     if (work->sound.invalid > 0)

@@ -11,7 +11,9 @@
 #include "node/cmd/publish/still_recalled.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/base/progress.h"
+#include "node/formats/json/left_out_json.h"
 #include "node/formats/stix/stixcheck.h"
+#include "node/formats/table/survey.h"
 
 /* The state of publishing one input, from reading the file to printing the report. */
 struct work {
@@ -33,6 +35,8 @@ struct work {
     uint64_t bytes_read, bytes_all; /* progress through the input; bytes_all is 0 if its size is unknown */
     struct progress progress;
     bool complete; /* the input was read to its end without error */
+    struct survey survey;
+    struct left_out left;
     struct misp_side misp;
     struct misp_losses losses; /* finds attributes that vanished from MISP events; its `memory` is null if nothing is published */
     struct {

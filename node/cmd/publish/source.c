@@ -78,7 +78,7 @@ static enum err system_fail(struct source *source) {
 
 /* Copies the rest of the input's text into the temporary file. */
 static enum err keep(struct source *source, int from) {
-    struct textfile input = {.fd = from, .table = true, .bytes_max = SOURCE_UNPACKED_MAX};
+    struct textfile input = {.fd = from, .purpose = CONVERSION_TABLES, .bytes_max = SOURCE_UNPACKED_MAX};
     uint8_t *piece = malloc(PIECE_BYTES);
     enum err err = piece ? OK : system_fail(source);
     uint64_t at = 0;
@@ -143,6 +143,14 @@ ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, s
     }
     if (source->sealed) seal(source, at, out, have);
     return (ssize_t)have;
+}
+
+static ssize_t input_read_at(const void *source, uint64_t at, uint8_t *out, size_t size) {
+    return source_read_at(source, at, out, size);
+}
+
+struct intake_input source_input(const struct source *source) {
+    return (struct intake_input){source, input_read_at};
 }
 
 uint64_t source_size(const struct source *source) {

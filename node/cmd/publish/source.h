@@ -4,8 +4,7 @@
 #define NODE_SOURCE_H
 
 #include "node/cmd/cli/document_file.h"
-
-#include <sys/types.h>
+#include "node/formats/intake.h"
 
 struct source {
     int fd;            /* the caller's descriptor, or our temporary file; -1: the input is `data` */
@@ -29,6 +28,7 @@ ssize_t source_read(struct source *source, uint8_t *out, size_t size);
 enum err source_again(struct source *source) MUST_USE; /* rewinds to the start */
 /* Like source_read, at any offset and independent of the read position. Several threads may call it. */
 ssize_t source_read_at(const struct source *source, uint64_t at, uint8_t *out, size_t size);
+struct intake_input source_input(const struct source *source);
 uint64_t source_size(const struct source *source);
 
 #endif

@@ -86,7 +86,7 @@ static bool levels_read(struct textlabel *label, struct bytes line, bool banner)
     bool said = levelwords_within(line, folded, &marks) == SCHEME_GOOD;
     if (said) unknown_markings_merge(&label->marks, &marks);
     for (size_t at = 0, size; at < line.size; at += size + 1) {
-        for (size = 0; at + size < line.size && !among(line.data[at + size], "\t|;:[]");) size++;
+        for (size = 0; at + size < line.size && !among(line.data[at + size], "\t|,;:[]");) size++;
         const struct bytes part = blanks_off(bytes_of(line.data + at, size));
         if (!(banner || capitals(part)) || !fold(folded, sizeof folded, part, false)) continue;
         const enum scheme_said level = levelwords_read(folded, &label->marks);

@@ -37,7 +37,7 @@ struct blockfile *blockfile_new(const struct intake_options *options, uint64_t o
     if (!file) return NULL;
     file->options = options;
     buf_init(&file->line, LINE_BYTES_MAX);
-    file->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    file->place = (struct intake_place){.byte_offset = offset_first, .line = 1, .sheet = options->sheet};
     generate_init(&file->generate, options);
     return file;
 }

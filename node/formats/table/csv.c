@@ -7,6 +7,7 @@
 #include "node/formats/values/stixid.h"
 #include "node/formats/table/tablerows.h"
 #include "node/formats/table/persontable.h"
+#include "node/formats/table/survey.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +23,7 @@ struct csv {
     bool skipping;              /* the rest of a line that is too long */
     struct table table;
     struct csvrow row;
+    bool gave, garbled; /* the row has given something; it has a cell that is no value of any kind */
     bool windows_told, context_told;
     struct csvsource source;
     struct csvsource_values values; /* of one cell */
@@ -36,7 +38,7 @@ struct csv *csv_new(const struct intake_options *options, uint64_t offset_first)
     if (csv == NULL) return NULL;
     csv->options = options;
     buf_init(&csv->window, 0);
-    csv->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    csv->place = (struct intake_place){.byte_offset = offset_first, .line = 1, .sheet = options->sheet};
     generate_init(&csv->generate, options);
     return csv;
 }
@@ -144,6 +146,8 @@ static enum err refused_take(struct csv *csv, const struct csvsource_column *col
     enum err err = OK;
     const char *fault = field == PERSON_FIELD_NONE ? NULL : generate_field(&csv->generate, source, field, cell, csv->place, &err);
     if (fault) (void)csvsource_refuse(&csv->source, column->field, cell, fault);
+    csv->gave |= field != PERSON_FIELD_NONE;
+    csv->garbled |= csv->source.garbled;
     if (fault || field == PERSON_FIELD_NONE) refuse(csv, csv->source.reason);
     return err;
 }
@@ -175,10 +179,11 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
             if (err != OK) return err;
         }
     }
-    bool any = taken + refused > 0;
+    bool any = false;
     const bool people = csv->source.fields[COLUMN_PERSON] >= 0;
     const enum err err = people ? persontable_row(&csv->generate, &csv->source, &csv->row, source, place, &any) : OK;
-    if (any) return err;
+    csv->gave |= any || taken > 0;
+    if (csv->gave || refused > 0) return err;
     if (!csvsource_needs_value(&csv->source))
         leave_out(csv, "rows whose columns of values are empty");
     else
@@ -188,14 +193,34 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
     return err;
 }
 
+/* A row of one or two cells without a value may be a footer with the whole table's label. */
+static void footer_read(struct csv *csv) {
+    const struct csvrow *row = &csv->row;
+    size_t filled = 0;
+    bool own = false; /* the row has a label in the column of labels */
+    if (row->fault != CSVROW_GOOD) return;
+    for (size_t i = 0; i < row->field_count; i++) filled += csvrow_field(row, i).size > 0;
+    for (size_t i = 0; i < row->field_count && i < csv->table.count; i++)
+        own = own || (csv->table.columns[i].column.use == COLUMN_MARKING && csv->table.columns[i].by != TABLE_BY_CELLS &&
+                      csvrow_field(row, i).size > 0);
+    if (filled <= 2 && (!own || scheme_name_of(csvrow_field(row, 0)) == SCHEME_NAME_LEVEL))
+        survey_sentence(csv->options->survey, row->text);
+}
+
 static enum err row_take(struct csv *csv) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
+    enum err err = OK;
     if (csvrow_blank(&csv->row)) return OK;
     csv->place.index++;
-    if (!row_sound(csv)) return OK;
-    if (csvsource_row(&csv->source, &csv->row, &source)) return values_take(csv, &source);
-    refuse(csv, csv->source.reason);
-    return OK;
+    csv->gave = false;
+    csv->garbled = !row_sound(csv);
+    if (!csv->garbled && csvsource_row(&csv->source, &csv->row, &source))
+        err = values_take(csv, &source);
+    else if (!csv->garbled)
+        refuse(csv, csv->source.reason);
+    if (!csv->gave && csv->garbled) survey_unreadable(csv->options->survey, csv->row.text);
+    if (!csv->gave && (csv->row.field_count == 1 || !prose_valued(csv->row.text))) footer_read(csv);
+    return err;
 }
 
 /* --- the text --- */
@@ -365,6 +390,8 @@ static void learn(struct csv *csv, bool last) {
     struct intake_place head = csv->place;
     head.line = csv->table.names_line ? csv->table.names_line : csv->table.first_line;
     if (!learned || !persontable_settle(&csv->table, csv->options, &head)) {
+        /* Its rows are not read, but it may be the cover sheet of other tables. */
+        if (csv->options->sheet > 0) survey_sentence(csv->options->survey, text);
         csv->place.line = csv->table.fault_line;
         refuse(csv, csv->table.reason);
         csv->error = ERR_SYNTAX;
@@ -372,6 +399,11 @@ static void learn(struct csv *csv, bool last) {
     }
     csvrow_init(&csv->row, csv->table.delimiter);
     title_apply(csv, text);
+    /* "Domain (TLP:RED)"; a name of one word, such as "CUI", is no label */
+    for (const struct table_column *column = csv->table.columns; column < csv->table.columns + csv->table.count; column++)
+        if (column->name.size > 0 &&
+            (memchr(column->name.data, ':', column->name.size) || memchr(column->name.data, ' ', column->name.size)))
+            survey_sentence(csv->options->survey, column->name);
     csvsource_init(&csv->source, csv->options, &csv->table, &csv->names);
     csv->source.section = csv->section;
     columns_note(csv);

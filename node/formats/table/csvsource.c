@@ -289,6 +289,7 @@ static bool value_read(struct csvsource *reader, size_t field, struct bytes cell
         snprintf(none, sizeof none, "is not one of %s", kindwords_text(kinds));
         reason = none;
     }
+    reader->garbled = err != OK;
     return csvsource_refuse(reader, field, cell, reason);
 }
 
@@ -440,6 +441,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     struct bytes cell = csvrow_field(row, column->field), type = cell_of(reader, row, COLUMN_TYPE);
     unsigned kinds = column->kinds, said;
     out->count = 0;
+    reader->garbled = false;
     if (tablecells_empty(cell)) return CSVSOURCE_NOTHING;
     if (reader->windows && !ascii(cell)) {
         csvsource_refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
@@ -463,6 +465,13 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     if (kinds & KINDS_ADDRESS) cell = network(reader, row, cell);
     const struct bytes label = label_of(reader, row, column);
     if (!value_read(reader, column->field, cell, kinds, out) || !pages_read(reader, row, out)) return CSVSOURCE_REFUSED;
+    const struct observable first = out->list->value;
+    /* A footer's word, such as "Total", is a valid name in the DNS. */
+    if (first.kind == OBSERVABLE_DOMAIN && type.size == 0 && !memchr(first.value.data, '.', first.value.size)) {
+        reader->garbled = true;
+        csvsource_refuse(reader, column->field, cell, "is a single word, and no domain");
+        return CSVSOURCE_REFUSED;
+    }
     const bool hash = out->count == 1 && (KINDS_OF(out->list->value.kind) & KINDS_HASH);
     const enum tlsprint print = hash ? prose_fingerprint(label) : TLSPRINT_NONE;
     if (print != TLSPRINT_NONE) {

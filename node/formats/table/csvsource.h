@@ -46,6 +46,7 @@ struct csvsource {
     /* the row was not UTF-8 and was read as Windows-1252; its non-ASCII letters are a guess, so a value that contains one is
        refused */
     bool windows;
+    bool garbled;       /* the cell that was refused last is no value of any kind */
     struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };

@@ -1,6 +1,7 @@
 #include "node/formats/table/generate.h"
 
 #include "node/formats/table/markline.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/text/encoding.h"
 #include "node/formats/markings/marklabel.h"
@@ -26,6 +27,8 @@ void generate_init(struct generate *generate, const struct intake_options *optio
     memset(generate, 0, offsetof(struct generate, item));
     generate->options = options;
     generate->unclear = (struct unknown_markings){.options = options, .source = options->source};
+    if (options->survey) generate->heading = options->survey->label;
+    generate->marked = textlabel_said(&generate->heading);
     buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
     buf_init(&generate->scratch, 0);
     buf_init(&generate->marks, 0);
@@ -242,19 +245,19 @@ static void put_extras(struct buf *text, const struct generate_source *source) {
 /* Reads the conditions comment that `comity export` writes for a whole file. */
 static bool conditions_comment(struct generate *generate, struct bytes text) {
     static const char begin[] = CONDITIONS_REMARK;
-    struct generate_heading *heading = &generate->heading;
+    struct textlabel *heading = &generate->heading;
     const size_t size = sizeof begin - 1;
     if (text.size <= size || memcmp(text.data, begin, size) != 0) return false;
     struct marks marks = {0};
     if (conditions_line_read(&marks, arena_copy(&generate->texts, bytes_of(text.data + size, text.size - size))))
-        unknown_markings_merge(&heading->marks, &marks), heading->said = true;
+        unknown_markings_merge(&heading->marks, &marks);
     else
         snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
+    generate->marked = true;
     return true;
 }
 
 void generate_comment(struct generate *generate, struct bytes text) {
-    struct generate_heading *heading = &generate->heading;
     text = encoding_utf8(&generate->scratch, text);
     while (text.size > 0 && strchr("#;/*=- \t", text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
     while (text.size > 0 && strchr("#*=- \t\r", text.data[text.size - 1])) text.size--;
@@ -262,12 +265,16 @@ void generate_comment(struct generate *generate, struct bytes text) {
     if (conditions_comment(generate, text)) return;
     const struct bytes marking = memchr(text.data, '\n', text.size) ? bytes_of(NULL, 0) : markline_of(text);
     if (marking.size > 0) text = marking;
-    enum scheme_said said = scheme_tag(text, &heading->marks, &heading->tlp);
+    struct textlabel label = {0};
+    enum scheme_said said = scheme_tag(text, &label.marks, &label.tlp);
     /* "This list is TLP:GREEN" */
-    if (said == SCHEME_OTHER && scheme_statement(text, &heading->marks, &heading->tlp) == SCHEME_GOOD) said = SCHEME_GOOD;
-    if (said == SCHEME_GOOD) heading->said = true;
-    if (said == SCHEME_UNKNOWN && !heading->unknown[0])
-        snprintf(heading->unknown, sizeof heading->unknown, "%.*s", (int)text.size, (const char *)text.data);
+    if (said == SCHEME_OTHER && scheme_statement(text, &label.marks, &label.tlp) == SCHEME_GOOD) said = SCHEME_GOOD;
+    if (said == SCHEME_UNKNOWN) snprintf(label.unknown, sizeof label.unknown, "%.*s", (int)text.size, (const char *)text.data);
+    /* "Some are TLP:GREEN, others TLP:RED" */
+    if (said == SCHEME_OTHER && !(textlabel_read(&label, text) && label.tlp != TLP_NONE)) return;
+    textlabel_merge(&generate->heading, &label);
+    generate->marked = true;
+    survey_heading(generate->options->survey, &label);
 }
 
 /* The options' marks, and what the row says. */
@@ -277,12 +284,11 @@ static enum err put_marks(struct generate *generate, const struct generate_sourc
     struct unknown_markings *unclear = &generate->unclear;
     unclear->count = 0;
     item->marks = bytes_of(NULL, 0);
-    if (!generate->options->marks && source->label_count == 0 && !source->marks && source->unknown_count == 0 &&
-        !generate->heading.said && !generate->heading.unknown[0])
+    if (!generate->options->marks && source->label_count == 0 && !source->marks && source->unknown_count == 0 && !generate->marked)
         return OK;
     if (generate->options->marks) marks = *generate->options->marks;
     if (source->marks) unknown_markings_merge(&marks, source->marks);
-    if (generate->heading.said) unknown_markings_merge(&marks, &generate->heading.marks);
+    if (generate->marked) unknown_markings_merge(&marks, &generate->heading.marks);
     item->tlp = tlp_stricter(item->tlp, generate->heading.tlp);
     for (size_t i = 0; i < source->label_count; i++) {
         label = (struct marks){0};
@@ -332,6 +338,10 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     struct item *item = &generate->item;
     const char *type = source->person ? "identity" : source->told ? "observed-data" : "indicator";
     char id[UUID_CHARS + 1];
+    struct survey *survey = generate->options->survey;
+    survey_value(survey, place.line);
+    if (survey && survey->running) return OK;
+    struct repeats *repeats = generate->options->repeats ? generate->options->repeats : &generate->repeats;
     uint64_t random = put_id(generate, id, source);
     item->tlp = tlp_stricter(source->tlp, generate->options->tlp);
     enum err err = put_marks(generate, source);
@@ -371,7 +381,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (generate->scratch.failed) return ERR_MEMORY;
     if (buf_result(text) != OK) return buf_result(text);
     if (generate->options->leave_out &&
-        repeats_add(&generate->repeats, random, bytes_of_buf(text), source->person ? TLP_CLEAR : item->tlp) == REPEATS_OTHER)
+        repeats_add(repeats, random, bytes_of_buf(text), source->person ? TLP_CLEAR : item->tlp) == REPEATS_OTHER)
         return repeat_take(generate, source, place);
     item->type = bytes_of_text(type);
     item->id = bytes_of(text->data + id_at, id_size);

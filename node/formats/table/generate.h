@@ -9,6 +9,7 @@
 #include "node/formats/text/input.h"
 #include "node/base/moment.h"
 #include "node/formats/table/repeats.h"
+#include "node/formats/markings/textlabel.h"
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/uuid.h"
 #include "node/formats/values/tlsprint.h"
@@ -20,7 +21,6 @@
 
 #define GENERATE_LABELS_MAX    32
 #define GENERATE_NO_CONFIDENCE (-1)
-#define GENERATE_HEADING_BYTES 200
 #define GENERATE_UNKNOWN_MAX   INTAKE_UNSURE_MAX
 
 /* One value and what came with it. */
@@ -53,12 +53,8 @@ struct generate {
     bool national_told;              /* the operator knows that a telephone number lacks its country */
     struct unknown_markings unclear; /* of the value under way */
     struct arena texts;              /* of the heading's marks */
-    struct generate_heading {        /* markings from the comments so far; they apply to all later values */
-        struct marks marks;
-        enum tlp tlp;
-        bool said;
-        char unknown[GENERATE_HEADING_BYTES + 1];
-    } heading;
+    struct textlabel heading;        /* the whole input's label, and the markings of the comments so far */
+    bool marked;                     /* `heading` says something */
     struct item item;
 };
 

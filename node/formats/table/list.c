@@ -9,6 +9,7 @@
 #include "node/formats/text/foreign.h"
 #include "node/formats/table/generate.h"
 #include "node/formats/table/markline.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
@@ -49,7 +50,7 @@ struct list *list_new(const struct intake_options *options, uint64_t offset_firs
     if (list == NULL) return NULL;
     list->options = options;
     buf_init(&list->line, LIST_LINE_BYTES_MAX);
-    list->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    list->place = (struct intake_place){.byte_offset = offset_first, .line = 1, .sheet = options->sheet};
     generate_init(&list->generate, options);
     return list;
 }
@@ -108,6 +109,13 @@ static void refuse(struct list *list, struct bytes value, const char *reason) {
     char shown[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
     snprintf(text, sizeof text, "\"%s\": %s", excerpt(shown, SHOWN_BYTES_MAX, value), reason);
     list->options->refuse(list->options->context, &list->place, NULL, text);
+}
+
+/* The line is refused because it is no line of a list at all. It may be a sentence that names the whole text's label. */
+static void unreadable(struct list *list, struct bytes text, const char *reason) {
+    if (!list->rules) survey_unreadable(list->options->survey, text);
+    survey_sentence(list->options->survey, text);
+    refuse(list, text, reason);
 }
 
 /* A score, a count, a date: no word that says anything. */
@@ -242,11 +250,12 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     if (list->labelled == TLSPRINT_NONE) list->labelled = prose_fingerprint_note(behind);
     if (value_read(list, &reading, colon_bared(first), &reason) != OK) {
         const bool later = !prose_valued(first) && prose_valued(behind);
-        refuse(list, text, later ? "words stand before the value; begin the line with the value, or use `comity extract`" : reason);
+        unreadable(list, text,
+                   later ? "words stand before the value; begin the line with the value, or use `comity extract`" : reason);
         return OK;
     }
     if (strchr("\"'`", first.data[first.size - 1]) && strchr("+&.%", behind.data[0])) {
-        refuse(list, text, "this is code that puts a value together from pieces; write the whole value");
+        unreadable(list, text, "this is code that puts a value together from pieces; write the whole value");
         return OK;
     }
     const bool defanged = memmem(list->written.data, list->written.size, "[.]", 3) != NULL;
@@ -259,7 +268,7 @@ static enum err words_read(struct list *list, struct generate_source *source, st
         values += value, notes += !value;
     }
     if (values > 0 && notes > 0) {
-        refuse(list, text, "more than one value in a line, with other words; put each value on a line of its own");
+        unreadable(list, text, "more than one value in a line, with other words; put each value on a line of its own");
         return OK;
     }
     if (values > 0) return words_put(list, source, text);
@@ -372,6 +381,7 @@ static bool marking_line(struct list *list) {
 /* False: the line is no rule of an ad blocker. */
 static bool rule_put(struct list *list, struct generate_source *source, struct bytes text, enum err *err) {
     struct bytes target;
+    const char *fault = NULL;
     struct reading reading;
     const enum adblock_said said = adblock_rule(text, list->rules, &target);
     const char *reason = said == ADBLOCK_CANCELS
@@ -379,7 +389,10 @@ static bool rule_put(struct list *list, struct generate_source *source, struct b
                              : "this rule of an ad blocker does not block a whole site, so it is not an indicator";
     *err = OK;
     if (said == ADBLOCK_NO_RULE) return false;
-    if (said == ADBLOCK_BLOCKS && value_read(list, &reading, target, &reason) == OK)
+    const bool valued = said != ADBLOCK_OTHER && value_read(list, &reading, target, &fault) == OK;
+    if (valued && said == ADBLOCK_CANCELS) survey_cancel(list->options->survey, reading.value);
+    if (said == ADBLOCK_BLOCKS) reason = valued ? "another rule of the list cancels this one" : fault;
+    if (valued && said == ADBLOCK_BLOCKS && !survey_cancelled(list->options->survey, reading.value))
         *err = value_put(list, source, &reading);
     else
         refuse(list, text, reason);
@@ -413,7 +426,7 @@ static enum err text_read(struct list *list, struct generate_source *source, str
     if (heading(list, plain)) return OK;
     if (!list->bulleted) section_note(list, plain, false);
     if (words && !why) return words_read(list, source, plain);
-    refuse(list, text, why ? why : reason);
+    unreadable(list, text, why ? why : reason);
     return OK;
 }
 
@@ -438,7 +451,7 @@ static enum err line_read(struct list *list, struct bytes line) {
     }
     list->place.index++;
     if (!pack_utf8_valid(text)) {
-        refuse(list, text, "invalid UTF-8; save the list as UTF-8");
+        unreadable(list, text, "invalid UTF-8; save the list as UTF-8");
         return OK;
     }
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
@@ -516,15 +529,18 @@ bool list_heads(struct bytes line, enum tlp tlp) {
     const struct bytes text = bared(line);
     const bool comment = text.size == 0;
     if (prose_fingerprint_title(comment ? line : text) != TLSPRINT_NONE && (comment || !prose_valued(text))) return true;
-    if (!comment && markline_of(text).size == 0) return false;
+    if (!comment && markline_of(text).size == 0) {
+        struct textlabel label = {0};
+        const bool sentence = memchr(text.data, ' ', text.size) && !prose_valued(text);
+        return sentence && textlabel_read(&label, text) && textlabel_beyond(&label, tlp);
+    }
     const struct intake_options options = {0};
     struct list *list = list_new(&options, 0);
     if (!list) return true;
-    const struct generate_heading *said = &list->generate.heading;
     const uint8_t *end = text.data + text.size;
     generate_comment(&list->generate, comment ? line : text);
     if (!comment) generate_comment(&list->generate, bytes_of(end, (size_t)(line.data + line.size - end)));
-    const bool marks = said->tlp > tlp || !marks_empty(&said->marks) || said->unknown[0] || (!comment && !said->said);
+    const bool marks = textlabel_beyond(&list->generate.heading, tlp) || (!comment && !list->generate.marked);
     list_free(list);
     return marks;
 }

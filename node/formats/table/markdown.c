@@ -54,7 +54,7 @@ struct markdown *markdown_new(const struct intake_options *options, uint64_t off
     struct markdown *markdown = calloc(1, sizeof *markdown);
     if (!markdown) return NULL;
     markdown->options = options;
-    markdown->place = (struct intake_place){.byte_offset = offset_first, .line = 1};
+    markdown->place = (struct intake_place){.byte_offset = offset_first, .line = 1, .sheet = options->sheet};
     markdown->csv = csv_new(options, offset_first);
     if (markdown->csv) return markdown;
     free(markdown);

@@ -12,6 +12,10 @@ struct decompress;
 /* Returns the name of the compression format that `head` begins with; null if it is not a supported one. */
 const char *decompress_format(struct bytes head);
 
+/* The most bytes that so many packed ones may unpack to, in any container. Real logs and feeds shrink to a hundredth at best; a
+   decompression bomb shrinks to a thousandth or less. */
+static inline uint64_t decompress_plausible(uint64_t packed) { return packed * 700 > 256u << 20 ? packed * 700 : 256u << 20; }
+
 /* Creates a decompressor for the format that `head` begins with. Null if out of memory. */
 struct decompress *decompress_new(struct bytes head);
 void decompress_free(struct decompress *stream); /* frees the decompressor; accepts null */

@@ -3,6 +3,7 @@
 
 #include "node/formats/text/decompress.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -20,8 +21,10 @@ static const struct {
 #define START(text) (text), sizeof(text) - 1
     {START("PK\x03\x04"),
      "this is a ZIP archive or an office document inside another archive: unpack it, or save the sheet as CSV"},
-    {START("\xd0\xcf\x11\xe0"), "this is an old or encrypted Office document (.xls, .doc, .msg): save it as CSV or text"},
+    {START("\xd0\xcf\x11\xe0"), "this is an old or encrypted Office document (.xls, .doc, .msg): save it as .xlsx, .docx or .eml"},
     {START("%PDF"), "this is a PDF document: `comity extract` takes the indicators out of it"},
+    {START("\177ELF"), "this is a program: publish its hash (sha256sum FILE), or the file itself with --file"},
+    {START("MZ\x90\0"), "this is a program: publish its hash (sha256sum FILE), or the file itself with --file"},
     {START("7z\xbc\xaf"), "this is a 7z archive: unpack it first (7z x FILE)"},
     {START("Rar!\x1a"), "this is a RAR archive: unpack it first"},
     {START("\x04\x22\x4d\x18"), "this is packed by lz4: unpack it first (lz4cat FILE)"},
@@ -80,4 +83,109 @@ const char *foreign_file(struct bytes head) {
     if (opens(head, "<?xml") || opens(head, "<!--") || holds(head, "xmlns"))
         return "this is XML, which is not read here: publish CSV, a list, STIX 2 or a MISP event";
     return NULL;
+}
+
+static bool opens_any(struct bytes head, const char *const *starts) {
+    while (*starts && !opens(head, *starts)) starts++;
+    return *starts != NULL;
+}
+
+bool foreign_mail(struct bytes head, bool *more) {
+    /* Programs write the first of these; a mail's text that somebody copied has only the second. */
+    static const char *const technical[] = {
+        "received:", "mime-version:", "message-id:", "return-path:", "delivered-to:", "content-type:", "content-transfer-encoding:",
+        NULL};
+    static const char *const common[] = {"from:", "to:", "subject:", "date:", NULL};
+    size_t technicals = 0, commons = 0;
+    if (opens(head, "\xef\xbb\xbf")) head = bytes_of(head.data + 3, head.size - 3);
+    *more = false;
+    for (size_t at = 0, size; at < head.size; at += size + 1) {
+        const uint8_t *newline = memchr(head.data + at, '\n', head.size - at);
+        size = newline ? (size_t)(newline - head.data) - at : head.size - at;
+        const struct bytes line = bytes_of(head.data + at, size);
+        size_t name = 0;
+        while (name < size && (isalnum(line.data[name]) || line.data[name] == '-' || line.data[name] == '_')) name++;
+        const bool field = name > 0 && name < size && line.data[name] == ':';
+        const bool envelope = at == 0 && size > 5 && memcmp(line.data, "From ", 5) == 0;
+        if (!field && !envelope && !(at > 0 && size > 0 && (line.data[0] == ' ' || line.data[0] == '\t')) && newline) return false;
+        technicals += envelope || opens_any(line, technical);
+        commons += opens_any(line, common);
+        if (technicals > 0 && commons > 0) return true;
+    }
+    *more = technicals + commons > 0;
+    return false;
+}
+
+const char *foreign_text(struct bytes head) {
+    static const char *const programs[] = {"#!/", "#! /", "<?php", "@echo off", "#include <", NULL};
+    static const char *const errors[] = {"HTTP/1.",
+                                         "HTTP/2 ",
+                                         "400 ",
+                                         "401 ",
+                                         "403 ",
+                                         "404 ",
+                                         "404: ",
+                                         "429 ",
+                                         "500 ",
+                                         "502 ",
+                                         "503 ",
+                                         "error:",
+                                         "error 4",
+                                         "error 5",
+                                         "error code",
+                                         "access denied",
+                                         "forbidden\n",
+                                         "unauthorized\n",
+                                         "too many requests",
+                                         "rate limit exceeded",
+                                         NULL};
+    bool more;
+    if (foreign_mail(head, &more)) return "this is a mail, and no list: `comity extract` takes the indicators out of it";
+    while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
+    if (opens_any(head, programs))
+        return "this is a program, so nothing of it is published; if it is a list, say so with --format list";
+    if (opens_any(head, errors))
+        return "this seems to be a server's error page, so nothing of it is published; if it is a list, say so with --format list";
+    return NULL;
+}
+
+/* A date or time such as 2031-01-31 or 10:15:00 stands in the line. */
+static bool timed(struct bytes line) {
+    for (size_t i = 0; i + 8 <= line.size; i++) {
+        const uint8_t *c = line.data + i;
+        if (c[2] == c[5] && (c[2] == ':' || c[2] == '-') && isdigit(c[0]) && isdigit(c[1]) && isdigit(c[3]) && isdigit(c[4]) &&
+            isdigit(c[6]) && isdigit(c[7]))
+            return memchr(line.data, ' ', line.size) != NULL;
+    }
+    return false;
+}
+
+static bool file_named(struct bytes line) {
+    static const char *const endings[] = {".exe", ".dll", ".sys", ".bat", ".ps1", ".vbs", ".js",  ".lnk",  ".scr", ".bin",
+                                          ".dat", ".tmp", ".apk", ".rar", ".pdf", ".doc", ".xls", ".docx", ".xlsx"};
+    for (size_t i = 0; i < sizeof endings / sizeof *endings && !memchr(line.data, ' ', line.size); i++)
+        if (line.size > strlen(endings[i]) &&
+            opens(bytes_of(line.data + line.size - strlen(endings[i]), strlen(endings[i])), endings[i]))
+            return true;
+    return false;
+}
+
+enum foreign_shape foreign_shape(struct bytes line) {
+    static const char *const kinds[] = {"CVE-", "HKLM\\",    "HKCU\\", "HKEY_",  "Global\\", "Local\\", "\\\\.\\pipe",
+                                        "C:\\", "%APPDATA%", "%TEMP%", "mutex:", "imphash:", "ssdeep:", NULL};
+    static const char *const statements[] = {"import ", "def ", "return ", "function ", "echo ", "export ", "const ", "var ", NULL};
+    while (line.size > 0 && line.data[0] <= ' ') line = bytes_of(line.data + 1, line.size - 1);
+    while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
+    if (line.size == 0) return FOREIGN_WORDS;
+    const uint8_t first = line.data[0], last = line.data[line.size - 1];
+    if (opens_any(line, kinds) || file_named(line)) return FOREIGN_INDICATOR;
+    if (first == '<' && last == '>') return FOREIGN_MARKUP;
+    if (last == '{' || last == '}' || last == ';' || (islower(first) && opens_any(line, statements))) return FOREIGN_CODE;
+    if (timed(line)) return FOREIGN_LOG;
+    size_t name = 0;
+    while (name < line.size && (isalnum(line.data[name]) || line.data[name] == '_' || line.data[name] == '-')) name++;
+    const struct bytes rest = bytes_of(line.data + name, line.size - name);
+    const bool keyed = islower(first) && (opens(rest, ": ") || bytes_equal_text(rest, ":"));
+    if ((name > 0 && (opens(rest, "=") || opens(rest, " ="))) || keyed || (first == '[' && last == ']')) return FOREIGN_SETTING;
+    return islower(first) && last == ')' && opens(rest, "(") ? FOREIGN_CODE : FOREIGN_WORDS;
 }

@@ -11,6 +11,24 @@ const char *foreign_file(struct bytes head);
 /* Like foreign_file, for only the binary file types. */
 const char *foreign_binary(struct bytes head);
 
+/* Like foreign_file, for texts that `--format` may still have read as a list: a script, a mail, a server's error. */
+const char *foreign_text(struct bytes head);
+
+/* Does the text begin with the header of a saved mail, or of a mailbox (mbox)? *more: the header's end may still show it. */
+bool foreign_mail(struct bytes head, bool *more);
+
+/* What a line that is no line of a list looks like. FOREIGN_INDICATOR: one of a kind that lists cannot carry, such as a CVE. */
+enum foreign_shape {
+    FOREIGN_SETTING,
+    FOREIGN_CODE,
+    FOREIGN_MARKUP,
+    FOREIGN_LOG,
+    FOREIGN_WORDS,
+    FOREIGN_INDICATOR,
+    FOREIGN_SHAPE_COUNT
+};
+enum foreign_shape foreign_shape(struct bytes line);
+
 /* Is this binary data of an unknown type? `head` is not UTF-16. */
 bool foreign_noise(struct bytes head);
 

@@ -18,6 +18,8 @@ struct misp_event;
 struct answer;
 struct answers;
 struct column_choices;
+struct repeats;
+struct survey;
 struct table;
 
 enum intake_format { INTAKE_AUTO = 0, INTAKE_STIX = 1, INTAKE_LIST = 2, INTAKE_CSV = 3, INTAKE_MISP = 4 };
@@ -29,6 +31,7 @@ struct intake_place {
     uint64_t line;        /* line number, from 1 */
     uint64_t column;      /* column in bytes, from 1; 0: not given, as for lists and CSV */
     uint64_t index;       /* number of the object, list line or CSV row, from 1; 0: the input as a whole is meant */
+    uint32_t sheet;       /* the number of a workbook's sheet, from 1, in which lines and offsets count; 0: no workbook */
     uint32_t source;      /* for the caller's use: the number of the input, if the caller reads several */
     /* for a CSV row that `comity export` wrote: the id of the object from which the row's value came; valid until the `accept`
        callback returns */
@@ -68,6 +71,11 @@ struct intake_options {
     const struct answers *answers;        /* the operator's definitions of markings, borrowed; null: none */
     struct bytes source;                  /* the creator of objects that do not name one */
     const struct column_choices *columns; /* the operator's choices for a table's columns, borrowed; null: none */
+    /* what a first reading found out about the whole input (intake_survey), borrowed; null: each line is judged by itself */
+    struct survey *survey;
+    /* set by the reader of workbooks: the sheet's number, and the values of all sheets so far */
+    uint32_t sheet;
+    struct repeats *repeats;
 
     void *context;
     /* Called for each object that is accepted from the input. The arguments are valid only during the call. Any result but OK stops
@@ -90,7 +98,7 @@ struct intake_options {
     void (*note)(void *context, const struct intake_place *place, const char *text);
     /* Reports how a table is read, before its first row; may be null. */
     void (*layout)(void *context, const struct table *table);
-    /* Reports how many parts of a MISP event were left out for one `reason`, because STIX cannot express them; may be null. */
+    /* Reports how many parts of the input, such as hidden rows, were left out for one `reason`; may be null. */
     void (*leave_out)(void *context, const struct intake_place *place, const char *reason, uint64_t count);
     /* Called when a MISP input shows that the author has withdrawn an object, with the object's id, because the object may have
        been published earlier. May be null. */

@@ -26,6 +26,7 @@ static bool is_blank(uint8_t byte) { return byte <= ' '; }
 /* True if a sentence ends before `at`: at punctuation followed by a space, at an empty line, or at a list's next item. */
 static bool ends_before(struct bytes text, size_t at) {
     if (at == 0 || at >= text.size) return true;
+    if (text.data[at - 1] == UNWRAP_END) return true;
     if (text.data[at - 1] != '\n')
         return at > 1 && is_blank(text.data[at]) && strchr(".!?", text.data[at - 1]) && text.data[at - 1] != 0;
     while (at < text.size && (text.data[at] == ' ' || text.data[at] == '\t')) at++;

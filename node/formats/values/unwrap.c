@@ -41,6 +41,7 @@ static size_t blanks_skip(const struct unwrap *unwrap, size_t at) {
 
 static bool ends_line(const struct unwrap *unwrap, size_t at) {
     at = blanks_skip(unwrap, at);
+    at += at < unwrap->size && unwrap->text[at] == UNWRAP_END;
     return at < unwrap->size && unwrap->text[at] == '\n';
 }
 

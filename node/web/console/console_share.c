@@ -6,7 +6,7 @@
    in hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value,
    values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format,
    accepted, known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not
-   taken], aside_count}. A row's state is "read", "left", "goes", "known" or "refused". */
+   taken], aside_count, left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or "refused". */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
@@ -18,7 +18,9 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/json/left_out_json.h"
 #include "node/formats/table/report.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/values/observable.h"
 #include "node/web/web_markings.h"
 
@@ -28,6 +30,7 @@
 #define OBJECTS_MAX     20000 /* most objects in one input of the console; a larger file needs `comity publish` */
 #define KINDS_MAX       64    /* combinations of label, type and marks for which the page can ask who would get them */
 #define ASIDE_MAX       100   /* values that were not taken, and are named */
+#define NOTES_BYTES     4096
 #define FRAME_BYTES     (256 * 1024)
 #define FRAME_ITEMS_MAX 1024
 #define SHOWN_BYTES     300         /* of a value or name in a row */
@@ -57,6 +60,9 @@ struct sharing {
     struct marks marks;
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
     struct web_markings markings;
+    struct survey survey;
+    struct left_out left_out;
+    struct buf notes; /* the readers' remarks, each ended by a zero */
     struct derived derived;
     struct report report; /* of a running text */
     struct jsontree tree;
@@ -116,6 +122,12 @@ static bool form_take(struct sharing *sharing) {
 static struct bytes input_of(struct sharing *sharing) {
     const struct bytes text = console_field(sharing->ask, "text");
     if (console_field(sharing->ask, "prose").size == 0) return text;
+    bool more;
+    /* Its encodings need GMime, which this process does not load. */
+    if (foreign_mail(text, &more)) {
+        refuse(sharing, ERR_FORMAT, "this is the source of a mail: paste the text that the mail shows, or use `comity extract`");
+        return text;
+    }
     sharing->options.format = INTAKE_CSV;
     const enum err err = report_read(&sharing->report, text);
     if (err == OK) report_table(&sharing->table, &sharing->report, false);
@@ -291,13 +303,25 @@ static void on_withdraw(void *context, const struct intake_place *place, const c
     ((struct sharing *)context)->withdrawn++;
 }
 
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)place;
+    left_out_add(&((struct sharing *)context)->left_out, reason, count);
+}
+
+static void on_note(void *context, const struct intake_place *place, const char *text) {
+    struct buf *notes = &((struct sharing *)context)->notes;
+    char line[INTAKE_LINE_BYTES];
+    if (notes->size < NOTES_BYTES) buf_put_format(notes, "%s: %s%c", intake_line_text(line, place), text, 0);
+}
+
 static bool on_containers(void *context) { return derived_containers(&((const struct sharing *)context)->derived); }
 
 /* Makes a first pass over the input before any object is published, to find the objects that it labels more strictly than
    others. */
 static bool input_look(struct sharing *sharing, struct bytes input) {
     struct derived *derived = &sharing->derived;
-    enum err err = derived_begin(derived, &sharing->options, input);
+    enum err err = intake_survey(&sharing->survey, &sharing->options, intake_input_of(&input));
+    if (err == OK) err = derived_begin(derived, &sharing->options, input);
     if (err == OK && derived_wants_prescan(derived)) derived_prescan(derived, input, true);
     if (err == OK && derived_wants_full_pass(derived)) err = derived_feed(derived, input);
     if (err == OK) err = derived_finish(derived);
@@ -305,11 +329,10 @@ static bool input_look(struct sharing *sharing, struct bytes input) {
 }
 
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
-    struct intake *intake = intake_new(&sharing->options);
-    enum err err = intake ? intake_feed(intake, input) : ERR_MEMORY;
-    if (err == OK) err = intake_finish(intake);
-    const enum intake_format format = intake ? intake_format(intake) : INTAKE_AUTO;
-    intake_free(intake);
+    enum intake_format format = INTAKE_AUTO;
+    sharing->left_out.count = 0;
+    buf_clear(&sharing->notes);
+    const enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
     if (err == ERR_MEMORY) refuse(sharing, err, err_text(err));
     return format;
 }
@@ -337,8 +360,14 @@ static void rows_put(struct json_out *json, const struct sharing *sharing) {
 static void report_put(struct json_out *json, struct sharing *sharing) {
     const struct report *report = &sharing->report;
     buf_clear(&sharing->scratch);
-    textlabel_put(&sharing->scratch, &report->label);
+    textlabel_put(&sharing->scratch, textlabel_said(&report->label) ? &report->label : &sharing->survey.label);
     json_out_keys(json, KEY("label", bytes_of_buf(&sharing->scratch)), KEY("aside_count", report->count - report->taken));
+    left_out_json(json, &sharing->left_out);
+    json_out_key(json, "notes");
+    json_out_array(json);
+    for (size_t at = 0; at < sharing->notes.size; at += strlen((const char *)sharing->notes.data + at) + 1)
+        json_out_text(json, (const char *)sharing->notes.data + at);
+    json_out_array_end(json);
     json_out_key(json, "aside");
     json_out_array(json);
     for (size_t i = 0, named = 0; i < report->count && named < ASIDE_MAX; i++) {
@@ -407,6 +436,8 @@ void console_share(struct console_ask *ask, struct buf *out) {
                                                .unsure = on_unsure,
                                                .answered = on_answered,
                                                .withdraw = on_withdraw,
+                                               .note = on_note,
+                                               .leave_out = on_leave_out,
                                                .containers = on_containers};
     memcpy(sharing->options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
     web_markings_open(&sharing->markings, ask->web); /* this borrows its own connection to the engine, and returns it */
@@ -417,6 +448,8 @@ void console_share(struct console_ask *ask, struct buf *out) {
     }
     web_markings_close(&sharing->markings);
     derived_free(&sharing->derived);
+    survey_free(&sharing->survey);
+    buf_free(&sharing->notes);
     report_free(&sharing->report);
     jsontree_free(&sharing->tree);
     arena_free(&sharing->arena);

@@ -75,6 +75,7 @@ words({
     "Not taken ({count}): references, file names, fingerprints, and values that are not defanged although others are.",
     "Nicht übernommen ({count}): Quellen, Dateinamen, Fingerabdrücke und Werte, die anders als andere nicht entschärft sind.",
   ],
+  "share.left.out": ["Left out ({count}):", "Ausgelassen ({count}):"],
   "share.object": ["Object", "Objekt"],
   "share.line": ["Line {line}", "Zeile {line}"],
   "share.values": ["and {count} more", "und {count} weitere"],

@@ -108,12 +108,14 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
 }
 
 // What the text says about itself, and what was left out of it.
-const text_notes = ({ label, aside, aside_count }) =>
+const text_notes = ({ label, aside, aside_count, left_out, notes }) =>
   el(
     "div",
     {},
     label ? el("p", { class: "notice", role: "status" }, t("share.label", { label: plain(label, 200) })) : null,
     aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
+    left_out.map(({ count, reason }) => el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300))),
+    notes.map((note) => el("p", { class: "quiet" }, foreign(note, 400))),
   );
 
 // Gives each row the never-block `list` that has its value. Returns the warning, if there is one.

@@ -1,0 +1,120 @@
+#include "node/formats/sheets.h"
+
+#include "node/formats/intake.h"
+#include "node/formats/office/workbook.h"
+#include "node/formats/table/repeats.h"
+#include "node/formats/table/survey.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/values/prose.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define REMARK_BYTES 1024
+#define SHOWN_BYTES  80
+
+struct sheets {
+    struct intake_options options; /* of the sheet under way */
+    struct intake *intake;         /* its reader; null: its rows are passed over */
+    struct survey survey;          /* carries the label if the caller has made none */
+    struct repeats repeats;
+    char remark[REMARK_BYTES]; /* a line about the workbook, without its form feed */
+    size_t remark_size;
+    bool remarking; /* such a line is under way */
+    enum err error; /* sticky */
+};
+
+bool sheets_likely(struct bytes head) {
+    return head.size >= strlen(WORKBOOK_BEGIN) && memcmp(head.data, WORKBOOK_BEGIN, strlen(WORKBOOK_BEGIN)) == 0;
+}
+
+struct sheets *sheets_new(const struct intake_options *options) {
+    struct sheets *sheets = calloc(1, sizeof *sheets);
+    if (!sheets) return NULL;
+    sheets->options = *options;
+    sheets->options.repeats = &sheets->repeats;
+    if (!options->survey) sheets->options.survey = &sheets->survey;
+    return sheets;
+}
+
+void sheets_free(struct sheets *sheets) {
+    if (!sheets) return;
+    intake_free(sheets->intake);
+    repeats_free(&sheets->repeats);
+    free(sheets);
+}
+
+/* ERR_SYNTAX was reported, and concerns one sheet only. */
+static void result_note(struct sheets *sheets, enum err err) {
+    if (err != OK && err != ERR_SYNTAX) sheets->error = err;
+}
+
+static void sheet_end(struct sheets *sheets) {
+    if (sheets->intake) result_note(sheets, intake_finish(sheets->intake));
+    intake_free(sheets->intake);
+    sheets->intake = NULL;
+    survey_sheet_end(sheets->options.survey);
+}
+
+/* A sheet's name is its heading: "Allowlist", "Victims", "References". */
+static bool sets_aside(const char *name) {
+    static const char victims[] = "victim victims opfer geschädigte victimes víctimas vítimas vittime slachtoffers ofiary";
+    char text[2 * SHOWN_BYTES];
+    snprintf(text, sizeof text, "%.*s:", SHOWN_BYTES, name);
+    const enum prose_heading heading = prose_heading(bytes_of_text(text));
+    (void)fold(text, sizeof text, bytes_of_text(name), false);
+    text[strcspn(text, " ")] = 0;
+    return heading == PROSE_HARMLESS || heading == PROSE_REFERENCES || (text[0] && fold_find(victims, text));
+}
+
+static void sheet_begin(struct sheets *sheets, uint64_t number, const char *name) {
+    struct intake_options *options = &sheets->options;
+    char reason[INTAKE_REASON_BYTES];
+    options->sheet = number > 0 && number < UINT32_MAX ? (uint32_t)number : 1;
+    if (options->format == INTAKE_AUTO && !intake_personal(options) && sets_aside(name)) {
+        snprintf(reason, sizeof reason,
+                 "the name of the sheet \"%.*s\" says that it lists no indicators; if it does, rename it or say --format csv",
+                 SHOWN_BYTES, name);
+        options->refuse(options->context, &(struct intake_place){.line = 1, .sheet = options->sheet}, NULL, reason);
+        return;
+    }
+    sheets->intake = intake_new(options);
+    if (!sheets->intake) sheets->error = ERR_MEMORY;
+}
+
+static void remark_read(struct sheets *sheets) {
+    const struct intake_options *options = &sheets->options;
+    char *text;
+    sheets->remark[sheets->remark_size] = 0;
+    sheets->remark_size = 0;
+    sheets->remarking = false;
+    const uint64_t number = strtoull(sheets->remark + (sheets->remark[0] != 0), &text, 10);
+    text += *text == ' ';
+    sheet_end(sheets);
+    if (sheets->remark[0] == WORKBOOK_LABEL) (void)textlabel_banner(&options->survey->label, bytes_of_text(text));
+    if (sheets->remark[0] == WORKBOOK_SHEET && sheets->error == OK) sheet_begin(sheets, number, text);
+    if (sheets->remark[0] == WORKBOOK_LEFT_OUT && options->leave_out)
+        options->leave_out(options->context, &(struct intake_place){.line = 1}, text, number);
+}
+
+enum err sheets_feed(struct sheets *sheets, struct bytes chunk) {
+    for (size_t at = 0; at < chunk.size && sheets->error == OK; at++) {
+        if (!sheets->remarking) {
+            const uint8_t *mark = memchr(chunk.data + at, '\f', chunk.size - at);
+            const struct bytes rows = bytes_of(chunk.data + at, mark ? (size_t)(mark - chunk.data) - at : chunk.size - at);
+            if (sheets->intake) result_note(sheets, intake_feed(sheets->intake, rows));
+            at += rows.size;
+            sheets->remarking = mark != NULL;
+        } else if (chunk.data[at] == '\n') {
+            remark_read(sheets);
+        } else if (sheets->remark_size < REMARK_BYTES - 1) {
+            sheets->remark[sheets->remark_size++] = (char)chunk.data[at];
+        }
+    }
+    return sheets->error;
+}
+
+enum err sheets_finish(struct sheets *sheets) {
+    if (sheets->error == OK) sheet_end(sheets);
+    return sheets->error;
+}

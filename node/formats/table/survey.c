@@ -1,0 +1,77 @@
+#include "node/formats/table/survey.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define UNREADABLE_MIN 10 /* fewer lines than this prove nothing about a file */
+#define SHAPED_MIN     3  /* unless they have the shape of another kind of file */
+
+static bool runs(const struct survey *survey) { return survey && survey->running; }
+
+void survey_free(struct survey *survey) {
+    if (survey->cancels) valueset_free(&survey->cancelled);
+    *survey = (struct survey){0};
+}
+
+void survey_value(struct survey *survey, uint64_t line) {
+    if (!runs(survey)) return;
+    if (textlabel_said(&survey->pending)) {
+        if (survey->line == 0) textlabel_merge(&survey->label, &survey->pending);
+        survey->pending = (struct textlabel){0};
+    }
+    survey->read += line != survey->line;
+    survey->line = line;
+}
+
+void survey_heading(struct survey *survey, const struct textlabel *label) {
+    if (runs(survey)) textlabel_merge(&survey->pending, label);
+}
+
+void survey_sentence(struct survey *survey, struct bytes text) {
+    if (runs(survey)) (void)textlabel_read(&survey->label, text);
+}
+
+void survey_unreadable(struct survey *survey, struct bytes line) {
+    if (!runs(survey)) return;
+    const enum foreign_shape shape = foreign_shape(line);
+    survey->shapes[shape]++;
+    survey->unreadable += shape != FOREIGN_INDICATOR;
+}
+
+void survey_cancel(struct survey *survey, struct observable value) {
+    if (!runs(survey)) return;
+    survey->cancels = survey->cancels || valueset_init(&survey->cancelled, 1);
+    survey->failed |= !survey->cancels || !valueset_add(&survey->cancelled, value);
+}
+
+bool survey_cancelled(const struct survey *survey, struct observable value) {
+    return survey && survey->cancels && valueset_has(&survey->cancelled, value.kind, value.value);
+}
+
+void survey_sheet_end(struct survey *survey) {
+    if (!runs(survey)) return;
+    textlabel_merge(&survey->label, &survey->pending);
+    survey->pending = (struct textlabel){0};
+    survey->line = 0;
+}
+
+void survey_end(struct survey *survey) {
+    static const char *const kinds[FOREIGN_SHAPE_COUNT] = {[FOREIGN_SETTING] = "a configuration",
+                                                           [FOREIGN_CODE] = "a program or a configuration",
+                                                           [FOREIGN_MARKUP] = "a web page",
+                                                           [FOREIGN_LOG] = "a log",
+                                                           [FOREIGN_WORDS] = "notes or a report"};
+    const uint64_t *shapes = survey->shapes;
+    enum foreign_shape most = FOREIGN_SETTING;
+    survey_sheet_end(survey);
+    survey->running = false;
+    for (enum foreign_shape shape = FOREIGN_SETTING; shape < FOREIGN_WORDS; shape++)
+        if (shapes[shape] > shapes[most]) most = shape;
+    const uint64_t shaped = survey->unreadable - shapes[FOREIGN_WORDS];
+    const bool other = shaped >= SHAPED_MIN && shaped >= shapes[FOREIGN_WORDS];
+    if (survey->unreadable <= survey->read || !(other || survey->unreadable >= UNREADABLE_MIN)) return;
+    snprintf(survey->refusal, sizeof survey->refusal,
+             "%" PRIu64 " of %" PRIu64 " lines cannot be read: this seems to be %s, so nothing of it is published; "
+             "--format list or --format csv takes the lines that can be read, and names the others",
+             survey->unreadable, survey->unreadable + survey->read, kinds[other ? most : FOREIGN_WORDS]);
+}

@@ -1,0 +1,40 @@
+/* survey: what must be known of a whole list or table before any of it is published: whether it is one at all, which label covers
+   all of it, and which of its rules it cancels. The readers fill it in a first reading (intake_survey). Pure. */
+#ifndef NODE_SURVEY_H
+#define NODE_SURVEY_H
+
+#include "node/formats/markings/textlabel.h"
+#include "node/formats/text/foreign.h"
+#include "node/formats/text/input.h"
+#include "node/formats/values/valueset.h"
+
+/* Zero-initialise it, and release it with survey_free. */
+struct survey {
+    struct textlabel label;            /* covers every value */
+    char refusal[INTAKE_REASON_BYTES]; /* why nothing is published, unless the operator names the format; may be empty */
+    struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
+    bool cancels;
+
+    bool running; /* the first reading is under way: nothing is generated */
+    bool failed;  /* memory ran out */
+    /* A marking between two values of a sheet heads a section. Any other is a title or a footer, and covers the whole input. */
+    struct textlabel pending;                               /* the markings since the last value */
+    uint64_t line;                                          /* of the sheet's last value; 0: it had none yet */
+    uint64_t read, unreadable, shapes[FOREIGN_SHAPE_COUNT]; /* lines */
+};
+
+void survey_free(struct survey *survey);
+
+/* What the readers tell it. Each does nothing unless `survey` is running; it may be null. */
+void survey_value(struct survey *survey, uint64_t line);
+void survey_heading(struct survey *survey, const struct textlabel *label);
+void survey_sentence(struct survey *survey, struct bytes text); /* a text outside the rows, which may name a label */
+void survey_unreadable(struct survey *survey, struct bytes line);
+void survey_cancel(struct survey *survey, struct observable value);
+void survey_sheet_end(struct survey *survey);
+
+void survey_end(struct survey *survey); /* ends the first reading */
+
+bool survey_cancelled(const struct survey *survey, struct observable value);
+
+#endif
