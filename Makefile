@@ -115,7 +115,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants kills demo bench evaluate figures year install uninstall deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo bench evaluate figures year install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -232,6 +232,13 @@ $(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/
 # What a node keeps for keys and epochs after a year in virtual time.
 year: $(B)/tests/world/year/year
 	@$<
+# A campaign of random histories, from the seed FIRST on; planted bugs, each of which some history must find.
+FIRST ?= 1
+COUNT ?= 500
+histories: $(B)/tests/world/test_histories
+	@HISTORY_SEEDS=$(FIRST):$(COUNT) $<
+history-mutants: $(B)/tests/world/test_histories
+	@/usr/bin/python3 -B tests/mutants/history_mutants.py --build $(B) --jobs $(JOBS)
 
 $(B)/tests/e2e/link_relay: $(B)/tests/e2e/link_relay.o $(B)/tests/e2e/caller/caller.o
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ -o $@

@@ -4,8 +4,10 @@
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
        HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
+       HISTORY_IGNORE=FAULT,...   leaves these kinds of fault out
        HISTORY_TWICE=1            runs each history twice, and compares all messages */
 #include "node/base/dir.h"
+#include "tests/world/histories/known.h"
 #include "tests/world/histories/outcome.h"
 
 #include <setjmp.h>
@@ -14,6 +16,8 @@
 #include <string.h>
 
 #include <cmocka.h>
+
+#define EXEMPT_PERCENT_MAX 4 /* of the answers, for each exemption */
 
 struct totals {
     unsigned histories, wrong, faults[FAULT_COUNT], answers, exempt[EXEMPTION_COUNT];
@@ -24,7 +28,7 @@ static void shrink_as_asked(const struct history *history, const struct outcome 
     for (unsigned fault = 0; asked && fault < FAULT_COUNT; fault++) {
         if (!HAS(outcome->faults, fault) || (strcmp(asked, "1") != 0 && strcmp(asked, fault_names[fault]) != 0)) continue;
         struct history shrunk = *history;
-        history_shrink(&shrunk, (enum fault)fault);
+        history_shrink(&shrunk, outcome, (enum fault)fault);
         printf("    %s, shrunk: ", fault_names[fault]);
         history_print(stdout, &shrunk);
         return;
@@ -33,9 +37,12 @@ static void shrink_as_asked(const struct history *history, const struct outcome 
 
 static void tell(struct totals *totals, const char *name, const struct history *history, bool twice) {
     struct outcome outcome, second;
-    const char *trace = getenv("HISTORY_TRACE");
-    outcome_of(&outcome, history, trace ? (int)strtol(trace, NULL, 10) : 0);
-    if (twice) outcome_of(&second, history, 0);
+    const char *trace = getenv("HISTORY_TRACE"), *ignored = getenv("HISTORY_IGNORE");
+    struct trial trial = {.trace = trace ? (int)strtol(trace, NULL, 10) : 0};
+    for (unsigned fault = 0; ignored && fault < FAULT_COUNT; fault++)
+        if (strstr(ignored, fault_names[fault])) trial.ignored |= BIT(fault);
+    outcome_of(&outcome, history, trial);
+    if (twice) outcome_of(&second, history, trial);
     bool differs = twice && (second.digest != outcome.digest || second.faults != outcome.faults);
     if (differs) printf("%s: two runs differ\n", name);
     totals->histories++;
@@ -109,8 +116,50 @@ static void test_steps_as_text(void **state) {
     }
 }
 
+static void test_known(void **state) {
+    const struct known *known = *state;
+    struct history history;
+    struct outcome outcome;
+    assert_true(history_parse(&history, known->steps));
+    outcome_of(&outcome, &history, (struct trial){0});
+    for (size_t i = 0; i < history.count; i++) assert_false(outcome.skipped[i]);
+    if (known->open && outcome.faults) skip();
+    if (known->open) fail_msg("this fault is cured: say so in its row in histories/known.c");
+    if (outcome.faults)
+        fail_msg("%s: %s. HISTORY='%s'", fault_names[first_of(outcome.faults)], outcome.texts[first_of(outcome.faults)],
+                 known->steps);
+}
+
+/* The first seeds run twice. A model that leaves too much open would pass anything. */
+static void test_seeds(void **state) {
+    (void)state;
+    struct totals totals = {0};
+    for (size_t i = 0; i < known_seed_count; i++) tell_seed(&totals, known_seeds[i], i < 2);
+    assert_int_equal(totals.wrong, 0);
+    for (unsigned i = 1; i < EXEMPTION_COUNT; i++)
+        if (100 * totals.exempt[i] > EXEMPT_PERCENT_MAX * totals.answers)
+            fail_msg("the exemption %s covers %u of %u answers", exemption_names[i], totals.exempt[i], totals.answers);
+}
+
+static int begin(void **state) {
+    (void)state;
+    outcomes_begin();
+    return 0;
+}
+
+static int end(void **state) {
+    (void)state;
+    outcomes_end();
+    return 0;
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_steps_as_text)};
+    static struct known rows[KNOWN_MAX];
+    static struct CMUnitTest tests[KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
     if (getenv("HISTORY_SEEDS") || getenv("HISTORY")) return campaign(getenv("HISTORY_SEEDS"), getenv("HISTORY"));
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    for (size_t i = 0; i < known_count; i++) {
+        rows[i] = known_histories[i];
+        tests[2 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
+    }
+    return _cmocka_run_group_tests("histories", tests, 2 + known_count, begin, end);
 }

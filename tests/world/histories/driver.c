@@ -7,6 +7,7 @@
 void run_fault(struct run *run, enum fault fault, const char *format, ...) {
     char text[sizeof *run->outcome->texts];
     va_list arguments;
+    if (HAS(run->ignored, fault)) return;
     va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
@@ -27,12 +28,15 @@ static bool step_reload(struct run *run, const struct step *step) {
 static bool step_down(struct run *run, const struct step *step) {
     size_t node = run->places[step->slot].node;
     if (!HAS(mesh_running(run), step->slot)) return false;
+    struct place *place = &run->places[step->slot];
+    bool looked = place->looked == mesh_node(run, step->slot)->writes;
     if (step->kind == STEP_STOP)
         world_stop(run->world, node);
     else if (step->number == 0)
         world_crash(run->world, node);
     else
         world_crash_at(run->world, node, step->number - 1);
+    if (looked) place->looked = mesh_node(run, step->slot)->writes;
     return true;
 }
 
@@ -59,15 +63,21 @@ static bool step_slow(struct run *run, const struct step *step) {
 
 static bool step_time(struct run *run, const struct step *step) {
     if (step->kind == STEP_WAIT) world_run(run->world, step->number);
+    if (step->kind == STEP_DAYS) mesh_settle(run); /* no message is on its way for days */
     if (step->kind == STEP_DAYS) world_sleep(run->world, step->number * DAY);
-    if (step->kind == STEP_SETTLE) mesh_settle(run);
+    if (step->kind != STEP_SETTLE) return true;
+    mesh_settle(run);
+    check_changed(run);
+    for (unsigned object = 0; object < OBJECTS; object++)
+        for (unsigned slot = 0; slot < SLOTS && run->model.objects[object].count > 0; slot++)
+            if (run->model.objects[object].author == agency_of(slot)) check_recall_status(run, slot, object, false);
     return true;
 }
 
 static bool step_poll(struct run *run, const struct step *step) {
     (void)step;
     for (unsigned slot = 0; slot < SLOTS; slot++)
-        if (HAS(mesh_running(run), slot)) followers_poll(run, slot);
+        if (HAS(mesh_running(run), slot)) exits_poll(run, slot);
     return true;
 }
 
@@ -79,7 +89,7 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_REVOKE] = step_revoke,   [STEP_BACKUP] = step_backup, [STEP_LOSE] = step_lose,       [STEP_RESTORE] = step_restore,
     [STEP_RELOAD] = step_reload,   [STEP_STOP] = step_down,     [STEP_CRASH] = step_down,      [STEP_START] = step_start,
     [STEP_CUT] = step_line,        [STEP_HEAL] = step_line,     [STEP_SLOW] = step_slow,       [STEP_WAIT] = step_time,
-    [STEP_DAYS] = step_time,       [STEP_SETTLE] = step_time,   [STEP_POLL] = step_poll,
+    [STEP_DAYS] = step_time,       [STEP_SETTLE] = step_time,   [STEP_POLL] = step_poll,       [STEP_REQUEST] = step_request,
 };
 
 static void announce(const struct run *run, const struct step *step) {
@@ -89,21 +99,32 @@ static void announce(const struct run *run, const struct step *step) {
     printf("%s\n", step ? "" : "(the end: all nodes run, all are pinned)");
 }
 
-/* What is wrong after some minutes gets two more hours to mend. */
+/* The machines are suspended for this time, and then run until they have told each other all. */
+static void rest(struct run *run, uint64_t ms) {
+    run->world->now_ms += ms;
+    mesh_settle(run);
+    check_changed(run);
+}
+
+/* What is wrong after an hour gets one more to mend. */
 static void judge(struct run *run) {
-    struct outcome before = *run->outcome;
-    for (int round = 0; round < 3; round++) {
-        world_run(run->world, 0);
-        run->world->now_ms += round == 0 ? 3 * MINUTE : HOUR;
-        world_run(run->world, round == 0 ? 10 * SECOND : MINUTE);
-        mesh_settle(run);
-        check_changed(run);
-        before.faults = run->outcome->faults & (round == 0 ? ~0u : before.faults | BIT(FAULT_GOES_BACK));
-        run->outcome->faults = before.faults;
+    struct outcome *outcome = run->outcome;
+    rest(run, HOUR);
+    for (int round = 0;; round++) {
+        unsigned before = outcome->faults;
         announce(run, NULL);
         check_at_rest(run);
-        if (run->outcome->faults == before.faults) return;
+        if (outcome->faults == before) break;
+        if (round == 1) return;
+        outcome->faults = before;
+        world_run(run->world, MINUTE);
+        rest(run, HOUR);
     }
+    if (outcome->faults || HAS(run->ignored, FAULT_RESTLESS)) return;
+    unsigned written = stored_writings(run);
+    rest(run, HOUR);
+    written = stored_writings(run) - written;
+    if (written) run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour", written);
 }
 
 void run_history(struct run *run, const struct history *history) {

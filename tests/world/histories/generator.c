@@ -114,6 +114,15 @@ static void erase(struct generator *g) {
     step->how = ONE_OF(g, HOW_NEWEST, HOW_NEWEST, HOW_FIRST);
 }
 
+static void request(struct generator *g) {
+    struct step *step = by_author(g, STEP_REQUEST);
+    step->whom = other_than(g, BIT(agency_of(step->slot)));
+    unsigned slot = node_of(g, chance(g, 50) ? step->whom : agency_of(step->slot));
+    struct step *erasure = later(g, soon(g), STEP_ERASE, slot);
+    erasure->objects = step->objects;
+    erasure->how = HOW_FIRST;
+}
+
 static void hold(struct generator *g) {
     struct step *step = by_author(g, STEP_HOLD);
     step->slot = member_of(g, g->slots);
@@ -159,7 +168,11 @@ static void down(struct generator *g) {
     unsigned slot = member_of(g, g->slots);
     struct step *step = now(g, chance(g, 40) ? STEP_STOP : STEP_CRASH, slot);
     if (step->kind == STEP_CRASH && chance(g, 60)) step->number = 1 + below(g, 12);
-    (void)later(g, soon(g), STEP_START, slot);
+    unsigned turns = soon(g), commits = 1 + below(g, 6);
+    (void)later(g, turns, STEP_START, slot);
+    if (!chance(g, 20)) return;
+    later(g, turns, STEP_CRASH, slot)->number = commits; /* again, while it catches up */
+    (void)later(g, turns + 2, STEP_START, slot);
 }
 
 static void cut(struct generator *g) {
@@ -175,7 +188,7 @@ static void slow(struct generator *g) {
 }
 
 static void absence(struct generator *g) {
-    unsigned slot = member_of(g, g->slots), turns = soon(g), days = ONE_OF(g, 1, 1, 31);
+    unsigned slot = member_of(g, g->slots), turns = soon(g), days = ONE_OF(g, 1, 1, 31, 76);
     (void)now(g, STEP_STOP, slot);
     later(g, turns - 1, STEP_DAYS, slot)->number = days;
     (void)later(g, turns, STEP_START, slot);
@@ -187,10 +200,10 @@ static const struct theme {
     void (*make)(struct generator *g);
     unsigned weight, percent; /* how often it comes in a history that has it; the share of histories that have it */
 } themes[] = {
-    {publish, 6, 100}, {poll, 3, 100},   {version, 10, 75}, {ending, 3, 50},  {tie, 2, 30},   {correct, 4, 60},
-    {resend, 4, 60},   {recall, 6, 60},  {erase, 3, 50},    {hold, 1, 30},    {share, 5, 50}, {roster, 6, 50},
-    {pins, 4, 50},     {add, 2, 40},     {revoke, 1, 40},   {restore, 3, 40}, {down, 7, 60},  {cut, 4, 40},
-    {slow, 2, 30},     {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},
+    {publish, 6, 100}, {poll, 3, 100},   {version, 10, 75}, {ending, 3, 50},  {tie, 2, 30},     {correct, 4, 60},
+    {resend, 4, 60},   {recall, 6, 60},  {erase, 3, 50},    {hold, 1, 30},    {share, 5, 50},   {roster, 6, 50},
+    {pins, 4, 50},     {add, 2, 40},     {revoke, 1, 40},   {restore, 3, 40}, {down, 7, 60},    {cut, 4, 40},
+    {slow, 2, 30},     {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},  {request, 2, 25},
 };
 #define THEMES (sizeof themes / sizeof *themes)
 

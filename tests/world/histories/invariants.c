@@ -6,13 +6,16 @@
 #include <string.h>
 #include <strings.h>
 
-static const unsigned ceilings[FOLLOWERS] = {GREEN, STRICT};
-
 /* --- reading feeds --- */
 
 static const char *behind(const char *line, const char *end, const char *text) {
     const char *at = memmem(line, (size_t)(end - line), text, strlen(text));
     return at ? at + strlen(text) : NULL;
+}
+
+static bool is_label(const char *text, unsigned label) {
+    size_t size = strlen(tlp_names[label]);
+    return strncasecmp(text, tlp_names[label], size) == 0 && text[size] == '"';
 }
 
 /* Applies a line of `comity feed --json` to what its reader has. */
@@ -30,16 +33,19 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
         return;
     }
     const struct version *version = &run->model.objects[object].versions[index];
-    const char *wanted = tlp_names[version->label];
+    if (version[1].how == HOW_TIED && !is_label(label, version->label)) {
+        version++;
+        index++;
+    }
     (void)snprintf(run->ids[object], ID_TEXT, "indicator--%.36s", id);
     view->versions[object] |= BIT(index);
     if (!version->claims[agency_of(slot)].ways) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
-    if (strncasecmp(label, wanted, strlen(wanted)) != 0 || label[strlen(wanted)] != '"')
+    if (!is_label(label, version->label))
         run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
 }
 
-static void feed_apply(struct run *run, unsigned slot, struct view *view) {
-    for (const char *line = world_said(run->world), *end; *line; line = end + (*end != '\0'))
+void feed_apply(struct run *run, unsigned slot, struct view *view, const char *lines) {
+    for (const char *line = lines, *end; *line; line = end + (*end != '\0'))
         line_apply(run, slot, view, line, end = strchrnul(line, '\n'));
 }
 
@@ -49,16 +55,6 @@ static void view_print(unsigned slot, const struct view *view) {
         for (unsigned index = 0; index < VERSIONS_MAX; index++)
             if (HAS(view->versions[object], index)) printf(" o%uv%u", object, index);
     printf("\n");
-}
-
-/* Only crashes of the engine's own work are of interest, so a scheduled crash does not count a reader's commits. */
-static int look(struct run *run, unsigned slot, const char *line) {
-    struct world_node *node = mesh_node(run, slot);
-    uint64_t left = node->crash_at > node->writes ? node->crash_at - node->writes : 0;
-    node->crash_at = 0;
-    int code = mesh_ask(run, slot, "%s", line);
-    if (left) node->crash_at = node->writes + left;
-    return code;
 }
 
 /* --- at any time --- */
@@ -87,8 +83,8 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
 bool check_node(struct run *run, unsigned slot) {
     struct place *place = &run->places[slot];
     struct view view = {0};
-    if (look(run, slot, "feed --type indicator --json") > 1) return false;
-    feed_apply(run, slot, &view);
+    if (mesh_look(run, slot, "feed --type indicator --json") > 1) return false;
+    feed_apply(run, slot, &view, world_said(run->world));
     if (run->trace && memcmp(&view, &place->shown, sizeof view) != 0) view_print(slot, &view);
     place->shown = view;
     place->looked = mesh_node(run, slot)->writes;
@@ -109,7 +105,7 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
     char line[100];
     if (!last->recalled || !run->ids[number][0] || !HAS(mesh_running(run), slot)) return;
     (void)snprintf(line, sizeof line, "recall status %s --json", run->ids[number]);
-    (void)look(run, slot, line);
+    (void)mesh_look(run, slot, line);
     if (!mesh_said(run, "\"complete\":true")) {
         if (at_rest && !HAS(run->held, number))
             run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
@@ -124,22 +120,6 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         if (claim->ended && !(claim->ways & WAY_SHARE) &&
             model_informed(&run->model, BIT(slot), TOPIC_OBJECT(number), object->author))
             run_fault(run, FAULT_EARLY, "%s says so of o%u, while %s has it", slot_names[slot], number, slot_names[reader]);
-    }
-}
-
-void followers_poll(struct run *run, unsigned slot) {
-    struct place *place = &run->places[slot];
-    char line[160];
-    for (unsigned level = 0; level < FOLLOWERS && !place->subscribed; level++) {
-        (void)snprintf(line, sizeof line, "subscription add %s-%u --filter '' --tlp-max %s --exit live --from start",
-                       slot_names[slot], level, tlp_names[ceilings[level]]);
-        (void)look(run, slot, line);
-    }
-    place->subscribed = true;
-    for (unsigned level = 0; level < FOLLOWERS; level++) {
-        (void)snprintf(line, sizeof line, "feed --subscription %s-%u --json", slot_names[slot], level);
-        if (look(run, slot, line) == 1 && !mesh_said(run, "{")) place->subscribed = false; /* a restore may lose it */
-        feed_apply(run, slot, &place->followers[level]);
     }
 }
 
@@ -167,28 +147,6 @@ static void check_model(struct run *run, unsigned slot, unsigned number) {
     }
 }
 
-/* Rule 9, and: a list has the current values, cut by its label. */
-static void check_exits(struct run *run, unsigned slot, unsigned level) {
-    const struct place *place = &run->places[slot];
-    const char *ceiling = tlp_names[ceilings[level]];
-    (void)mesh_ask(run, slot, "export list --tlp-max %s", ceiling);
-    for (unsigned number = 0; number < OBJECTS; number++) {
-        const struct object *object = &run->model.objects[number];
-        int current = newest_in(&place->shown, number), followed = newest_in(&place->followers[level], number);
-        if (current != NOTHING && object->versions[current].label > ceilings[level]) current = NOTHING;
-        if (followed != current)
-            run_fault(run, FAULT_FOLLOWER, "%s o%u up to %s: it has v%d, not v%d", slot_names[slot], number, ceiling, followed,
-                      current);
-        for (unsigned value = 0; value < object->count; value++) {
-            bool wanted =
-                current != NOTHING && object->versions[current].value == value && object->versions[current].how != HOW_REVOKED;
-            if (mesh_said(run, value_text(number, value)) != wanted)
-                run_fault(run, FAULT_EXIT, "%s o%u: the list up to %s %s x%u", slot_names[slot], number, ceiling,
-                          wanted ? "lacks" : "has", value);
-        }
-    }
-}
-
 /* The nodes of an agency agree, whichever way a race went. */
 static void check_siblings(struct run *run, unsigned slot, unsigned other) {
     for (unsigned number = 0; number < OBJECTS; number++) {
@@ -205,7 +163,9 @@ static void check_siblings(struct run *run, unsigned slot, unsigned other) {
 }
 
 static void check_verify(struct run *run, unsigned slot, unsigned whom) {
-    if (whom == agency_of(slot) || mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
+    if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) ||
+        mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0)
+        return;
     const char *reasons = strstr(world_said(run->world), "\"reasons\"");
     run_fault(run, FAULT_VERIFY, "%s with %c: %s", slot_names[slot], 'a' + whom, reasons ? reasons : world_blamed(run->world));
 }
@@ -216,15 +176,14 @@ void check_at_rest(struct run *run) {
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         if (!HAS(run->model.living, slot)) continue;
         if (!check_node(run, slot)) run_fault(run, FAULT_STUCK, "%s shows nothing: %s", slot_names[slot], world_blamed(run->world));
-        followers_poll(run, slot);
-        if (!run->places[slot].subscribed) followers_poll(run, slot);
-        for (unsigned level = 0; level < FOLLOWERS; level++) check_exits(run, slot, level);
+        if (!HAS(run->ignored, FAULT_EXIT) || !HAS(run->ignored, FAULT_FOLLOWER)) exits_check(run, slot);
         for (unsigned other = 0; other < slot; other++)
             if (HAS(run->model.living & slots_of(agency_of(slot)), other)) check_siblings(run, slot, other);
         for (unsigned whom = 0; whom < AGENCIES; whom++) check_verify(run, slot, whom);
         for (unsigned number = 0; number < OBJECTS; number++) {
             if (run->model.objects[number].count == 0) continue;
             check_model(run, slot, number);
+            residue_check(run, slot, number);
             if (run->model.objects[number].author == agency_of(slot)) check_recall_status(run, slot, number, true);
         }
     }

@@ -98,6 +98,15 @@ const char *mesh_must(struct run *run, unsigned slot, const char *format, ...) {
     _exit(0);
 }
 
+int mesh_look(struct run *run, unsigned slot, const char *line) {
+    struct world_node *node = mesh_node(run, slot);
+    uint64_t left = node->crash_at > node->writes ? node->crash_at - node->writes : 0;
+    node->crash_at = 0;
+    int code = mesh_ask(run, slot, "%s", line);
+    if (left) node->crash_at = node->writes + left;
+    return code;
+}
+
 bool mesh_said(const struct run *run, const char *text) { return strstr(world_said(run->world), text) != NULL; }
 
 bool mesh_ready(struct run *run, unsigned slot) {
@@ -181,8 +190,10 @@ void mesh_make(struct run *run) {
     mesh_settle(run);
     world_run(run->world, MINUTE);
     mesh_save_card(run, A1);
+    for (unsigned agency = 0; agency < AGENCIES; agency++) exits_make(run, firsts[agency]);
+    mesh_settle(run);
     for (unsigned slot = 0; slot < SLOTS; slot++)
-        if (HAS(FIRST_SLOTS, slot)) followers_poll(run, slot);
+        if (HAS(FIRST_SLOTS, slot)) exits_poll(run, slot);
     mesh_settle(run);
     assert(run->world->now_ms < 5 * MINUTE);
     /* The second start moves the stores' logs into tables, which saves each history that work. */

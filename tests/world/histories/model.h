@@ -39,6 +39,7 @@ enum way { WAY_NAMED = 1, WAY_ALL = 2, WAY_GROUP = 4, WAY_SHARE = 8 };
 #define TOPIC_NODE(slot)      (TOPIC_CHAIN(AGENCIES) + (slot))
 #define TOPIC_CLOSED          TOPIC_NODE(SLOTS)
 #define TOPIC_HISTORY         (TOPIC_CLOSED + 1)
+#define TOPIC_REQUEST(object) (TOPIC_HISTORY + 1 + (object))
 
 struct fact {
     unsigned topic, agency;
@@ -69,8 +70,8 @@ struct version {
 
 struct object {
     unsigned author, count;
-    bool taken_back; /* a recall or an erasure may have met it */
-    struct version versions[VERSIONS_MAX];
+    bool taken_back;                           /* a recall or an erasure may have met it */
+    struct version versions[VERSIONS_MAX + 1]; /* an empty one follows the last */
 };
 
 struct model {

@@ -36,8 +36,8 @@ static void file_add(struct run *run, char *file, size_t room, unsigned object, 
                    "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2026-09-01T00:00:00.000Z\","
                    "\"modified\":\"%s\",\"name\":\"o%uv%u\",\"pattern\":\"[domain-name:value = '%s']\",\"pattern_type\":\"stix\","
                    "\"valid_from\":\"2026-09-01T00:00:00.000Z\"%s%s}\n",
-                   run->ids[object], stamp(modified, version->modified_ms), object, index, value_text(object, version->value), more,
-                   revoked ? ",\"revoked\":true" : "");
+                   run->ids[object], stamp(modified, version->modified_ms), object, index - (version->how == HOW_TIED),
+                   value_text(object, version->value), more, revoked ? ",\"revoked\":true" : "");
 }
 
 static bool addressable(const struct run *run, const struct step *step) {
@@ -88,7 +88,8 @@ static bool draft(const struct run *run, const struct step *step, unsigned numbe
     if (version->modified_ms <= last->modified_ms) version->modified_ms = last->modified_ms + SECOND;
     if (step->how == HOW_TIED) {
         version->modified_ms = last->modified_ms;
-        if (last->corrects || last->until_ms || object->taken_back || !informed(run, step->slot, number)) return false;
+        bool plain = !last->corrects && !last->until_ms && last->how != HOW_TIED && last->label != step->label;
+        if (!plain || object->taken_back || !informed(run, step->slot, number)) return false;
     }
     return object->author == agency_of(step->slot) && object->count < VERSIONS_MAX && step->how != HOW_LIST &&
            last->how != HOW_LIST && last->how != HOW_REVOKED && last->how != HOW_ENDED;
@@ -112,7 +113,9 @@ bool step_publish(struct run *run, const struct step *step) {
     }
     if (!objects) return false;
     enum result result = send(run, step, file, &versions[first_of(objects)], "");
-    if (result == REFUSED && !refusable(run, step))
+    bool ends_nothing =
+        step->how == HOW_ENDED && model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world)).nothing;
+    if (result == REFUSED && !refusable(run, step) && !ends_nothing)
         run_fault(run, FAULT_REFUSED, "%s o%u: %s%s", slot_names[step->slot], first_of(objects), world_blamed(run->world),
                   world_said(run->world));
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
@@ -180,6 +183,7 @@ bool step_recall(struct run *run, const struct step *step) {
     const struct version *last = &object->versions[object->count - 1];
     struct allowed allowed = model_allowed(&run->model, slot, number, world_now_ms(run->world) + 3 * MINUTE);
     bool has = informed(run, slot, number) && !allowed.nothing, by_id = step->how == HOW_ID && run->ids[number][0];
+    residue_note(run, number);
     const char *value = value_text(number, last->value);
     int code = step->how == HOW_FILTER && has && last->how != HOW_REVOKED
                    ? mesh_ask(run, slot, "recall --filter 'value = %s' --reason mistake", value)
@@ -198,8 +202,13 @@ bool step_erase(struct run *run, const struct step *step) {
     unsigned number = first_of(step->objects), value = object->versions[step->how == HOW_FIRST ? 0 : object->count - 1].value;
     int shown = shown_at(run, step);
     if (!HAS(mesh_running(run), step->slot)) return true;
+    residue_note(run, number);
     (void)mesh_ask(run, step->slot, "ledger erase %s --reason request --json", value_text(number, value));
     model_erase(&run->model, step->slot, number, value, mesh_said(run, "{") ? shown : NOTHING);
+    bool knows = value == 0 && mesh_said(run, "{");
+    for (unsigned asker = 0; asker < AGENCIES; asker++)
+        knows &= model_informed(&run->model, BIT(step->slot), TOPIC_REQUEST(number), asker);
+    if (knows) run->asked[number] &= ~BIT(agency_of(step->slot));
     return true;
 }
 
@@ -221,6 +230,17 @@ bool step_share(struct run *run, const struct step *step) {
     int code = mesh_ask(run, step->slot, "share %s --to %c", run->ids[number], 'a' + step->whom);
     if (code == 0 || code > 3 || run->repeated)
         model_share(&run->model, step->slot, number, (unsigned)shown, step->whom, code == 0);
+    return true;
+}
+
+bool step_request(struct run *run, const struct step *step) {
+    unsigned number = first_of(step->objects);
+    if (!object_for(run, step, false) || step->whom == agency_of(step->slot)) return false;
+    if (!mesh_ready(run, step->slot)) return true;
+    (void)mesh_ask(run, step->slot, "request send --to %c --kind context --deadline 3d --text 'Who has seen %s here?'",
+                   'a' + step->whom, value_text(number, 0));
+    (void)model_fact(&run->model, step->slot, TOPIC_REQUEST(number), true);
+    run->asked[number] |= BIT(agency_of(step->slot)) | BIT(step->whom);
     return true;
 }
 

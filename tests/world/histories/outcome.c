@@ -50,7 +50,7 @@ static void child_begin(int trace) {
 }
 
 /* Without a history, sets up the mesh. */
-static void in_child(const struct history *history, int trace) {
+static void in_child(const struct history *history, struct trial trial) {
     static struct run run;
     int status;
     memset(shared, 0, sizeof *shared);
@@ -58,8 +58,8 @@ static void in_child(const struct history *history, int trace) {
     pid_t child = fork();
     assert(child >= 0);
     if (child == 0) {
-        child_begin(trace);
-        run = (struct run){.outcome = shared, .folder = folder, .trace = trace};
+        child_begin(trial.trace);
+        run = (struct run){.outcome = shared, .folder = folder, .trace = trial.trace, .ignored = trial.ignored};
         if (history) run_history(&run, history);
         if (!history) mesh_make(&run);
         (void)fflush(NULL);
@@ -76,7 +76,7 @@ void outcomes_begin(void) {
     shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     bool made = shared != MAP_FAILED && mkdtemp(folder);
     assert(made);
-    in_child(NULL, 0);
+    in_child(NULL, (struct trial){0});
     if (!shared->faults) return;
     (void)fprintf(stderr, "the mesh cannot be set up: %s\n", shared->texts[first_of(shared->faults)]);
     outcomes_end();
@@ -89,9 +89,9 @@ void outcomes_end(void) {
     (void)munmap(shared, sizeof *shared);
 }
 
-void outcome_of(struct outcome *outcome, const struct history *history, int trace) {
+void outcome_of(struct outcome *outcome, const struct history *history, struct trial trial) {
     char path[64];
-    in_child(history, trace);
+    in_child(history, trial);
     *outcome = *shared;
     (void)snprintf(path, sizeof path, "%s/run", folder);
     enum err err = folder_remove(path);
@@ -103,7 +103,7 @@ void outcome_of(struct outcome *outcome, const struct history *history, int trac
 /* Takes the candidate, without its skipped steps, if it has the fault. */
 static bool adopt(struct history *history, const struct history *candidate, enum fault fault) {
     struct outcome outcome;
-    outcome_of(&outcome, candidate, 0);
+    outcome_of(&outcome, candidate, (struct trial){.ignored = ~BIT(fault)});
     if (!HAS(outcome.faults, fault)) return false;
     history->count = 0;
     for (size_t i = 0; i < candidate->count; i++)
@@ -125,11 +125,9 @@ static bool adopt_without_object(struct history *history, unsigned objects, enum
 }
 
 /* Deletes the objects that the fault's text does not name, then single objects, then runs of steps. */
-void history_shrink(struct history *history, enum fault fault) {
-    struct outcome outcome;
+void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault) {
     struct history candidate;
-    outcome_of(&outcome, history, 0);
-    const char *named = strstr(outcome.texts[fault], " o");
+    const char *named = strstr(outcome->texts[fault], " o");
     if (!named || named[2] < '0' || named[2] > '9' || !adopt_without_object(history, ~BIT(named[2] - '0'), fault))
         for (unsigned object = OBJECTS; object-- > 0;) (void)adopt_without_object(history, BIT(object), fault);
     for (size_t size = history->count > 12 ? 4 : 1; size > 0; size /= 4)

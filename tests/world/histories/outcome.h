@@ -47,9 +47,12 @@ extern const char *const fault_names[FAULT_COUNT], *const exemption_names[EXEMPT
 void outcomes_begin(void);
 void outcomes_end(void);
 
-/* With `trace`, prints each step and command, and so many letters of the answers. */
-void outcome_of(struct outcome *outcome, const struct history *history, int trace);
+struct trial {
+    int trace;        /* not 0: prints each step and command, and so many letters of the answers */
+    unsigned ignored; /* a set of faults */
+};
+void outcome_of(struct outcome *outcome, const struct history *history, struct trial trial);
 /* Deletes steps as long as the fault remains. */
-void history_shrink(struct history *history, enum fault fault);
+void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault);
 
 #endif

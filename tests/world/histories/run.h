@@ -5,9 +5,10 @@
 #include "tests/world/histories/outcome.h"
 #include "tests/world/parts.h"
 
-#define NOTHING   (-1)
-#define FOLLOWERS 2 /* at each node: up to TLP:GREEN, and up to TLP:AMBER+STRICT */
-#define ID_TEXT   48
+#define NOTHING    (-1)
+#define FOLLOWERS  2 /* at each node: up to TLP:GREEN, and up to TLP:AMBER+STRICT */
+#define ID_TEXT    48
+#define BLOCKS_MAX 256
 
 /* What a reader has: the versions of each object, as sets. */
 struct view {
@@ -26,19 +27,30 @@ struct place {
     int highest[OBJECTS];   /* the newest version that it has shown, */
     bool withdrew[OBJECTS]; /* and whether it has shown none since */
     bool subscribed;
-    struct view followers[FOLLOWERS];
+    struct follower {
+        struct view subscription, feed; /* `comity feed --subscription`, and /feed.jsonl */
+        char position[64];
+    } followers[FOLLOWERS];
 };
 
 struct run {
     struct outcome *outcome;
     const char *folder;
     int trace;
+    unsigned ignored;
     struct world *world;
     struct model model;
     struct place places[SLOTS];
     char ids[OBJECTS][ID_TEXT]; /* that of a list's value is empty until a node has shown it */
     unsigned held;              /* objects under an evidence hold somewhere */
-    bool repeated;              /* the last command's node crashed, and the command was given again */
+    unsigned asked[OBJECTS];    /* agencies that may have a request about the object's first value */
+    struct block {
+        uint8_t node_id[NODE_ID_BYTES];
+        uint64_t seq;
+        unsigned object, value, openers; /* openers: agencies that had its page */
+    } blocks[BLOCKS_MAX];                /* those in which a node had a value when it was taken back */
+    size_t block_count;
+    bool repeated; /* the last command's node crashed, and the command was given again */
 };
 
 /* Carries out the steps, lets the mesh come to rest, and judges it (driver.c). */
@@ -59,6 +71,8 @@ void mesh_start(struct run *run, unsigned slot);
 int mesh_ask(struct run *run, unsigned slot, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* Like mesh_ask, but a failure is a fault that ends the history. */
 const char *mesh_must(struct run *run, unsigned slot, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Runs a command of the checks. Its commits do not bring a scheduled crash nearer. */
+int mesh_look(struct run *run, unsigned slot, const char *line);
 bool mesh_said(const struct run *run, const char *text);
 /* Waits a little until `comity status` says that the node writes its log and shows objects. */
 bool mesh_ready(struct run *run, unsigned slot);
@@ -67,7 +81,7 @@ void mesh_save_card(struct run *run, unsigned slot);
 
 /* --- the steps: each returns false, before it has changed anything, if it does not fit --- */
 typedef bool step_function(struct run *run, const struct step *step);
-step_function step_publish, step_resend, step_correct, step_recall, step_erase, step_share, step_hold,
+step_function step_publish, step_resend, step_correct, step_recall, step_erase, step_share, step_hold, step_request,
     step_again_to; /* objects.c */
 step_function step_group, step_member, step_close, step_pin, step_add, step_revoke, step_backup, step_lose,
     step_restore; /* agencies.c */
@@ -82,6 +96,17 @@ bool check_node(struct run *run, unsigned slot);
 void check_changed(struct run *run); /* every node that has written since */
 void check_recall_status(struct run *run, unsigned slot, unsigned object, bool at_rest);
 void check_at_rest(struct run *run);
-void followers_poll(struct run *run, unsigned slot);
+void feed_apply(struct run *run, unsigned slot, struct view *view, const char *lines); /* of `comity feed --json` */
+
+/* --- exits.c: what tools get from a node --- */
+void exits_make(struct run *run, unsigned slot); /* the agency's tokens */
+void exits_poll(struct run *run, unsigned slot); /* its followers fetch what is new */
+void exits_check(struct run *run, unsigned slot);
+
+/* --- stored.c: looks into the stores --- */
+/* Blocks and recalls in the running nodes' own logs, but for those in which siblings compare their records, which the clock brings. */
+unsigned stored_writings(const struct run *run);
+void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
+void residue_check(struct run *run, unsigned slot, unsigned object);
 
 #endif

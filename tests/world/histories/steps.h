@@ -31,6 +31,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(RECALL, "recall", "noh")                                                                                                     \
     X(ERASE, "erase", "noh") /* the value of the newest or first version */                                                        \
     X(SHARE, "share", "now")                                                                                                       \
+    X(REQUEST, "request", "now") /* for information about the first value */                                                       \
     X(HOLD, "hold", "no")                                                                                                          \
     X(AGAIN_TO, "again-to", "nw")                                                                                                  \
     X(GROUP, "group", "nh")                                                                                                        \
@@ -65,7 +66,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(RETAINED, "retained") /* by --retain-until */                                                                                \
     X(REVOKED, "revoked")                                                                                                          \
     X(ENDED, "ended") /* revoked, and valid until now */                                                                           \
-    X(TIED, "tied")   /* with the `modified` of the version before */                                                              \
+    X(TIED, "tied")   /* the text of the version before, `modified` too, under another label */                                    \
     X(NEWEST, "newest")                                                                                                            \
     X(FIRST, "first")                                                                                                              \
     X(AGAIN, "again")                                                                                                              \

@@ -1,0 +1,112 @@
+/* What tools get from a node: each exit, and each follower, must have what `comity feed` shows, cut by its label. */
+#include "node/base/dir.h"
+#include "tests/world/histories/run.h"
+#include "tests/world/histories/site.h"
+
+#include <assert.h>
+#include <string.h>
+
+static const unsigned ceilings[FOLLOWERS] = {GREEN, STRICT};
+
+static const char *token_name(unsigned slot, unsigned level) {
+    static char name[16];
+    (void)snprintf(name, sizeof name, "tool-%c%u", slot_names[slot][0], level);
+    return name;
+}
+
+void exits_make(struct run *run, unsigned slot) {
+    for (unsigned level = 0; level < FOLLOWERS; level++) {
+        char token[128];
+        const char *said =
+            mesh_must(run, slot, "token add %s --tlp-max %s --json", token_name(slot, level), tlp_names[ceilings[level]]);
+        int found = sscanf(strstr(said, "\"token\":"), "\"token\":\"%127[^\"]", token);
+        assert(found == 1);
+        (void)world_file(run->world, token_name(slot, level), token);
+    }
+}
+
+/* Returns the body, which is empty unless the answer is 200, and valid until the next call. */
+static const char *get(struct run *run, unsigned slot, unsigned level, const char *path, char position[64]) {
+    static struct site_answer answer;
+    struct world_node *node = mesh_node(run, slot);
+    struct buf token = {0};
+    uint64_t left = node->crash_at > node->writes ? node->crash_at - node->writes : 0;
+    enum err err = dir_read(&token, run->world->dir, token_name(slot, level), 128);
+    assert(err == OK);
+    buf_put_u8(&token, 0);
+    buf_free(&answer.body);
+    node->crash_at = 0; /* as in mesh_look */
+    site_get(node, (const char *)token.data, path, position ? "after" : NULL, position && position[0] ? position : "0.0", &answer);
+    if (left) node->crash_at = node->writes + left;
+    buf_free(&token);
+    const char *body = answer.body.data ? (const char *)answer.body.data : "";
+    if (run->trace > 999 || (run->trace && answer.status != 200))
+        printf("      %s GET %s -> %u %.*s\n", slot_names[slot], path, answer.status, run->trace, body);
+    if (answer.status != 200) return "";
+    if (position) memcpy(position, answer.position, sizeof answer.position);
+    return body;
+}
+
+void exits_poll(struct run *run, unsigned slot) {
+    struct place *place = &run->places[slot];
+    char line[160];
+    for (unsigned level = 0; level < FOLLOWERS && !place->subscribed; level++) {
+        (void)snprintf(line, sizeof line, "subscription add %s-%u --filter '' --tlp-max %s --exit live --from start",
+                       slot_names[slot], level, tlp_names[ceilings[level]]);
+        (void)mesh_look(run, slot, line);
+    }
+    place->subscribed = true;
+    for (unsigned level = 0; level < FOLLOWERS; level++) {
+        struct follower *follower = &place->followers[level];
+        (void)snprintf(line, sizeof line, "feed --subscription %s-%u --json", slot_names[slot], level);
+        if (mesh_look(run, slot, line) == 1 && !mesh_said(run, "{")) place->subscribed = false; /* a restore may lose it */
+        feed_apply(run, slot, &follower->subscription, world_said(run->world));
+        const char *lines;
+        for (int page = 0; page < 3 && (lines = get(run, slot, level, "/feed.jsonl", follower->position))[0]; page++) {
+            feed_apply(run, slot, &follower->feed, lines);
+            if (!strstr(lines, "\"reset\"")) break;
+        }
+    }
+}
+
+/* The version that a fresh reader with this label gets. */
+static int current_of(const struct run *run, unsigned slot, unsigned level, unsigned object) {
+    int current = newest_in(&run->places[slot].shown, object);
+    return current != NOTHING && run->model.objects[object].versions[current].label > ceilings[level] ? NOTHING : current;
+}
+
+static void follower_check(struct run *run, unsigned slot, unsigned level, const char *exit, const struct view *view) {
+    for (unsigned object = 0; object < OBJECTS; object++)
+        if (newest_in(view, object) != current_of(run, slot, level, object))
+            run_fault(run, FAULT_FOLLOWER, "%s o%u: %s up to %s has v%d, not v%d", slot_names[slot], object, exit,
+                      tlp_names[ceilings[level]], newest_in(view, object), current_of(run, slot, level, object));
+}
+
+/* An exit that `blocks` leaves revoked indicators out. */
+static void values_check(struct run *run, unsigned slot, unsigned level, const char *exit, bool blocks, const char *text) {
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        int current = current_of(run, slot, level, number);
+        const struct version *version = current == NOTHING ? NULL : &object->versions[current];
+        for (unsigned value = 0; value < object->count; value++) {
+            bool wanted =
+                version && version->value == value && !(blocks && (version->how == HOW_REVOKED || version->how == HOW_ENDED));
+            if ((strstr(text, value_text(number, value)) != NULL) != wanted)
+                run_fault(run, FAULT_EXIT, "%s o%u: %s up to %s %s x%u", slot_names[slot], number, exit, tlp_names[ceilings[level]],
+                          wanted ? "lacks" : "has", value);
+        }
+    }
+}
+
+void exits_check(struct run *run, unsigned slot) {
+    exits_poll(run, slot);
+    if (!run->places[slot].subscribed) exits_poll(run, slot);
+    for (unsigned level = 0; level < FOLLOWERS; level++) {
+        follower_check(run, slot, level, "a subscription", &run->places[slot].followers[level].subscription);
+        follower_check(run, slot, level, "/feed.jsonl", &run->places[slot].followers[level].feed);
+        (void)mesh_ask(run, slot, "export list --tlp-max %s", tlp_names[ceilings[level]]);
+        values_check(run, slot, level, "export list", true, world_said(run->world));
+        values_check(run, slot, level, "/lists", true, get(run, slot, level, "/lists/all.txt", NULL));
+        values_check(run, slot, level, "TAXII", false, get(run, slot, level, "/taxii2/api/collections/all/objects/", NULL));
+    }
+}

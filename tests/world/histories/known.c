@@ -1,0 +1,61 @@
+#include "tests/world/histories/known.h"
+
+#define OPEN  true
+#define CURED false
+
+/* clang-format off */
+const struct known known_histories[] = {
+    {"narrowing what two nodes published",
+     "publish a1 o0 green bc plain; settle; publish a2 o0 green bc plain; settle; publish a2 o0 green b plain", CURED},
+    {"a roster that was missed while unpinned",
+     "group a1 plain; admit a1 b; admit a1 c; settle; unpin a1 c; settle; remove a1 b; settle; pin a1 c; settle; "
+     "publish c1 o0 green group plain", CURED},
+    {"a follower below the new label",
+     "publish a1 o0 green all plain; settle; poll; publish a1 o0 amber b plain", CURED},
+    {"a version that ends while a reader is off",
+     "publish a1 o0 green bc plain; settle; stop c1; publish a1 o0 green bc expiring; wait 30000", CURED},
+    {"a revocation with an end date",
+     "publish a1 o0 green bc plain; settle; publish a1 o0 green bc ended", CURED},
+    {"a recalled file at the other node",
+     "publish a1 o0 green bc plain; settle; recall a1 o0 id; settle; resend a2 o0 bc newest", CURED},
+    {"a recall at the other node, with a reader off",
+     "publish a1 o0 green bc plain; settle; stop c1; recall a2 o0 id; settle", CURED},
+    {"erasing the newer of two versions",
+     "publish a1 o0 green bc plain; settle; publish a1 o0 green bc value; settle; erase a1 o0 newest", CURED},
+    {"erasing what a request names",
+     "publish a2 o0 amber d plain; request a2 o0 b; settle; erase a1 o0 first", CURED},
+    {"a restored reader, and a replaced author",
+     "backup b1; publish a1 o0 green b plain; revoke a1; lose b1; restore b1", OPEN},
+    {"a restore from before an erasure",
+     "publish b1 o0 green a plain; settle; backup a1; erase a2 o0 newest; lose a1; restore a1", CURED},
+    {"a recall before the first link",
+     "stop a1; start a1; publish a1 o0 green b plain; recall a1 o0 id", CURED},
+    {"the old file after a correction",
+     "group a1 plain; admit a1 b; settle; publish a1 o0 green group plain; settle; correct a1 o0; settle; "
+     "resend a1 o0 c first", OPEN},
+    {"narrowing while a reader is unpinned",
+     "publish a1 o0 green bc plain; settle; unpin a1 c; publish a1 o0 amber b plain; settle; pin a1 c", OPEN},
+    {"a reader's restore after a recall",
+     "backup b1; publish a1 o0 green b plain; settle; recall a1 o0 id; lose b1; restore b1", CURED},
+    {"a removed member of a hidden group",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; remove a1 c", CURED},
+    {"history for a member that is unpinned meanwhile",
+     "group a1 history; admit a1 b; settle; publish a1 o0 green group plain; settle; stop a1; admit a2 c; unpin a2 c; "
+     "start a1; settle; pin a2 c", CURED},
+    {"narrowing after a restore",
+     "publish b1 o0 green acd plain; settle; publish b1 o0 green ac plain; backup b1; lose b1; restore b1; "
+     "publish b1 o0 green a plain", OPEN},
+    {"correcting what went out twice",
+     "group b1 plain; admit b1 c; publish b1 o0 amber group plain; resend b1 o0 a newest; correct b1 o0", OPEN},
+    {"one of two nodes is away for months",
+     "publish b1 o0 red a plain; settle; stop a2; days 76; publish b1 o0 red ac plain", OPEN},
+    {"a second recall of one object",
+     "publish a2 o0 amber cd plain; erase a1 o0 newest; publish a1 o0 green bc plain; settle; recall a2 o0 id", CURED},
+};
+/* clang-format on */
+const size_t known_count = sizeof known_histories / sizeof *known_histories;
+_Static_assert(sizeof known_histories / sizeof *known_histories <= KNOWN_MAX, "raise KNOWN_MAX");
+
+/* A change of generator.c gives these seeds other histories. */
+const unsigned known_seeds[] = {200, 201, 202, 203, 205, 207, 210, 211, 212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 224, 225};
+const size_t known_seed_count = sizeof known_seeds / sizeof *known_seeds;

@@ -1,0 +1,19 @@
+/* known: the histories of `make check`: faults that were found, cut down to the steps that matter, and some seeds. */
+#ifndef TESTS_HISTORIES_KNOWN_H
+#define TESTS_HISTORIES_KNOWN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#define KNOWN_MAX 100
+
+struct known {
+    const char *name, *steps;
+    bool open; /* it still goes wrong: the test skips it, and fails once it is right */
+};
+
+extern const struct known known_histories[];
+extern const unsigned known_seeds[];
+extern const size_t known_count, known_seed_count;
+
+#endif

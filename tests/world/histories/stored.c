@@ -1,0 +1,103 @@
+/* Looks into the stores. Opens what a node has sealed, and searches it for values that were recalled or erased. The ledger's rows and evidence holds keep
+   theirs, as LAW.md says. A payload is not opened: it is known by its block, whose pages had the value. */
+#define _GNU_SOURCE /* memmem */
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+#include "tests/world/histories/run.h"
+
+#include <string.h>
+
+static bool has_text(struct bytes bytes, const char *text) {
+    return bytes.size > 0 && memmem(bytes.data, bytes.size, text, strlen(text));
+}
+
+static void block_note(struct run *run, const struct page_head *head, unsigned slot, unsigned object, unsigned value) {
+    struct block *block = run->blocks, *end = run->blocks + run->block_count;
+    while (block < end && (block->seq != head->seq || block->object != object || block->value != value ||
+                           memcmp(block->node_id, head->node_id, NODE_ID_BYTES) != 0))
+        block++;
+    if (block == run->blocks + BLOCKS_MAX) return;
+    if (block == end) {
+        *block = (struct block){.seq = head->seq, .object = object, .value = value};
+        memcpy(block->node_id, head->node_id, NODE_ID_BYTES);
+        run->block_count++;
+    }
+    block->openers |= BIT(agency_of(slot));
+}
+
+void residue_note(struct run *run, unsigned object) {
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        struct page page;
+        for (uint64_t cursor = 1;
+             HAS(mesh_running(run), slot) && store_page_from(mesh_node(run, slot)->engine->store, cursor, &page) == OK;
+             cursor = page.head.cursor + page.head.item_count)
+            for (unsigned value = 0; value < run->model.objects[object].count; value++)
+                if (has_text(page.plain, value_text(object, value))) block_note(run, &page.head, slot, object, value);
+    }
+}
+
+/* Was every version with this value surely taken back from the agency? */
+static bool gone(const struct run *run, unsigned agency, unsigned number, unsigned value) {
+    const struct object *object = &run->model.objects[number];
+    bool some = false;
+    if (HAS(run->held, number) || (value == 0 && HAS(run->asked[number], agency))) return false;
+    for (const struct version *version = object->versions; version < object->versions + object->count; version++) {
+        const struct claim *claim = &version->claims[agency];
+        if (version->value != value || !claim->ways) continue;
+        if (claim->ended != END_RECALLED && claim->ended != END_ERASED) return false;
+        some = true;
+    }
+    return some;
+}
+
+struct search {
+    const char *text;
+    char key[STORE_META_KEY_BYTES_MAX + 1]; /* where it was found */
+};
+
+static bool row_search(void *context, const char *key, struct bytes value) {
+    struct search *search = context;
+    if (strncmp(key, META_LEDGER_DETAILS, strlen(META_LEDGER_DETAILS)) == 0 || !has_text(value, search->text)) return true;
+    (void)snprintf(search->key, sizeof search->key, "%s", key);
+    return false;
+}
+
+void residue_check(struct run *run, unsigned slot, unsigned object) {
+    struct store *store = mesh_node(run, slot)->engine->store;
+    for (unsigned value = 0; value < run->model.objects[object].count; value++) {
+        if (!gone(run, agency_of(slot), object, value)) continue;
+        struct search search = {.text = value_text(object, value)};
+        if (store_meta_each(store, "", row_search, &search) != OK)
+            (void)snprintf(search.key, sizeof search.key, "rows that cannot be read");
+        if (search.key[0]) run_fault(run, FAULT_RESIDUE, "%s has %s in %s", slot_names[slot], search.text, search.key);
+        if (world_holds(run->world, run->places[slot].node, search.text))
+            run_fault(run, FAULT_RESIDUE, "%s has %s in a page", slot_names[slot], search.text);
+        for (const struct block *block = run->blocks; block < run->blocks + run->block_count; block++)
+            if (block->object == object && block->value == value && HAS(block->openers, agency_of(slot)) &&
+                store_payload_exists(store, block->node_id, block->seq))
+                run_fault(run, FAULT_RESIDUE, "%s has %s in the payload of block %llu", slot_names[slot], search.text,
+                          (unsigned long long)block->seq);
+    }
+}
+
+/* --- quiescence --- */
+
+static bool entry_count(void *count, uint64_t seq, bool verified, struct bytes bytes) {
+    struct entry entry;
+    (void)seq, (void)verified;
+    if (entry_parse(&entry, bytes) != OK || entry.type == ENTRY_BLOCK || entry.type == ENTRY_RECALL) ++*(unsigned *)count;
+    return true;
+}
+
+unsigned stored_writings(const struct run *run) {
+    unsigned count = 0;
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        const struct engine *engine = HAS(mesh_running(run), slot) ? mesh_node(run, slot)->engine : NULL;
+        struct page page;
+        if (!engine || store_entries(engine->store, engine->node_id, 1, entry_count, &count) != OK) continue;
+        for (uint64_t cursor = 1; store_page_from(engine->store, cursor, &page) == OK;
+             cursor = page.head.cursor + page.head.item_count)
+            count -= memcmp(page.head.node_id, engine->node_id, NODE_ID_BYTES) == 0 && has_text(page.plain, "comity-common-");
+    }
+    return count;
+}
