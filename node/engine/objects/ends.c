@@ -202,31 +202,41 @@ bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
 
 /* --- adding --- */
 
-void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end) {
-    uint8_t hash[END_HASH_BYTES];
+static bool row_keep(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    ends_hash(engine, ends_key(engine, batch), name, hash);
-    if (!table_put(engine, batch, hash, end)) return;
+    if (!table_put(engine, batch, hash, end)) return false;
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     row_name(engine, key, hash, end);
     store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&value);
+    return true;
+}
+
+void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end) {
+    uint8_t hash[END_HASH_BYTES];
+    ends_hash(engine, ends_key(engine, batch), name, hash);
+    row_keep(engine, batch, hash, end);
+}
+
+static bool erasing_takes_two(const struct engine *engine) {
+    return policy_names_has(&engine->policy.two_persons, bytes_of_text("erase"));
 }
 
 void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct bytes hint) {
+    const bool of_one = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) != 0 && !erasing_takes_two(engine);
     uint8_t hash[END_HASH_BYTES];
     struct buf value = {0};
     ends_hash(engine, ends_key(engine, batch), name, hash);
-    table_put(engine, batch, hash, end);
+    (of_one ? row_keep : table_put)(engine, batch, hash, end);
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
-    fact_put(engine, batch, (struct memory_fact){.kind = MEMORY_END, .value = bytes_of_buf(&value), .hint = hint},
-             bytes_of(hash, sizeof hash));
+    const struct memory_fact fact = {.kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .hint = hint};
+    fact_put(engine, batch, fact, bytes_of(hash, sizeof hash));
     buf_free(&value);
 }
 
-bool ends_learn(struct engine *engine, const struct memory_fact *fact) {
+bool ends_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
     struct end_table *table = end_table_of(engine);
     struct end end;
     if (fact->kind == MEMORY_END_KEY) {
@@ -235,6 +245,7 @@ bool ends_learn(struct engine *engine, const struct memory_fact *fact) {
         return added && table->count > 0;
     }
     if (fact->key.size < END_HASH_BYTES || !end_read(&end, fact->value)) return false;
+    if (fact->kind == MEMORY_END_OF_ONE) return !erasing_takes_two(engine) && row_keep(engine, batch, fact->key.data, &end);
     return table_put(engine, NULL, fact->key.data, &end) && end.kind != END_AGAIN;
 }
 
@@ -275,7 +286,7 @@ struct loading {
 };
 
 static bool fact_load(void *context, const struct memory_fact *fact) {
-    ends_learn(context, fact);
+    ends_learn(context, NULL, fact);
     return true;
 }
 

@@ -14,6 +14,9 @@
 
 #define MEMORY_END     1 /* key: the hash, and a mark; value: a struct end */
 #define MEMORY_END_KEY 2 /* key: a mark; value: the key */
+/* Like MEMORY_END, for a partner's object that one person has erased. A node whose policy needs two passes over it; every other
+   keeps it as an end of its own. */
+#define MEMORY_END_OF_ONE 3
 
 #define END_HASH_BYTES 16
 #define END_KEY_BYTES  16
@@ -57,8 +60,8 @@ void ends_add(struct engine *engine, struct store_batch *batch, struct object_na
 /* The same for all nodes of the agency. Those that are linked get `hint` with it. */
 void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct bytes hint);
-/* Takes a sibling's fact of one of the two kinds above. True: more versions may have ended. */
-bool ends_learn(struct engine *engine, const struct memory_fact *fact);
+/* Takes a sibling's fact of one of the kinds above. True: more versions may have ended. */
+bool ends_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
 
 /* An end that this node makes now, for the versions up to this `modified`. */
 struct end ends_now(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms);

@@ -178,7 +178,7 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
 void ending_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
     struct ending *ending = ending_of(engine);
     struct ending_job job;
-    if (!ends_learn(engine, fact)) return;
+    if (!ends_learn(engine, batch, fact)) return;
     if (ending_job_read(&job, fact->hint)) {
         const struct ending_reason reason = {job.reason, job.source};
         ending_one(engine, batch, (struct object_name){job.author, job.id}, 0, job.cause, reason);
