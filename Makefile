@@ -24,7 +24,7 @@ Q := $(if $(V),,@)
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
-                 liblzma-dev libbz2-dev libminizip-dev libexpat1-dev libssl-dev libcurl4-gnutls-dev libicu-dev
+                 liblzma-dev libbz2-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev libicu-dev
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -99,6 +99,9 @@ ifeq ($(MLKEM),libcrypto)
 MLKEM_LIBS := $(shell pkg-config --libs libcrypto)
 %/crypto/mlkem_libcrypto.o: PKG_CFLAGS += -DMLKEM_LIBCRYPTO $(shell pkg-config --cflags libcrypto)
 endif
+
+# GMime is not among MODULES, and not linked: only the process that reads a mail loads it.
+%/node/formats/mail/mail.o %/node/formats/mail/gmime.o: PKG_CFLAGS += $(patsubst -I%,-isystem %,$(shell pkg-config --cflags gmime-3.0))
 
 LIBS_CRYPTO = -lsodium -lzstd $(MLKEM_LIBS)
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)

@@ -64,8 +64,10 @@ if [ "$product" = comity ]; then
     printf '    {"type": "data", "bom-ref": "popular-names", "name": "The Majestic Million, first 1,000 names", '
     printf '"description": "compiled in", '
     printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
+    printf ',\n    {"type": "library", "bom-ref": "libgmime-3.0.so.0", "name": "libgmime-3.0-0", "scope": "optional", '
+    printf '"description": "loaded only to read a mail", "version": "%s"}' "$(pkg-config --modversion gmime-3.0)"
     components_json
-    compiled='"msgpack", "popular-names"'
+    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0"'
 else
     components_json | sed 1d
     compiled='"msgpack"'

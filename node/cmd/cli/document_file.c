@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* needed for pipe2 and execvpe */
 #include "node/cmd/cli/document_file.h"
 
+#include "node/formats/mail/mail.h"
 #include "node/formats/office/paragraphs.h"
 #include "node/formats/office/pdf_words.h"
 #include "node/formats/office/workbook.h"
@@ -65,6 +66,13 @@ static enum err pdf_run(struct conversion *out, struct job *job) {
 static enum err word_run(struct conversion *out, struct job *job) { return paragraphs_word(out, &job->package); }
 static enum err excel_run(struct conversion *out, struct job *job) { return workbook_read(out, &job->package); }
 
+static enum err mail_run(struct conversion *out, struct job *job) {
+    const enum err err = mail_read(out, job->data);
+    if (err == ERR_NOT_FOUND) _exit(NOT_INSTALLED);
+    return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
+}
+
+static const struct converter mail = {"a mail", MAIL_PACKAGE, true, mail_run};
 static const struct converter pdf = {"a PDF", "poppler-utils", true, pdf_run};
 static const struct converter word = {"a Word document", NULL, true, word_run};
 static const struct converter excel = {"an Excel workbook", NULL, false, excel_run};
@@ -96,7 +104,7 @@ static _Noreturn void converter_run(const struct converter *converter, struct jo
     };
     const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONVERTER_SECONDS};
     const rlim_t memory = memory_limit();
-    struct conversion out = {.purpose = job->purpose};
+    struct conversion out = {.purpose = job->purpose, .text.size_max = DOCUMENT_FILE_BYTES_MAX};
     struct buf head = {0};
     char why[256];
     const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
@@ -148,7 +156,7 @@ static enum err output_take(const struct job *job, const struct converter *conve
     for (size_t i = 0; i < text->size; i++)
         if (text->data[i] > ' ') return OK;
     snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s without text%s", converter->what,
-             converter == &excel ? "" : ": a scan needs text recognition first");
+             converter == &excel || converter == &mail ? "" : ": a scan needs text recognition first");
     return ERR_FORMAT;
 }
 
@@ -219,7 +227,9 @@ enum err document_file_read(struct buf *text, struct buf *left_out, int file, en
     reason[0] = 0;
     if (data == MAP_FAILED) return fail(&job, ERR_IO, strerror(errno));
     job.data = bytes_of(data, (size_t)size);
-    const enum err err = job.data.data[0] == '%' ? convert(&job, &pdf) : zip_read(&job);
+    const enum err err = !document_file_begins(job.data) ? convert(&job, &mail)
+                         : job.data.data[0] == '%'       ? convert(&job, &pdf)
+                                                         : zip_read(&job);
     package_close(&job.package);
     munmap(data, (size_t)size);
     if (err != OK) text->size = 0;

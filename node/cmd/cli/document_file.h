@@ -1,5 +1,5 @@
-/* document_file: reads formats that cannot be streamed: the only file of a ZIP archive, and the text of PDF, Word and Excel files.
-   Documents are parsed in a process of their own, in a sandbox. */
+/* document_file: reads formats that cannot be streamed: the only file of a ZIP archive, and the text of PDF, Word and Excel files
+   and of mails. Documents are parsed in a process of their own, in a sandbox. */
 #ifndef NODE_DOCUMENT_FILE_H
 #define NODE_DOCUMENT_FILE_H
 
@@ -11,7 +11,7 @@
 /* True if the data begins like a ZIP archive or a PDF document. */
 bool document_file_begins(struct bytes head);
 
-/* Reads `file`, the descriptor of an unnamed temporary file, into the empty `text`. `left_out` gets lines about what is not in the
+/* Reads `file`, the descriptor of an unnamed temporary file with such a beginning or a mail, into the empty `text`. `left_out` gets lines about what is not in the
    text. For tables, prose documents are refused. Any error fills in `reason`. */
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
                             char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;

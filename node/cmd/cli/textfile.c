@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -49,21 +50,40 @@ static enum err raw_fill(struct textfile *file, size_t *got) {
     return err;
 }
 
-/* Reads an input that is a document or ZIP archive: copies it into a file in memory, extracts its text, and puts that text into the
-   buffer `raw`. */
-static enum err document_read(struct textfile *file) {
+/* Where the rest of a document comes from. */
+typedef enum err rest_read(struct textfile *file, uint8_t *out, size_t room, size_t *got);
+
+/* Reads an input that is a document or ZIP archive: copies `head` and the rest into a file in memory, extracts its text, and puts
+   that text into the buffer `raw`. */
+static enum err document_read(struct textfile *file, struct bytes head, rest_read *rest) {
     int copy = memfd_create("document", MFD_CLOEXEC);
-    enum err err = copy < 0 ? fail(file, ERR_IO, strerror(errno)) : OK;
-    for (size_t got = file->raw.size; err == OK && got > 0;) {
-        if (write(copy, file->raw.data, got) != (ssize_t)got) err = fail(file, ERR_IO, strerror(errno));
-        if (file->bytes_read > DOCUMENT_FILE_BYTES_MAX) err = fail(file, ERR_TOO_BIG, "it has more than 1 GB: unpack it yourself");
-        buf_clear(&file->raw);
-        if (err == OK) err = raw_fill(file, &got);
+    uint8_t *piece = malloc(RAW_BYTES);
+    enum err err = copy < 0 || !piece ? fail(file, ERR_IO, strerror(errno)) : OK;
+    for (uint64_t size = head.size; err == OK && head.size > 0; size += head.size) {
+        if (write(copy, head.data, head.size) != (ssize_t)head.size) err = fail(file, ERR_IO, strerror(errno));
+        if (size > DOCUMENT_FILE_BYTES_MAX) err = fail(file, ERR_TOO_BIG, "it has more than 1 GB: unpack or split it yourself");
+        head.data = piece;
+        if (err == OK) err = rest(file, piece, RAW_BYTES, &head.size);
     }
+    free(piece);
+    buf_clear(&file->raw);
+    decompress_free(file->stream);
+    file->stream = NULL;
+    file->packed = true;
     if (err == OK) err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->reason);
     file->raw_left = bytes_of_buf(&file->raw);
     if (copy >= 0) close(copy);
     return err;
+}
+
+static bool reads_mail(const struct textfile *file) { return file->purpose != CONVERSION_TABLES && !file->growing; }
+
+/* True if the bytes so far are too few to tell what the input is. */
+static bool undecided(const struct textfile *file) {
+    const struct buf *raw = &file->raw;
+    bool more = false;
+    if (raw->size < DECOMPRESS_MAGIC_BYTES && raw->data[raw->size - 1] != '\n') return true;
+    return reads_mail(file) && raw->size < RAW_BYTES && !foreign_mail(bytes_of_buf(raw), &more) && more;
 }
 
 /* Detects compression or a document format, without delaying a short line in a pipe. */
@@ -72,12 +92,12 @@ static enum err begin(struct textfile *file) {
     size_t got;
     do {
         err = raw_fill(file, &got);
-    } while (err == OK && got > 0 && file->raw.size < DECOMPRESS_MAGIC_BYTES && file->raw.data[file->raw.size - 1] != '\n');
+    } while (err == OK && got > 0 && undecided(file));
     file->begun = file->raw.size > 0;
     if (err != OK) return err;
     file->format = decompress_format(file->raw_left);
     file->packed = file->format || document_file_begins(file->raw_left);
-    if (!file->format) return file->packed ? document_read(file) : OK;
+    if (!file->format) return file->packed ? document_read(file, file->raw_left, fd_read) : OK;
     file->stream = decompress_new(file->raw_left);
     return file->stream ? OK : fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
 }
@@ -156,6 +176,13 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
             file->error = unpacked_read(file, out + size, room - size, &more);
         }
         if (size == 0) return file->error;
+        /* A mail may come out of any container. */
+        if (!file->decoding && !file->mailed && file->error == OK && reads_mail(file) &&
+            foreign_mail(bytes_of(out, size), &(bool){false})) {
+            file->mailed = true;
+            file->error = document_read(file, bytes_of(out, size), unpacked_read);
+            continue;
+        }
         if (file->decoding) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
         enum err err = file->decoding ? OK : decoding_begin(file, bytes_of(out, size));
         if (file->encoding.text.failed) err = fail(file, ERR_MEMORY, err_text(ERR_MEMORY));

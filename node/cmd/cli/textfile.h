@@ -21,6 +21,7 @@ struct textfile {
     enum err error; /* the first error; every later read returns it again */
     /* begun: the compression or document format has been detected. decoding: so has the character encoding. */
     bool begun, decoding;
+    bool mailed;               /* the input was a mail, and `raw` has its text */
     bool packed;               /* the input is compressed or a document, so it will not grow */
     struct buf raw;            /* the bytes as read from `fd`, or a document's extracted text */
     struct bytes raw_left;     /* the unconsumed part of `raw` */

@@ -18,4 +18,7 @@ struct conversion {
     struct left_out left;
 };
 
+/* Appends the label to a report's text. */
+void conversion_label_put(struct conversion *out);
+
 #endif

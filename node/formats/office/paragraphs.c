@@ -199,13 +199,6 @@ enum err paragraphs_word(struct conversion *out, struct package *package) {
         if (package_named(&package->members[i], "word/document", ".xml"))
             err = part_read(&reading, package, &package->members[i], SIGHT_BODY);
     err = others_read(&reading, package, err);
-    paragraphs_label_put(out);
+    conversion_label_put(out);
     return err == OK ? package_text_result(package, &out->text) : err;
-}
-
-void paragraphs_label_put(struct conversion *out) {
-    if (out->purpose != CONVERSION_REPORT || out->text.size == 0 || !textlabel_said(&out->label)) return;
-    buf_put_u8(&out->text, '\n');
-    textlabel_put(&out->text, &out->label);
-    buf_put_u8(&out->text, '\n');
 }

@@ -12,7 +12,4 @@ enum err paragraphs_word(struct conversion *out, struct package *package) MUST_U
 /* Reads the parts of a workbook that are no sheets. For tables, only their labels count. */
 enum err paragraphs_others(struct conversion *out, struct package *package) MUST_USE;
 
-/* Appends the conversion's label to a report's text. */
-void paragraphs_label_put(struct conversion *out);
-
 #endif

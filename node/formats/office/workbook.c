@@ -163,7 +163,7 @@ enum err workbook_read(struct conversion *out, struct package *package) {
     for (size_t i = 0; err == OK && i < workbook->tab_count; i++) err = tab_read(workbook, i);
     if (err == OK) err = paragraphs_others(out, package);
     if (out->purpose == CONVERSION_TABLES) remarks_put(out);
-    paragraphs_label_put(out);
+    conversion_label_put(out);
     buf_free(&workbook->book.texts);
     buf_free(&workbook->book.ends);
     buf_free(&workbook->book.formats);

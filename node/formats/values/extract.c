@@ -9,6 +9,7 @@
 #include "node/formats/values/unwrap.h"
 #include "node/formats/values/valuescan.h"
 #include "node/formats/values/valueset.h"
+#include "node/formats/values/wrapped_links.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -243,6 +244,14 @@ static bool is_link(const struct extracting *extracting, struct bytes text) {
     return byte_near(extracting, text.data, opening) == '(' && !(shown && extracting->leads);
 }
 
+/* True for the "To:" of a mail that was pasted or quoted. */
+static bool lists_recipients(struct bytes line) {
+    char key[8];
+    const uint8_t *colon = memchr(line.data, ':', line.size < 16 ? line.size : 16);
+    return colon && fold(key, sizeof key, bytes_of(line.data, (size_t)(colon - line.data)), false) && key[0] && !strchr(key, ' ') &&
+           fold_find("to cc bcc an à para aan", key);
+}
+
 /* Returns which kind of fingerprint this hash is, according to the label before it, the cell after it or the heading above it.
    TLSPRINT_NONE if none of them names a fingerprint. */
 static enum tlsprint fingerprint_of(const struct extracting *extracting, struct bytes hash) {
@@ -376,7 +385,7 @@ static void token_take(void *context, const struct valuescan_token *token) {
     enum extract_aside aside = EXTRACT_INDICATOR;
     if (!defanged && name && like_code(extracting, host)) aside = EXTRACT_CODE;
     if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN &&
-        (extracting->section == PROSE_REFERENCES || is_link(extracting, text)))
+        (extracting->section == PROSE_REFERENCES || is_link(extracting, text) || (at && lists_recipients(extracting->line))))
         aside = EXTRACT_CITED;
     if (aside != EXTRACT_CODE) extracting->covered = end_of(text);
     const bool numeric = kind == OBSERVABLE_IPV4 || (url && !scheme && !name);
@@ -481,7 +490,7 @@ static void values_tell(const struct extracting *extracting, extract_found *foun
 enum err extract_text(struct bytes text, extract_found *found, void *context) {
     struct extracting extracting = {0};
     struct buf plain = {0}, joined = {0};
-    buf_put(&plain, reading_plain(text, &extracting.words));
+    wrapped_links_undo(&plain, reading_plain(text, &extracting.words));
     if (!plain.failed) unwrap_text(&joined, plain.data, plain.size);
     extracting.failed = plain.failed || joined.failed;
     buf_free(&plain);

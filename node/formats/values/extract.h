@@ -11,7 +11,7 @@ enum extract_aside {
     EXTRACT_INDICATOR,
     /* the value is not defanged although the report defangs others of its kind: it is probably a source, victim or vendor */
     EXTRACT_PLAIN,
-    EXTRACT_CITED, /* the value appears only in the report's references section, or as a Markdown link */
+    EXTRACT_CITED, /* the value appears only in the report's references section, as a Markdown link, or as a mail's recipient */
     /* the value appears only as a file name, a folder, an identifier in code, or a piece of a concatenated string */
     EXTRACT_CODE,
     EXTRACT_FINGERPRINT, /* labelled as a certificate's thumbprint or serial number, a JA3 or the like: not a file hash */

@@ -3,6 +3,7 @@
 Partners' texts and the analyst's own are hostile, and the command line checks what the console says."""
 import datetime
 import glob
+import gzip
 import json
 import os
 import subprocess
@@ -446,6 +447,40 @@ def guards(place):
     answer = anna("share", **fields)[1]
     check_equal((answer["accepted"], [each["name"] for each in answer["recipients"]]), (1, [partner.name]), "now it is",
                 json.dumps(answer))
+
+
+@story
+def doors(place):
+    """A file, a packed pipe and the console make the same of a text: the same values under the same label, and the same account."""
+    node, partner = web.web_mesh(place, "cert.example", "police.example")
+    anna = Asker(node).enter("anna", "operator")
+    node("user", "change", "anna", "--may", "share")
+    one_time_codes.enrol(anna)
+
+    def command(path, data=None):
+        return node("publish", path, "--tlp", "green", "--to", partner.name, "--json", input=data).value
+
+    def table(text, prose):
+        return node("extract", "-", input=text.encode()).out.encode() if prose else text.encode()
+
+    ways = {"file": lambda text, prose: command(place.path("input", table(text, prose))),
+            "pipe": lambda text, prose: command("-", gzip.compress(table(text, prose))),
+            "console": lambda text, prose: anna("share", step="send", text=text, tlp="green", to=partner.name, prose="y" * prose)[1]}
+    # Text, whether it is prose; objects accepted, refused and left out; the label of the first.
+    inputs = [("Dear all,\nwe saw DOOR-0[.]example last night.\nThis mail is TLP:AMBER.\n", True, (1, 0, 0, "TLP:AMBER")),
+              ("DOOR-1.example\nnot a value\nTLP:AMBER\n", False, (1, 1, 0, "TLP:AMBER")),
+              ("domain,ip,note\nDOOR-2.example,,a\nDOOR-2.example,,b\n,,c\n", False, (1, 0, 2, "TLP:GREEN")),
+              ("[proxy]\nport = 80\nmode = strict\nDOOR-3.example\n", False, (0, 1, 0, None))]
+    for door, way in ways.items():
+        for number, (text, prose, wanted) in enumerate(inputs):
+            answer = way(text.replace("DOOR", door), prose)
+            label = next((each["tlp"] for each in stored(node, "%s-%d.example" % (door, number))), None)
+            left_out = sum(each["count"] for each in answer.get("left_out", []))
+            check_equal((answer["accepted"], answer["refused"], left_out, label), wanted, "input %d by %s" % (number, door), answer)
+    node("case", "open", "K-7")
+    read = node("case", "add", "K-7", "-", "--dry-run", "--json", input=inputs[2][0].encode()).value
+    check_equal(read, {"added": 0, "known": 0, "refused": 0, "left_out": 2, "read": 1}, "a case reads the same")
+    check(node("case", "find", "door-2.example").code != 0, "and its dry run adds nothing")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-/* Workbooks and Word documents, read in the converters' sandbox as the commands read them. */
+/* Workbooks, Word documents and mails, read in the converters' sandbox as the commands read them. */
 #define _GNU_SOURCE /* memfd_create */
 #include "node/cmd/cli/textfile.h"
 
@@ -228,11 +228,60 @@ static void test_refusals(void **state) {
     }
 }
 
+#define LURE                                                                                                                       \
+    "Received: from gate.office.example (gate.office.example [198.51.100.25]) by store.office.example with LMTP\r\n"               \
+    "Received: from out.lure.example (out.lure.example [203.0.113.8])\r\n\tby gate.office.example with ESMTP for "                 \
+    "<desk@office.example>\r\n"                                                                                                    \
+    "From: \"help@bank.example\" <pay@lure.example>\r\nTo: Desk <desk@office.example>\r\nSubject: =?utf-8?b?VExQOkFNQkVS?=\r\n"    \
+    "Content-Type: multipart/mixed; boundary=in\r\n\r\n--in\r\nContent-Type: text/html\r\n"                                        \
+    "Content-Transfer-Encoding: quoted-printable\r\n\r\n<p>Dear Desk@office.example, portal.office.example is full: <a hr=\r\n"    \
+    "ef=3D'https://lure.example/in?a=3D1&amp;b=3D2'>https://bank.example/</a>\r\n--in\r\n"                                         \
+    "Content-Type: application/zip; name=\"the bill.zip\"\r\nContent-Transfer-Encoding: base64\r\n\r\nYWJj\r\n--in--\r\n"
+#define LURE_VALUES                                                                                                                \
+    "https://lure.example/in?a=1&b=2 ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad pay@lure.example "           \
+    "203.0.113.8 "
+
+/* A mail gives its sender, links and attachments, also from inside another mail or an archive, and never its recipients. */
+static void test_mail(void **state) {
+    (void)state;
+    assert_int_equal(file_read(bytes_of_text(LURE), CONVERSION_REPORT), OK);
+    assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
+    assert_int_equal(parts_read(&PART("saved.eml", LURE), 1, CONVERSION_REPORT), OK);
+    assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
+    static const char mailbox[] = "From a Thu Jan  1 00:00:00 2031\nFrom: reporter@town.example\nTo: cert@land.example\n"
+                                  "Content-Type: multipart/mixed; boundary=out\n\n--out\nContent-Type: message/rfc822\n\n" LURE
+                                  "\n--out--\n\nFrom b Thu Jan  1 00:00:00 2031\nSubject: b\n"
+                                  "Content-Type: text/plain; format=flowed; delsp=yes\n\nhttp://second.exa \nmple/x\n";
+    assert_int_equal(file_read(bytes_of_text(mailbox), CONVERSION_REPORT), OK);
+    assert_string_equal(extracted(), LURE_VALUES "http://second.example/x TLP:AMBER");
+    assert_int_equal(file_read(bytes_of_text(LURE), CONVERSION_SEARCH), OK);
+    assert_true(strstr(string_of(&text), "198.51.100.25") && strstr(string_of(&text), "900150983cd24fb0d6963f7d28e17f72"));
+}
+
+/* A filter's wrapping comes off a link in any text; a stranger's redirection stays. A pasted mail's recipient is set aside. */
+static void test_wrapped_links(void **state) {
+    (void)state;
+    static const char *const cases[][2] = {
+        {"https://eur01.safelinks.protection.outlook.com/?url=http%3A%2F%2Fa.example%2Fb%3Fc%3D1&data=05%7Cdesk",
+         "http://a.example/b?c=1 "},
+        {"https://urldefense.proofpoint.com/v2/url?u=https-3A__a.example_b-2Dc&d=x", "https://a.example/b-c "},
+        {"https://urldefense.com/v3/__https://a.example/b*c**Ad__;Kysr!!x$", "https://a.example/b+c++d "},
+        {"https://secure-web.cisco.com/1x/https%3A%2F%2Flinkprotect.cudasvc.com%2Furl%3Fa%3Dhttp%253A%252F%252Fa.example%252F",
+         "http://a.example/ "},
+        {"https://turn.example/?url=http%3A%2F%2Fa.example", "https://turn.example/?url=http%3A%2F%2Fa.example "},
+        {"From: pay@lure.example\n> To: desk@office.example\n", "pay@lure.example "}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_int_equal(file_read(bytes_of_text(cases[i][0]), CONVERSION_REPORT), OK);
+        assert_string_equal(extracted(), cases[i][1]);
+    }
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_sheets),  cmocka_unit_test(test_workbook_labels),
-                                       cmocka_unit_test(test_hidden),  cmocka_unit_test(test_numbers),
-                                       cmocka_unit_test(test_word),    cmocka_unit_test(test_pdf_words),
-                                       cmocka_unit_test(test_refusals)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_sheets),       cmocka_unit_test(test_workbook_labels),
+                                       cmocka_unit_test(test_hidden),       cmocka_unit_test(test_numbers),
+                                       cmocka_unit_test(test_word),         cmocka_unit_test(test_pdf_words),
+                                       cmocka_unit_test(test_refusals),     cmocka_unit_test(test_mail),
+                                       cmocka_unit_test(test_wrapped_links)};
     taking_init(&taking);
     const int failed = cmocka_run_group_tests_name("documents", tests, NULL, NULL);
     taking_free(&taking);

@@ -1,0 +1,14 @@
+/* mail: a saved mail (.eml) or a mailbox (mbox) as text: senders, subject, the decoded bodies with their links, attached mails, and
+   the hashes of other attachments. A report leaves out the recipients and their servers (mail_sides.h). */
+#ifndef NODE_MAIL_H
+#define NODE_MAIL_H
+
+#include "node/formats/office/conversion.h"
+
+#define MAIL_PACKAGE "libgmime-3.0-0"
+
+/* ERR_NOT_FOUND: GMime is not installed. ERR_CORRUPT: a mail has no header, or its parts are nested too deeply. ERR_TOO_BIG and
+   ERR_MEMORY are those of out->text. */
+enum err mail_read(struct conversion *out, struct bytes file) MUST_USE;
+
+#endif
