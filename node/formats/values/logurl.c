@@ -124,7 +124,7 @@ static bool url_look(struct logline *line, struct bytes url, uint8_t before, enu
     return false;
 }
 
-/* Builds a URL from its parts in the arena, which is reset first. An empty `port` is left out. */
+/* Builds a URL from its parts in the arena, which is reset first. An empty `port` is left out; spaces are escaped. */
 static struct bytes url_make(struct logline *line, const char *scheme, struct bytes host, struct bytes port, struct bytes path) {
     const bool ipv6 = memchr(host.data, ':', host.size) != NULL;
     const struct bytes parts[] = {
@@ -132,11 +132,16 @@ static struct bytes url_make(struct logline *line, const char *scheme, struct by
     size_t size = 0;
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) size += parts[i].size;
     arena_reset(&line->scan->arena);
-    uint8_t *url = arena_take(&line->scan->arena, size), *at = url;
+    uint8_t *url = arena_take(&line->scan->arena, 3 * size), *at = url;
     line->scan->failed |= !url;
     for (size_t i = 0; url && i < sizeof parts / sizeof *parts; i++)
-        if (parts[i].size > 0) at = mempcpy(at, parts[i].data, parts[i].size);
-    return url ? bytes_of(url, size) : bytes_of_text(scheme);
+        for (size_t k = 0; k < parts[i].size; k++) {
+            if (parts[i].data[k] == ' ')
+                at = mempcpy(at, "%20", 3);
+            else
+                *at++ = parts[i].data[k];
+        }
+    return url ? bytes_of(url, (size_t)(at - url)) : bytes_of_text(scheme);
 }
 
 static uint8_t byte_before(const struct logline *line, struct bytes text) {
@@ -240,6 +245,13 @@ static enum role role_of(struct bytes text, const uint8_t *at) {
     return key_has(key, unrelated) ? UNRELATED : key_has(key, requested) ? REQUESTED : OTHER_KEY;
 }
 
+/* Zeek decodes a path, so between tabs it may have spaces. Returns the whole field then. */
+static struct bytes path_whole(const struct record *record, struct bytes path) {
+    const struct bytes field = until(bytes_of(path.data, (size_t)(end_of(record->text) - path.data)), "\t");
+    const bool tabbed = byte_before(record->line, path) == '\t' && end_of(field) < end_of(record->text);
+    return tabbed && field.size > path.size ? field : path;
+}
+
 static void field_add(void *context, const struct valuescan_token *token) {
     struct record *record = context;
     if (token->text.data < record->covered || token->kind == VALUESCAN_HASH || token->kind == VALUESCAN_JA4) return;
@@ -247,7 +259,8 @@ static void field_add(void *context, const struct valuescan_token *token) {
     if (!host) record->covered = end_of(until(token->text, ",;|"));
     const enum role role = role_of(record->text, token->text.data);
     if (role == UNRELATED) return;
-    if (token->kind == VALUESCAN_PATH && record->path_count < PATHS_MAX) record->paths[record->path_count++] = token->text;
+    if (token->kind == VALUESCAN_PATH && record->path_count < PATHS_MAX)
+        record->paths[record->path_count++] = path_whole(record, token->text);
     if (!host || record->host_count == HOSTS_MAX) return;
     if (name && !reading_top_known(token->text) && !host_held(record->line, VALUESET_URL_HOST, token->text)) return;
     record->hosts[record->host_count++] = (struct host){token->text, role, name};

@@ -60,6 +60,7 @@ static void test_formats(void **state) {
                                        "box@mail.example",
                                        "Invoice.Box@mail.example",
                                        "http://user:pw@panel.example:8080/Lög?a=1&b=2#top",
+                                       "http://files.example/a%20b/c%20d.zip",
                                        MD5,
                                        SHA256};
     static const struct {
@@ -96,6 +97,7 @@ static void test_formats(void **state) {
         {"{\"http\":{\"hostname\":\"panel.example\",\"http_port\":8080,\"url\":\"/L%C3%B6g?a=1\\u0026b=2\"}}",
          "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
         {"panel.example:8080 \"GET /L%C3%B6g?a=1&b=2\"", "http://panel.example:8080/L%C3%B6g?a=1&b=2 "},
+        {"1733000000.1\tCx1\t10.0.0.1\tGET\tfiles.example\t/a b/c d.zip\t-", "http://files.example/a%20b/c%20d.zip "},
         {"from=<INVOICE.box@MAIL.example>", "invoice.box@mail.example "},
         {"two\r\n203.0.113.9\r\nlines", "203.0.113.9 "},
         /* Lines that contain none of the values searched for. */
