@@ -8,7 +8,8 @@
 
 #define GMIME_FUNCTIONS(X)                                                                                                         \
     X(g_free)                                                                                                                      \
-    X(g_object_unref) X(g_type_check_instance_is_a) X(g_mime_init) X(g_mime_stream_mem_new) X(g_mime_stream_mem_new_with_buffer)   \
+    X(g_object_unref)                                                                                                              \
+    X(g_type_check_instance_is_a) X(g_mime_init) X(g_mime_stream_mem_new) X(g_mime_stream_mem_new_with_buffer)                     \
         X(g_mime_stream_mem_get_byte_array) X(g_mime_parser_new_with_stream) X(g_mime_parser_set_format) X(g_mime_parser_eos)      \
             X(g_mime_parser_construct_message) X(g_mime_message_get_mime_part) X(g_mime_message_get_addresses)                     \
                 X(internet_address_list_length) X(internet_address_list_get_address) X(internet_address_mailbox_get_type)          \

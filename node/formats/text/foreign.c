@@ -109,7 +109,7 @@ bool foreign_mail(struct bytes head, bool *more) {
         const bool envelope = at == 0 && size > 5 && memcmp(line.data, "From ", 5) == 0;
         if (!field && !envelope && !(at > 0 && size > 0 && (line.data[0] == ' ' || line.data[0] == '\t')) && newline) return false;
         technicals += envelope || opens_any(line, technical);
-        commons += opens_any(line, common);
+        commons += opens_any(line, common) || (technicals > 1 && opens(line, "received:"));
         if (technicals > 0 && commons > 0) return true;
     }
     *more = technicals + commons > 0;

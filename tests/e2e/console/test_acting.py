@@ -461,7 +461,7 @@ def doors(place):
         return node("publish", path, "--tlp", "green", "--to", partner.name, "--json", input=data).value
 
     def table(text, prose):
-        return node("extract", "-", input=text.encode()).out.encode() if prose else text.encode()
+        return node("extract", "-", input=text.encode()).out if prose else text.encode()
 
     ways = {"file": lambda text, prose: command(place.path("input", table(text, prose))),
             "pipe": lambda text, prose: command("-", gzip.compress(table(text, prose))),
