@@ -17,6 +17,10 @@ enum access_file {
     ACCESS_USERS = 3,
     ACCESS_RIGHTS = 4,
     ACCESS_FILE_END,
+    ACCESS_DEED =
+        125, /* not a file, and no grant: what a console user did that cannot be taken back (node/engine/sharing/descent.h) */
+    ACCESS_LISTING =
+        126, /* not a file: the kind of grant for a case that is listed for hit/no-hit (node/engine/sharing/listing_grants.h) */
     /* not a file: the kind of grant under which the pinning of a partner is recorded (node/engine/sharing/origins.h) */
     ACCESS_PIN = 127,
     ACCESS_SUBSCRIPTION = 128, /* the definitions of subscriptions (node/engine/query/subscription_share.c) */

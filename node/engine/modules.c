@@ -42,6 +42,7 @@
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/runtime/acting.h"
+#include "node/engine/sharing/listing_grants.h"
 #include "node/engine/sharing/standings.h"
 #include "node/engine/sharing/suspensions.h"
 #include "node/engine/sharing/two_persons.h"
@@ -279,6 +280,7 @@ static const struct module list[] = {
      .busy = meetings_busy,
      .withdrawn = meetings_withdrawn,
      .matters = meetings_matters},
+    {.name = "origins of listings", STATE(listing_grants), .load = listing_grants_load, .work = listing_grants_work},
     {.name = "node that answers hit/no-hit", STATE(answerer), .load = answerer_load, .work = answerer_work},
     {.name = "listed cases", STATE(listings), .free = listings_free, .work = listings_work, .matters = listings_matters},
     {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work, .busy = hit_lists_busy},

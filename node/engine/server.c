@@ -7,7 +7,7 @@
 #include "node/engine/admin/second_person.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/runtime/acting.h"
-#include "node/engine/sharing/origins.h"
+#include "node/engine/sharing/descent.h"
 #include "node/engine/sharing/two_persons.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/requests.h"
@@ -180,6 +180,7 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
     server_turn_begin(client, engine->store);
     const enum err err = request->answer(engine, client, frame);
     server_turn_end(client);
+    if (err == OK) descent_deed(engine, client, request);
     const bool held = acting_of(engine)->held;
     *acting_of(engine) = (struct acting){0};
     return held ? second_person_hold(engine, client, frame, request, bytes_of_text("erase")) : err;

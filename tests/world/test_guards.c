@@ -230,6 +230,85 @@ static void test_reason_of_an_erasure_stays_home(void **state) {
     world_close(world);
 }
 
+/* --- authority ends with its source --- */
+
+static void theft_found(struct world *world, size_t stolen) {
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[stolen].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, stolen);
+    world_must(world, A, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
+    world_run(world, 10 * SECOND);
+}
+
+static void user_does(struct world *world, const char *name, const char *request, const char *json) {
+    struct asker asker;
+    asker_of_user(&asker, world, A, name);
+    if (asker_do(&asker, request, "%s", json) != OK) fail_msg("%s: %s", request, asker_said());
+    asker_close(&asker);
+    world_run(world, 5 * SECOND);
+}
+
+#define TOKEN(name) "{\"name\":\"" name "\",\"label\":\"TLP:AMBER\",\"collections\":\"all\",\"read\":true}"
+#define MANAGER     "--role operator --max-label amber --groups '*' --may accounts,groups"
+
+/* The thief's user makes another at the healthy node, who makes a token; then the thief removes the first one. */
+static void test_authority_ends_with_its_source(void **state) {
+    struct world *world = *state = world_open(2, 479);
+    const size_t stolen = police_sibling(world, A);
+    world_must(world, A, "user add honest " MANAGER);
+    world_must(world, stolen, "user add planted " MANAGER);
+    world_run(world, 10 * SECOND);
+    user_does(world, "honest", "token add", TOKEN("firewall"));
+    user_does(world, "planted", "user add",
+              "{\"name\":\"heir\",\"role\":\"operator\",\"label\":\"TLP:AMBER\",\"collections\":\"*\",\"rights\":\"accounts,groups\"}");
+    world_must(world, stolen, "user remove planted");
+    world_run(world, 10 * SECOND);
+    user_does(world, "heir", "token add", TOKEN("backdoor"));
+    user_does(world, "heir", "group create", "{\"name\":\"drain\",\"label_max\":3}");
+    theft_found(world, stolen);
+    assert_false(police_says(world, A, "user list", "heir") || police_says(world, A, "token list", "backdoor"));
+    assert_true(police_says(world, A, "token list", "firewall"));
+    assert_true(police_says(world, A, "matter list --json", "token backdoor: what the stolen node"));
+    assert_true(has(world_said(world), "user heir had rights from the stolen node") && !has(world_said(world), "user honest"));
+    world_close(world);
+}
+
+/* Listings and standings are grants. A listing that the thief has not touched stays. */
+static void test_thief_lists_and_resumes(void **state) {
+    struct world *world = *state = world_open(3, 480);
+    police_policy(world, A, "agencies: {b: {hit_no_hit: yes}}\n");
+    police_policy(world, B, "agencies: {a: {hit_no_hit: yes}}\n");
+    agree(world, "hit_no_hit: {kinds: [domain]}");
+    const size_t stolen = police_sibling(world, A);
+    const char *const names[] = {"listed", "filled", "untouched"};
+    for (size_t i = 0; i < 3; i++) {
+        world_must(world, A, "case open %s", names[i]);
+        world_must(world, A, "case add %s --value %s.example", names[i], names[i]);
+        if (i > 0) world_must(world, A, "hit offer %s --to b", names[i]);
+    }
+    world_must(world, B, "case open probe");
+    world_must(world, A, "trust suspend c");
+    world_run(world, 10 * SECOND);
+    world_must(world, stolen, "hit offer listed --to b");
+    world_must(world, stolen, "case add filled --value secret.example");
+    world_must(world, stolen, "trust resume c");
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "hit ask probe listed.example");
+    theft_found(world, stolen);
+    assert_int_equal(world_ask(world, B, "hit ask probe listed.example secret.example"), 1);
+    world_must(world, B, "hit ask probe untouched.example");
+    assert_true(police_says(world, A, "trust list --json", "\"standing\":\"suspended\""));
+    const char *row = strstr(world_must(world, A, "grant list --json"), "on the case listed");
+    assert_non_null(row);
+    while (*row != '{') row--;
+    char id[13];
+    (void)snprintf(id, sizeof id, "%.12s", strstr(row, "\"id\":\"") + strlen("\"id\":\""));
+    world_must(world, A, "grant confirm %s", id);
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "hit ask probe listed.example");
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(test_destruction_waits),
                                        world_test(test_undeclared_effect),
@@ -237,6 +316,8 @@ int main(int count, char **words) {
                                        world_test(test_terminate_says_what_opens),
                                        world_test(test_suspended_partner),
                                        world_test(test_third_country),
+                                       world_test(test_authority_ends_with_its_source),
+                                       world_test(test_thief_lists_and_resumes),
                                        world_test(test_correction_keeps_out_of_hidden_cases),
                                        world_test(test_ledger_rows_have_labels),
                                        world_test(test_reason_of_an_erasure_stays_home)};

@@ -3,11 +3,13 @@
 #include "node/access/rights.h"
 #include "node/base/dir.h"
 #include "node/control/requests_node.h"
+#include "node/engine/hits/hit_notes.h"
 #include "node/engine/policy/policy_difference.h"
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/listing_grants.h"
 #include "node/engine/sharing/shared_pins.h"
 #include "node/engine/sharing/standings.h"
 #include "node/engine/sharing/suspensions.h"
@@ -27,7 +29,16 @@ struct listed {
     struct bytes id; /* id of the grant's suspension; empty: it is not suspended */
     /* if the grant is a change of the policy: the policy file before the change; `text` has the file after it */
     struct bytes earlier;
+    bool inherited; /* as in struct origin_row */
 };
+
+static void listing_describe(const struct engine *engine, struct buf *out, const struct listed *row) {
+    struct hit_listing listing;
+    struct case_file file;
+    if (!hit_listing_read(&listing, row->text) || !case_of_id(engine, row->key.data, &file)) return;
+    buf_put_format(out, "hit/no-hit (%s) on the case %.*s", listing_mode_name(listing.mode), (int)file.name.size,
+                   (const char *)file.name.data);
+}
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
     char name[ORIGIN_NAME_BYTES];
@@ -37,10 +48,12 @@ static void row_send(const struct engine *engine, struct client *client, const s
     if (row->kind == ACCESS_POLICY && row->origin) policy_difference(&rights, row->earlier, row->text);
     if (row->kind == ACCESS_LIMIT) buf_put_text(&rights, "no longer limited as an introduced agency");
     if (row->kind == ACCESS_STANDING) buf_put_text(&rights, partner_standing_name(standing_bits(row->text)));
+    if (row->kind == ACCESS_LISTING) listing_describe(engine, &rights, row);
     if (!pack_utf8_valid(bytes_of_buf(&rights))) buf_clear(&rights);
     document_map(&document, KEY("by", row->origin ? row->origin->by : ""), KEY_HEX("id", row->id.data, row->id.size),
-                 KEY("kind", origin_kind_name(row->kind)), KEY("made_there", (bool)(row->origin && row->origin->maker)),
-                 KEY("name", name), KEY_HEX("node", row->origin ? row->origin->node_id : NULL, row->origin ? NODE_ID_BYTES : 0),
+                 KEY("kind", origin_kind_name(row->kind)),
+                 KEY("made_there", (bool)(row->origin && row->origin->maker && !row->inherited)), KEY("name", name),
+                 KEY_HEX("node", row->origin ? row->origin->node_id : NULL, row->origin ? NODE_ID_BYTES : 0),
                  KEY("rights", bytes_of_buf(&rights)), KEY_TIME("since", row->at_ms), KEY("state", row->state));
     if (document.failed) client->closing = true;
     server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
@@ -61,6 +74,7 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
         created |= row.change.before.size == 0 || kind == ACCESS_PIN;
         listed.origin = &row.origin;
         listed.at_ms = row.at_ms;
+        listed.inherited = row.inherited;
         listed.earlier = row.change.before;
         listed.text = row.change.after;
         if (!row.reviewed) row_send(engine, client, &listed);
@@ -84,9 +98,9 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
     if (err != OK) buf_put_text(&policy, "unreadable");
     for (size_t i = 0; suspension_next(engine, &i, &line, &held); i++) {
         const struct bytes id = bytes_of(line.key.data, SUSPENSION_ID_BYTES);
-        row_send(
-            engine, client,
-            &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id, bytes_of_buf(&policy)});
+        row_send(engine, client,
+                 &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id, bytes_of_buf(&policy),
+                                  false});
     }
     buf_free(&policy);
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
@@ -95,6 +109,10 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
                 grant_send(engine, client, kinds[k], line.key, access_state(&line));
     for (size_t i = 0; i < engine->name_count; i++)
         grant_send(engine, client, ACCESS_PIN, bytes_of(engine->names[i].agency_id, AGENCY_ID_BYTES), bytes_of(NULL, 0));
+    struct listing_key key;
+    struct case_row row;
+    for (uint64_t after = 0; case_row_next(engine, NULL, CASE_ROW_LISTING, &after, &row);)
+        grant_send(engine, client, ACCESS_LISTING, listing_grant_key(&key, row.case_id, row.key), row.body);
     return server_counts(client, client->tag, NULL, 0);
 }
 

@@ -23,11 +23,12 @@ struct store_batch;
 /* The kinds of case rows. The numbers are stored and sent, and never change. Rows of CASE_ROW_CASE and CASE_ROW_ERASURE have a key
    of all zeros. */
 enum case_row_kind {
-    CASE_ROW_CASE = 1,    /* the body is a struct case_file */
-    CASE_ROW_RECORD = 2,  /* an own record: the body is an encoded item */
-    CASE_ROW_ERASURE = 3, /* the case was erased, with all rows up to this row's time */
-    CASE_ROW_SEEN = 4,    /* a person has seen that a partner's object meets the record `about` */
-    CASE_ROW_NOTE = 16    /* from here on: notes of other modules */
+    CASE_ROW_CASE = 1,               /* the body is a struct case_file */
+    CASE_ROW_RECORD = 2,             /* an own record: the body is an encoded item */
+    CASE_ROW_ERASURE = 3,            /* the case was erased, with all rows up to this row's time */
+    CASE_ROW_SEEN = 4,               /* a person has seen that a partner's object meets the record `about` */
+    CASE_ROW_NOTE = 16,              /* from here on: notes of other modules */
+    CASE_ROW_LISTING = CASE_ROW_NOTE /* the case is listed for hit/no-hit; the key is the first bytes of the partner's id */
 };
 
 /* Views are valid until the next change of any row. */

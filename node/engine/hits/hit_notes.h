@@ -10,7 +10,7 @@
 
 /* The kinds of rows, with their keys. */
 enum {
-    NOTE_LISTING = CASE_ROW_NOTE, /* the case is listed for a partner; the row's key is the first bytes of the partner's id */
+    NOTE_LISTING = CASE_ROW_LISTING,
     /* a value or person that was asked about; the row's key is random, or derived from the value's place in its record */
     NOTE_SUBJECT,
     NOTE_QUESTION, /* a question that was sent; the row's key is the question's id */

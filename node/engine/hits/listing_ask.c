@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/listing_grants.h"
 #include "node/engine/sharing/reply.h"
 
 #include <stdlib.h>
@@ -182,6 +183,7 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
         err = mode == LISTING_NONE
                   ? case_row_remove(engine, batch, case_id, NOTE_LISTING, id)
                   : hit_note_put(engine, batch, &(struct hit_note){case_id, id, NOTE_LISTING, {0}, hit_listing_schema(), &listing});
+        if (err == OK) err = listing_grant_note(engine, batch, listing_grant_key(&(struct listing_key){0}, case_id, id), by);
         if (err == OK) buf_put_format(&about, " %s", AGENCY(engine, id));
         if (err == ERR_NOT_FOUND && mode == LISTING_NONE) err = OK;
     }

@@ -8,6 +8,8 @@
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/descent.h"
+#include "node/engine/sharing/listing_grants.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/shared_pins.h"
 #include "node/engine/sharing/standings.h"
@@ -18,7 +20,8 @@
 
 SCHEMA(grant_change, UINT(kind, 1, 255), BIN(key), UINT(generation), BIN(before), BIN(after));
 SCHEMA(origin, FIXED(node_id), LINE_CHARS(by), BOOL(maker));
-SCHEMA(origin_row, IS(1), RECORD(change, grant_change), RECORD(origin, origin), UINT(at_ms), BOOL(reviewed));
+SCHEMA_WITH(origin_row, 5, NULL, IS(1), RECORD(change, grant_change), RECORD(origin, origin), UINT(at_ms), BOOL(reviewed),
+            BOOL(inherited));
 
 /* The body of a statement of type ORIGIN_TYPE: a changed record that this agency's nodes share, such as a token's line, and the
    principal who changed it. */
@@ -77,10 +80,19 @@ static enum err row_add(struct engine *engine, struct store_batch *batch, const 
     return err;
 }
 
+enum err origin_add(struct engine *engine, struct store_batch *batch, const struct origin_row *row) {
+    struct origin_row held;
+    for (size_t i = 0; (i = origin_next(engine, i, row->change.kind, row->change.key, &held)) != SIZE_MAX; i++)
+        if (memcmp(held.origin.node_id, row->origin.node_id, NODE_ID_BYTES) == 0 &&
+            held.change.generation == row->change.generation && bytes_equal(held.change.after, row->change.after))
+            return OK;
+    return row_add(engine, batch, row);
+}
+
 enum err origin_copy(struct engine *engine, struct store_batch *batch, struct bytes value) {
     struct origin_row row;
     if (!origin_row_read(&row, value) || !origin_kind_recorded(row.change.kind)) return ERR_VERSION;
-    return row.change.kind != ACCESS_PIN || row.change.key.size == AGENCY_ID_BYTES ? row_add(engine, batch, &row) : ERR_FORMAT;
+    return origin_key_fits(row.change.kind, row.change.key) ? row_add(engine, batch, &row) : ERR_FORMAT;
 }
 
 /* --- kinds of grants --- */
@@ -94,6 +106,7 @@ const char *origin_kind_name(uint64_t kind) {
     case ACCESS_PIN: return "partner";
     case ACCESS_LIMIT: return "label-limit";
     case ACCESS_STANDING: return "standing";
+    case ACCESS_LISTING: return "listing";
     case ACCESS_POLICY: return "policy";
     default: return "";
     }
@@ -101,8 +114,17 @@ const char *origin_kind_name(uint64_t kind) {
 
 bool origin_kind_recorded(uint64_t kind) { return origin_kind_name(kind)[0] != 0; }
 
+bool origin_key_fits(uint64_t kind, struct bytes key) {
+    if (kind == ACCESS_LISTING) return key.size == sizeof(struct listing_key);
+    return !origin_kind_of_partner(kind) || key.size == AGENCY_ID_BYTES;
+}
+
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key) {
     struct pin pin;
+    if (kind == ACCESS_LISTING) {
+        listing_grant_name(out, engine, key);
+        return;
+    }
     struct bytes name = access_key(key, 1);
     const bool partner = origin_kind_of_partner(kind) && key.size == AGENCY_ID_BYTES;
     if (partner) name = pin_find(engine, key.data, &pin) != SIZE_MAX ? pin.name : bytes_of(NULL, 0);
@@ -192,6 +214,7 @@ enum err origin_note(struct engine *engine, struct store_batch *batch, const str
         acting_undeclared(engine, origins_of(engine)->narrowing[change->kind]);
     row = (struct origin_row){.change = *change, .origin = *origin, .at_ms = engine_wall_ms(engine)};
     enum err err = wider ? row_add(engine, batch, &row) : OK;
+    if (err == OK && wider) err = descent_note(engine, batch, &row);
     if (err == OK) ledger_write(engine, batch, wider ? "grant" : removed ? "grant removed" : "grant restricted", change, origin);
     return err;
 }
@@ -257,7 +280,8 @@ enum err origins_repeat(struct engine *engine, struct store_batch *batch) {
     enum err err = OK;
     for (size_t i = 0; err == OK && i < origins_of(engine)->rows.count; i++) {
         const struct grant_change *change = &row.change;
-        if (!origin_at(engine, i, &row) || memcmp(row.origin.node_id, engine->node_id, NODE_ID_BYTES) != 0) continue;
+        if (!origin_at(engine, i, &row) || row.inherited || memcmp(row.origin.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+            continue;
         if (change->kind == ACCESS_PIN) {
             if (pin_find(engine, change->key.data, &pin) != SIZE_MAX && pin.generation == change->generation)
                 err = origin_say(engine, batch, COMMON_PIN, pin_schema(), &pin, row.origin.by);

@@ -1,5 +1,5 @@
 /* origins: who widened access. A grant is a token, a live client, a console user, a pinned partner, the lifted label limit of an
-   introduced partner, or the policy file. Each node writes a ledger row for every change of a grant, and keeps a row here for every
+   introduced partner, a partner's standing, a case's listing for hit/no-hit, or the policy file. Each node writes a ledger row for every change of a grant, and keeps a row here for every
    change that widened one, until the grant is removed.
 
    The node of a change is the signer of the log entry that brought it, never a field. The node that makes a change also sends it in
@@ -40,7 +40,8 @@ struct origin_row {
     struct grant_change change;
     struct origin origin;
     uint64_t at_ms;
-    bool reviewed; /* the node that made this change was stolen, and the change has been reverted */
+    bool reviewed;  /* the node that made this change was stolen, and the change has been reverted */
+    bool inherited; /* the change was made elsewhere, by a user who owes rights to the node of `origin` (descent.h) */
 };
 SCHEMA_FOR(origin_row);
 
@@ -68,6 +69,7 @@ bool origin_kind_recorded(uint64_t kind);
 static inline bool origin_kind_of_partner(uint64_t kind) {
     return kind == ACCESS_PIN || kind == ACCESS_LIMIT || kind == ACCESS_STANDING;
 }
+bool origin_key_fits(uint64_t kind, struct bytes key);
 const char *origin_kind_name(uint64_t kind);
 /* The name of the token, client, user or partner. */
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);
@@ -85,6 +87,8 @@ struct origin origin_here(const struct engine *engine, uint64_t kind);
    ERR_MEMORY. */
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) MUST_USE;
+/* Adds a row, and nothing to the ledger, unless its node already has one for the same state of the grant. */
+enum err origin_add(struct engine *engine, struct store_batch *batch, const struct origin_row *row) MUST_USE;
 /* Corrects the recorded origin of a change to a grant that was first attributed to a node that had only passed it on.
    `change->before` is ignored. */
 enum err origin_correct(struct engine *engine, struct store_batch *batch, const struct grant_change *change,

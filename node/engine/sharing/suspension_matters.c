@@ -173,6 +173,29 @@ static void passed_on_tell(const struct engine *engine, const struct matter_visi
     visitor->visit(visitor->context, &matter);
 }
 
+/* Reports what users did with rights that came from the stolen node, and that no suspension takes back. */
+static void deeds_tell(const struct engine *engine, const struct matter_visitor *visitor, const struct theft *theft) {
+    struct origin_row row;
+    for (size_t i = 0; i < origins_of(engine)->rows.count; i++) {
+        struct matter matter = urgent_matter(true);
+        uint8_t hash[HASH_BYTES];
+        char hex[9];
+        if (!origin_at(engine, i, &row) || row.change.kind != ACCESS_DEED ||
+            memcmp(row.origin.node_id, theft->stolen_id, NODE_ID_BYTES) != 0)
+            continue;
+        hash_of(hash, "comity-deed", row.change.key, row.change.after);
+        hex_encode(hex, bytes_of(hash, 4));
+        matter.since_ms = row.at_ms;
+        matter_id(&matter, MATTER_TRUST, "deed-%s-%s-%s", theft->stolen, theft->here, hex);
+        matter_cause(
+            &matter,
+            "%s had rights from the stolen node %s, and used \"%.*s\" at this node. That is NOT taken back: check it in the ledger",
+            row.origin.by, theft->stolen, (int)row.change.key.size, (const char *)row.change.key.data);
+        matter_command(&matter, "comity ledger show --kind act");
+        visitor->visit(visitor->context, &matter);
+    }
+}
+
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct theft theft;
@@ -185,6 +208,7 @@ void suspensions_matters(struct engine *engine, const struct matter_visitor *vis
         secrets_tell(engine, visitor, &theft);
         logins_tell(engine, visitor, &theft);
         introduced_tell(engine, visitor, &theft);
+        deeds_tell(engine, visitor, &theft);
         for (size_t k = 0; k < own->node_count; k++) {
             if (!suspensions_of(engine)->stolen[k]) passed_on_tell(engine, visitor, &theft, &own->nodes[k]);
             if (!own->nodes[k].revoked && !suspensions_reviewed_at(engine, own->nodes[i].id, own->nodes[k].id))

@@ -6,6 +6,8 @@
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/descent.h"
+#include "node/engine/sharing/listing_grants.h"
 #include "node/engine/sharing/shared_pins.h"
 #include "node/engine/sharing/standings.h"
 
@@ -39,7 +41,7 @@ static bool has_key(const struct origin_row *row, struct bytes key) {
 
 static bool entry_read(struct suspension *out, struct bytes text) {
     if (!suspension_read(out, text) || !origin_kind_recorded(out->kind)) return false;
-    return !origin_kind_of_partner(out->kind) || out->key.size == AGENCY_ID_BYTES;
+    return origin_key_fits(out->kind, out->key);
 }
 
 bool suspension_next(const struct engine *engine, size_t *at, struct access_line *line, struct suspension *out) {
@@ -118,6 +120,7 @@ static enum err state_read(struct buf *out, const struct engine *engine, uint64_
     struct access_line line;
     struct pin pin;
     if (kind == ACCESS_POLICY) return policy_here(out, engine);
+    if (kind == ACCESS_LISTING) buf_put(out, listing_grant_state(engine, key));
     if (kind == ACCESS_PIN && pin_find(engine, key.data, &pin) != SIZE_MAX && pin.pinned) buf_put(out, pin_state(true));
     if (kind != ACCESS_PIN && access_said(engine, kind, key, &line)) buf_put(out, line.text);
     return buf_result(out);
@@ -126,6 +129,7 @@ static enum err state_read(struct buf *out, const struct engine *engine, uint64_
 /* Sets a grant to `state`. `by`: the person who confirmed the grant; null: it is being suspended. */
 static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {
     if (kind == ACCESS_PIN) return OK;
+    if (kind == ACCESS_LISTING) return listing_grant_impose(engine, key, state, by ? by : "a suspension");
     origins_asked(engine, kind, by ? by : "a suspension");
     enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state, !by);
     origins_asked_end(engine, kind);
@@ -304,7 +308,8 @@ static void acknowledgements_void(struct engine *engine) {
 
 static void node_review(struct engine *engine, const uint8_t *node_id) {
     const bool first = !suspensions_reviewed_at(engine, node_id, engine->node_id);
-    bool news = first, complete = grants_review(engine, node_id, &news);
+    bool news = first, complete = !first || descent_complete(engine) == OK;
+    complete &= grants_review(engine, node_id, &news);
     /* Repeat until nothing changes: a partner that has just been suspended may have introduced further partners. */
     for (suspensions_partners_list(engine); news && introduced_attribute(engine, node_id); suspensions_partners_list(engine))
         complete &= grants_review(engine, node_id, &news);

@@ -23,6 +23,11 @@ export const formats = [
     "Auf dem Knoten {1} dieser Behörde läuft eine frühere Version, die ausgesetzte Partner und Drittstaaten wie " +
       "Mitglieder behandelt. Aktualisieren oder stoppen Sie ihn",
   ],
+  [
+    '{} had rights from the stolen node {}, and used "{}" at this node. That is NOT taken back: check it in the ledger',
+    "{1} hatte Rechte vom gestohlenen Knoten {2} und hat an diesem Knoten „{3}“ benutzt. Das ist NICHT zurückgenommen: " +
+      "Prüfen Sie es im Protokoll",
+  ],
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
     "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",
