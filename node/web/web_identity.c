@@ -1,12 +1,12 @@
 #include "node/web/web_identity.h"
 
+#include "crypto/secret.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"
 #include "node/base/endpoint_text.h"
 #include "node/base/log.h"
 #include "node/web/web.h"
-#include "node/web/web_certificate.h"
 
 #include <gnutls/x509.h>
 #include <limits.h>
@@ -59,6 +59,7 @@ static void names_put(struct web_names *names, const char *host) {
    name. */
 struct hosts {
     char listen[ENDPOINT_HOST_MAX], advertised[ENDPOINT_HOST_MAX], machine[HOST_NAME_MAX + 1], proxy[CONFIG_TEXT_MAX];
+    char others[AGENCY_NODES_MAX * AGENCY_ENDPOINTS_MAX][ENDPOINT_HOST_MAX];
     struct web_names names;
 };
 
@@ -78,28 +79,53 @@ static void hosts_of(struct hosts *hosts, const struct config *config) {
     names_put(&hosts->names, hosts->machine);
 }
 
-/* The node's own, made or renewed where that is due. The key comes first: a certificate in DIR always has one. */
-static enum err own_renew(const char *dir, const struct config *config, struct buf *certificate, struct buf *key, char *problem) {
+/* The agency's nodes share one authority, so that a tool can change between them. */
+static void nodes_put(struct hosts *hosts, const struct agency *own) {
+    size_t count = 0;
+    uint16_t port;
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        for (size_t i = 0; !node->revoked && i < node->endpoint_count; i++, count++)
+            if (endpoint_split(bytes_of_text(node->endpoints[i].text), hosts->others[count], &port) == OK) names_put(&hosts->names, hosts->others[count]);
+}
+
+static void keys_free(struct buf *keys) {
+    if (keys->size > 0) secret_wipe(keys->data, keys->size);
+    buf_free(keys);
+}
+
+/* The old certificate goes first and the new one comes last: a certificate in DIR always has its key. */
+enum err web_identity_make(const char *dir, const struct config *config, const struct agency *own, const struct web_names *more,
+                           struct buf *told) {
     struct hosts hosts;
-    struct buf authority = {0};
-    uint64_t now_s = clock_wall_ms() / 1000;
-    bool is_new = certificate->size == 0;
+    struct buf authority = {0}, keys = {0}, certificate = {0};
+    const uint64_t now_s = clock_wall_ms() / 1000;
     hosts_of(&hosts, config);
-    enum err err = OK;
-    if (is_new) {
-        err = web_certificate_authority(&authority, key, now_s);
-        if (err == OK) err = dir_write(dir, DIR_WEB_KEY, bytes_of_buf(key), 0600);
-    } else if (web_certificate_check(bytes_of_buf(certificate), &hosts.names, now_s, &authority) != WEB_CERTIFICATE_DUE) {
-        return OK;
-    }
-    buf_clear(certificate);
-    if (err == OK) err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(key), &hosts.names, now_s);
-    if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(certificate), 0644);
+    for (size_t i = 0; i < more->count; i++) names_put(&hosts.names, more->list[i]);
+    nodes_put(&hosts, own);
+    for (size_t i = 0; i < hosts.names.count; i++) buf_put_format(told, "%s%s", i > 0 ? ", " : "", hosts.names.list[i]);
+    enum err err = web_certificate_authority(&authority, &keys, &hosts.names, now_s);
+    if (err == OK) err = web_certificate_renew(&certificate, bytes_of_buf(&authority), bytes_of_buf(&keys), &hosts.names, now_s);
+    if (err == OK && (err = dir_remove(dir, DIR_WEB_CERT)) == ERR_NOT_FOUND) err = OK;
+    if (err == OK) err = dir_write(dir, DIR_WEB_KEY, bytes_of_buf(&keys), 0600);
+    if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(&certificate), 0644);
+    keys_free(&keys);
     buf_free(&authority);
-    if (err == OK)
-        log_info("%s the certificate of the web process: %s/%s%s", is_new ? "made" : "renewed", dir, DIR_WEB_CERT,
-                 is_new ? "" : "; clients keep using the one that they have");
-    else
+    buf_free(&certificate);
+    return err == OK ? buf_result(told) : err;
+}
+
+bool web_identity_faults(const struct config *config, struct bytes certificate, char lacking[static CONFIG_TEXT_MAX]) {
+    struct hosts hosts;
+    lacking[0] = 0;
+    if (config->web_certificate[0] || certificate.size == 0) return false;
+    hosts_of(&hosts, config);
+    const struct web_authority_faults faults = web_certificate_faults(certificate, &hosts.names);
+    if (faults.lacking) snprintf(lacking, CONFIG_TEXT_MAX, "%s", faults.lacking);
+    return faults.unlimited;
+}
+
+static enum err own_problem(const char *dir, enum err err, char *problem) {
+    if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX,
                  "the web process's certificate cannot be made in %.300s: %s; remove " DIR_WEB_CERT " and " DIR_WEB_KEY
                  " there if they do not belong together",
@@ -107,7 +133,36 @@ static enum err own_renew(const char *dir, const struct config *config, struct b
     return err;
 }
 
-enum err web_identity_get(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
+static enum err own_make(const char *dir, const struct config *config, const struct agency *own) {
+    struct buf names = {0};
+    const enum err err = web_identity_make(dir, config, own, &(struct web_names){0}, &names);
+    if (err == OK) log_info("made the certificate of the web process: %s/" DIR_WEB_CERT ", for %.*s", dir, (int)names.size, (const char *)names.data);
+    buf_free(&names);
+    return err;
+}
+
+/* Renews the node's own certificate where that is due, and leaves only the server's key in `keys`. */
+static enum err own_renew(const char *dir, const struct config *config, struct buf *certificate, struct buf *keys) {
+    struct hosts hosts;
+    struct buf authority = {0};
+    const uint64_t now_s = clock_wall_ms() / 1000;
+    enum err err = OK;
+    hosts_of(&hosts, config);
+    const enum web_certificate found = web_certificate_check(bytes_of_buf(certificate), &hosts.names, now_s, &authority);
+    if (found == WEB_CERTIFICATE_DUE) {
+        buf_clear(certificate);
+        err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(keys), &hosts.names, now_s);
+        if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(certificate), 0644);
+        if (err == OK) log_info("renewed the certificate of the web process: %s/" DIR_WEB_CERT "; clients keep using the one that they have", dir);
+    }
+    const size_t size = web_certificate_server_key(bytes_of_buf(keys)).size;
+    if (size < keys->size) secret_wipe(keys->data + size, keys->size - size);
+    keys->size = size;
+    buf_free(&authority);
+    return err;
+}
+
+enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate, struct buf *key,
                           char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
     char paths[2][DIR_PATH_MAX], fingerprint[WEB_IDENTITY_FINGERPRINT_MAX];
     bool own = !config->web_certificate[0];
@@ -121,15 +176,15 @@ enum err web_identity_get(const char *dir, const struct config *config, struct b
         snprintf(paths[1], sizeof paths[1], "%s", config->web_key);
     }
     if (err == OK) err = dir_read_path(certificate, paths[0], WEB_PEM_BYTES_MAX);
-    bool missing = own && err == ERR_NOT_FOUND;
+    if (own && err == ERR_NOT_FOUND) {
+        if ((err = own_make(dir, config, agency)) != OK) return own_problem(dir, err, problem);
+        err = dir_read_path(certificate, paths[0], WEB_PEM_BYTES_MAX);
+    }
     if (err == OK) {
         wrong = paths[1];
         err = dir_read_path(key, paths[1], WEB_PEM_BYTES_MAX);
     }
-    if (missing || (own && err == OK)) {
-        err = own_renew(dir, config, certificate, key, problem);
-        if (err != OK) return err;
-    }
+    if (own && err == OK && (err = own_renew(dir, config, certificate, key)) != OK) return own_problem(dir, err, problem);
     if (err == OK) {
         wrong = paths[0];
         err = web_identity_fingerprint(fingerprint, bytes_of_buf(certificate));

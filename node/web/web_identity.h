@@ -2,16 +2,25 @@
 #ifndef NODE_WEB_IDENTITY_H
 #define NODE_WEB_IDENTITY_H
 
+#include "crypto/agency.h"
 #include "node/config/config.h"
+#include "node/web/web_certificate.h"
 
 #define WEB_IDENTITY_PROBLEM_MAX     512
 #define WEB_IDENTITY_FINGERPRINT_MAX 96 /* SHA-256 of the certificate: 32 pairs of hexadecimal digits with colons */
 
-/* Reads the files that the configuration names, or DIR's; those are made and renewed here (web_certificate.h): for the host of web.listen, the one
-   that is advertised to partners, the machine's name, and localhost. Says the fingerprint in the log. On an error `problem` says what and what
-   to do. */
-enum err web_identity_get(const char *dir, const struct config *config, struct buf *certificate, struct buf *key,
+/* Reads the files that the configuration names, or DIR's; those are made and renewed here (web_certificate.h). `key` gets the server's
+   key alone. Says the fingerprint in the log. On an error `problem` says what and what to do. */
+enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate, struct buf *key,
                           char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
+
+/* Replaces DIR's files with a new authority. It is for localhost, the hosts of web.listen, web.url and advertise, the machine's name,
+   the endpoints of the agency's nodes, and `more`. `told` gets these names, with commas between. */
+enum err web_identity_make(const char *dir, const struct config *config, const struct agency *own, const struct web_names *more,
+                           struct buf *told) MUST_USE;
+
+/* Is DIR's authority unlimited? `lacking` gets a name of this node that it may not certify, or stays empty. */
+bool web_identity_faults(const struct config *config, struct bytes certificate, char lacking[static CONFIG_TEXT_MAX]);
 
 /* Reads the file of web.client_ca, if the configuration names one. */
 enum err web_identity_clients(const struct config *config, struct buf *client_ca,

@@ -346,6 +346,37 @@ def setup_command(place):
         check(got == 3 and "a node in /var/lib/comity already" in said, "a second time it touches nothing", got, said)
 
 
+# What comity-setup calls, for a copy of it whose paths lead into a folder. `systemd-creds` has the TPM that $TPM describes.
+STAND_INS = {
+    "id": "echo 0", "getent": ":", "chown": ":", "runuser": ":", "systemctl": ":",
+    "systemd-creds": """case $1 in
+has-tpm2) [ "$TPM" != none ] ;;
+encrypt) base64 <"$4" >"$5" ;;
+decrypt) [ "$TPM" = good ] && base64 -d <"$3" ;;
+esac"""}
+
+
+@story
+def setup_seals(place):
+    """With a TPM no file has the passphrase in clear. Without one, or with one that fails, the operator is told."""
+    with open(os.path.join(ROOT, "deploy/package/comity-setup"), encoding="utf-8") as file:
+        script = file.read()
+    for tpm in "good", "none", "broken":
+        root = place.path(tpm)
+        for folder in "bin", "var/lib/comity", "run/systemd/system":
+            os.makedirs(os.path.join(root, folder))
+        for name, text in {**STAND_INS, "setup": re.sub(r"(?<=[= ])/(etc|var|run)/", root + r"/\1/", script)}.items():
+            with open(os.path.join(root, "bin", name), "w", encoding="utf-8") as file:
+                file.write("#!/bin/sh\n" + text + "\n")
+            os.chmod(file.name, 0o755)
+        done = subprocess.run([root + "/bin/setup", "--agency", "a.example", "--passphrase-file", "/dev/stdin"], input="four quiet words\n", text=True,
+                              env={"PATH": root + "/bin:/usr/bin:/bin", "TPM": tpm}, capture_output=True, check=False)
+        check(done.returncode == 0 and "ackups" in done.stdout, "it ends well, and speaks of backups", done.stdout, done.stderr)
+        clear = subprocess.run(["grep", "-rq", "four quiet words", root], check=False).returncode == 0
+        drop_in = os.path.exists(root + "/etc/systemd/system/comity.service.d/passphrase.conf")
+        check_equal((clear, "IN CLEAR" in done.stdout, not drop_in), (tpm != "good",) * 3, "with the TPM " + tpm)
+
+
 def instructions():
     """The lines of the container file, as [(stage, word, rest)]."""
     with open(os.path.join(ROOT, "deploy/package/Containerfile"), encoding="utf-8") as file:

@@ -264,7 +264,7 @@ static void test_authority_ends_with_its_source(void **state) {
     world_must(world, stolen, "user remove planted");
     world_run(world, 10 * SECOND);
     user_does(world, "heir", "token add", TOKEN("backdoor"));
-    user_does(world, "heir", "group create", "{\"name\":\"drain\",\"label_max\":3}");
+    user_does(world, "heir", "group create", "{\"name\":\"drain\",\"ceiling\":3,\"threshold\":1}");
     theft_found(world, stolen);
     assert_false(police_says(world, A, "user list", "heir") || police_says(world, A, "token list", "backdoor"));
     assert_true(police_says(world, A, "token list", "firewall"));

@@ -295,7 +295,7 @@ static enum outcome revoke(const struct invocation *invocation) {
 
 static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the released version passed over what follows */
                                             {"renew", "[NODE]", renew}, {"revoke", "NODE|self", revoke},     {"add", "", node_add},
-                                            {"clock", "", node_clock},  {"passphrase", "", node_passphrase}, {0}};
+                                            {"clock", "", node_clock},  {"passphrase", "", node_passphrase}, {"certificate", "", node_certificate}, {0}};
 
 static const struct command_option options[] = {
     {"after", "SEQ", "revoke: the node's last valid entry (default: the last one stored here); 0: no entry is valid"},
@@ -312,13 +312,14 @@ static const struct command_option options[] = {
     TOKEN_PIN_OPTION,
     {"no-passphrase", NULL, "add: leave the new keys unsealed"},
     {"confirm", NULL, "clock: declare this node's clock correct, even if partners disagree; valid until the clock is set"},
+    {"name", "HOST", "certificate: a further name or address by which tools call a node; may be repeated"},
     {0},
 };
 
 const struct command cmd_node = {
     .name = "node",
     .synopsis = "list | renew [NODE] | revoke NODE|self [--after SEQ] [--stolen] | add [--from DIR | --card FILE] |\n"
-                "       clock [--confirm] | passphrase [--new-passphrase-file FILE]",
+                "       clock [--confirm] | passphrase [--new-passphrase-file FILE] | certificate [--name HOST]",
     .summary = "list, renew, revoke and add this agency's nodes; check this node's clock, change its passphrase",
     .details =
         "renew   issues a new certificate for 90 days, with the endpoint from comity.yaml. A running node with ops.key does this\n"
@@ -332,6 +333,8 @@ const struct command cmd_node = {
         "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"
         "        confirmed, nothing is erased by date.\n"
         "passphrase  seals this directory's key files with a new passphrase, also files that had none. Stop the node first.\n"
+        "certificate  replaces web.crt and web.key with ones that are only for the names of this agency's nodes. Restart the\n"
+        "        node, and give the new web.crt to browsers and tools.\n"
         "A change reaches a running node at once, and its partners through the mesh. Make changes on one node of the agency at a\n"
         "time: if the chain gets two different continuations, other nodes keep the one that they saw first. NODE is a node id or\n"
         "its first characters.",

@@ -15,5 +15,6 @@ enum outcome node_record_finish(const struct invocation *invocation, struct requ
 /* Prints the result, as JSON or a sentence. `where`: "running", "stopped" or "request". */
 void node_told(const struct invocation *invocation, const char *change, const uint8_t node_id[static NODE_ID_BYTES],
                const struct agency *agency, const char *where);
+enum outcome node_certificate(const struct invocation *invocation);
 
 #endif

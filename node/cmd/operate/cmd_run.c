@@ -78,7 +78,7 @@ static enum outcome listen_resolve(const struct invocation *invocation, const ch
 
 /* Nothing where the configuration enables no web process. */
 static enum outcome web_settings_make(const struct invocation *invocation, const char *dir, const struct config *config,
-                                      const struct agency *own, enum log_level level, struct buf *out, struct web_term *term) {
+                                      const struct agency *own, enum log_level level, struct buf *out, struct engine_settings *engine) {
     struct web_settings web = {.log_level = level};
     char text[CONFIG_TEXT_MAX + 8];
     bool serves = config->web_listen[0] != 0;
@@ -92,7 +92,7 @@ static enum outcome web_settings_make(const struct invocation *invocation, const
     if (outcome != OUTCOME_SUCCESS) return outcome;
     struct buf certificate = {0}, key = {0}, client_ca = {0};
     char problem[WEB_IDENTITY_PROBLEM_MAX];
-    enum err err = serves ? web_identity_get(dir, config, &certificate, &key, problem) : OK;
+    enum err err = serves ? web_identity_get(dir, config, own, &certificate, &key, problem) : OK;
     if (err == OK && serves) err = web_identity_clients(config, &client_ca, problem);
     if (err != OK) outcome = command_fail(invocation, OUTCOME_REFUSED, "%s", problem);
     memcpy(web.agency_id, own->id, AGENCY_ID_BYTES);
@@ -100,7 +100,10 @@ static enum outcome web_settings_make(const struct invocation *invocation, const
     snprintf(web.dir, sizeof web.dir, "%s", dir);
     snprintf(web.url, sizeof web.url, "%s", config->web_url);
     web.certificate = bytes_of_buf(&certificate);
-    *term = web_identity_term(web.certificate);
+    const struct web_term term = web_identity_term(web.certificate);
+    engine->web_begins_ms = term.begins_ms;
+    engine->web_ends_ms = term.ends_ms;
+    engine->web_unlimited = web_identity_faults(config, web.certificate, engine->web_lacking);
     web.key = bytes_of_buf(&key);
     web.client_ca = bytes_of_buf(&client_ca);
     if (err == OK) err = web_settings_write(out, &web);
@@ -175,7 +178,6 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
                                   const struct agency *own, struct keyd_settings key, struct settings *out) {
     struct net_settings net;
     struct engine_settings engine;
-    struct web_term web_term = {0};
     char problem[PROXY_LOGIN_PROBLEM_MAX];
     enum log_level level = LOG_LEVEL_INFO;
     log_level_of(config->log_level, &level);
@@ -187,16 +189,14 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (proxy_login_read(&net.proxy_login, config->proxy_login, problem) != OK)
         return command_fail(invocation, OUTCOME_REFUSED, "%s", problem);
-    outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &web_term);
+    engine_settings_of_config(&engine, config, dir);
+    outcome = web_settings_make(invocation, dir, config, own, level, &out->web, &engine);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = live_settings_make(invocation, dir, config, level, &out->live);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = hooks_make(invocation, dir, level, &out->hook);
     if (outcome == OUTCOME_SUCCESS) outcome = sso_make(invocation, dir, config, level, &out->sso);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    engine_settings_of_config(&engine, config, dir);
-    engine.web_begins_ms = web_term.begins_ms;
-    engine.web_ends_ms = web_term.ends_ms;
     out->key_memory = secret_new(KEY_SETTINGS_BYTES_MAX);
     out->key = (struct buf){.data = out->key_memory, .capacity = KEY_SETTINGS_BYTES_MAX, .size_max = KEY_SETTINGS_BYTES_MAX};
     enum err err = out->key_memory ? dir_path(key.key_path, dir, DIR_NODE_KEY) : ERR_MEMORY;

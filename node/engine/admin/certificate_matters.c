@@ -50,6 +50,20 @@ static void web_early_tell(const struct matter_visitor *visitor, uint64_t begins
     visitor->visit(visitor->context, &matter);
 }
 
+static void authority_tell(const struct matter_visitor *visitor, const struct engine_settings *settings) {
+    struct matter matter = {.source = secrecy_of_agency()};
+    if (!settings->web_unlimited && !settings->web_lacking[0]) return;
+    matter_id(&matter, MATTER_CERTIFICATE, settings->web_unlimited ? "web-authority" : "web-name");
+    if (settings->web_unlimited)
+        matter_cause(&matter, "whoever has this node's web key can pose as any site to the browsers and tools that trust its web certificate. "
+                              "Make a limited one, restart the node, and give it to them in place of the old one");
+    else
+        matter_cause(&matter, "the web certificate is not for %s, so tools that call the node by that name refuse it. Make a new one, restart "
+                              "the node, and give it to them", settings->web_lacking);
+    matter_command(&matter, "comity node certificate");
+    visitor->visit(visitor->context, &matter);
+}
+
 static void self_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
     struct matter matter = {.source = secrecy_of_agency(), .deadline_ms = ends_ms, .urgent = ends_ms <= visitor->now_ms};
     char end[END_BYTES];
@@ -112,6 +126,7 @@ void certificate_matters(struct engine *engine, const struct matter_visitor *vis
             silence_tell(engine, visitor, node);
         }
     }
+    authority_tell(visitor, &engine->settings);
     web_early_tell(visitor, engine->settings.web_begins_ms);
     web_tell(visitor, engine->settings.web_ends_ms);
 }

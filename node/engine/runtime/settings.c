@@ -29,4 +29,4 @@ static bool sound(const void *record) { return ((const struct engine_settings *)
 LAYOUT_WITH(engine_settings, 0, sound, IS8(1), U8(log_level), FLAG(sync), U64(cache_bytes), U64(payload_quota_bytes), CHARS16(dir),
             CHARS16(advertise), U64(web_begins_ms), U64(web_ends_ms), U8(live_pub_max, 0, TLP_AMBER_STRICT),
             U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms), CHARS16(proxy), CHARS8(proxy_except),
-            FLAG(factor_optional));
+            FLAG(factor_optional), FLAG(web_unlimited), CHARS16(web_lacking));

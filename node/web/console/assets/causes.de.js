@@ -28,6 +28,19 @@ export const formats = [
     "{1} hatte Rechte vom gestohlenen Knoten {2} und hat an diesem Knoten „{3}“ benutzt. Das ist NICHT zurückgenommen: " +
       "Prüfen Sie es im Protokoll",
   ],
+  [
+    "whoever has this node's web key can pose as any site to the browsers and tools that trust its web certificate. " +
+      "Make a limited one, restart the node, and give it to them in place of the old one",
+    "Wer den Web-Schlüssel dieses Knotens hat, kann sich gegenüber Browsern und Werkzeugen, die seinem Web-Zertifikat " +
+      "vertrauen, als jede Website ausgeben. Erzeugen Sie ein beschränktes, starten Sie den Knoten neu und ersetzen Sie " +
+      "dort das alte",
+  ],
+  [
+    "the web certificate is not for {}, so tools that call the node by that name refuse it. Make a new one, restart " +
+      "the node, and give it to them",
+    "Das Web-Zertifikat gilt nicht für {1}; Werkzeuge, die den Knoten so aufrufen, lehnen es ab. Erzeugen Sie ein neues, " +
+      "starten Sie den Knoten neu und geben Sie es ihnen",
+  ],
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
     "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",

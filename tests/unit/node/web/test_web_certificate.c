@@ -14,6 +14,7 @@
 #define NOW_S (20000 * DAY_S)
 
 static const struct web_names names = {.list = {"node.example", "192.0.2.7", "2001:db8::7"}, .count = 3};
+static const struct web_names more = {.list = {"node.example", "new.example"}, .count = 2};
 
 static gnutls_x509_crt_t *certificates(struct bytes pem, unsigned *count) {
     gnutls_datum_t datum = {(unsigned char *)(uintptr_t)pem.data, (unsigned)pem.size};
@@ -50,10 +51,9 @@ static void days_of(struct bytes pem, uint64_t *from_s, uint64_t *until_s) {
 
 static void renewed(void **state) {
     struct buf authority = {0}, key = {0}, first = {0}, second = {0}, again = {0}, other_key = {0}, other = {0};
-    const struct web_names more = {.list = {"node.example", "new.example"}, .count = 2};
     uint64_t from_s, until_s;
     (void)state;
-    assert_int_equal(web_certificate_authority(&authority, &key, NOW_S), OK);
+    assert_int_equal(web_certificate_authority(&authority, &key, &names, NOW_S), OK);
     assert_int_equal(web_certificate_check(bytes_of_buf(&authority), &names, NOW_S, &again), WEB_CERTIFICATE_DUE);
     assert_true(bytes_equal(bytes_of_buf(&again), bytes_of_buf(&authority)));
     assert_int_equal(web_certificate_renew(&first, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S), OK);
@@ -64,11 +64,15 @@ static void renewed(void **state) {
 
     buf_clear(&again);
     assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 400 * DAY_S, &again), WEB_CERTIFICATE_GOOD);
-    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &more, NOW_S, &again), WEB_CERTIFICATE_DUE);
-    buf_clear(&again);
     assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 420 * DAY_S, &again), WEB_CERTIFICATE_DUE);
     assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_S), OK);
-    assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&first), "new.example")); /* a client that kept the first file */
+    assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&first), "node.example")); /* a client that kept the first file */
+
+    /* A later name is reported, and renews nothing. The server's key cannot issue. */
+    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &more, NOW_S, &again), WEB_CERTIFICATE_GOOD);
+    assert_false(web_certificate_faults(bytes_of_buf(&first), &more).unlimited);
+    assert_string_equal(web_certificate_faults(bytes_of_buf(&first), &more).lacking, "new.example");
+    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), web_certificate_server_key(bytes_of_buf(&key)), &names, NOW_S), ERR_FORMAT);
 
     /* A certificate issued near the end of its authority expires with the authority. */
     buf_clear(&second);
@@ -77,7 +81,7 @@ static void renewed(void **state) {
     days_of(bytes_of_buf(&second), &from_s, &until_s);
     assert_int_equal(until_s, NOW_S + 3650 * DAY_S);
 
-    assert_int_equal(web_certificate_authority(&other, &other_key, NOW_S), OK);
+    assert_int_equal(web_certificate_authority(&other, &other_key, &names, NOW_S), OK);
     assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&other_key), &names, NOW_S), ERR_FORMAT);
     assert_false(trusted(bytes_of_buf(&first), bytes_of_buf(&other), "node.example"));
     assert_int_equal(web_certificate_check(bytes_of_text("no certificate"), &names, NOW_S, &again), WEB_CERTIFICATE_FOREIGN);
@@ -85,7 +89,44 @@ static void renewed(void **state) {
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) buf_free(all[i]);
 }
 
+/* An authority with this key as earlier releases made it: for any site. */
+static void unlimited_make(struct buf *out, struct bytes key) {
+    gnutls_datum_t pem = {(unsigned char *)(uintptr_t)key.data, (unsigned)key.size};
+    gnutls_x509_privkey_t secret;
+    gnutls_x509_crt_t crt;
+    assert_int_equal(gnutls_x509_privkey_init(&secret) | gnutls_x509_crt_init(&crt), 0);
+    assert_int_equal(gnutls_x509_privkey_import(secret, &pem, GNUTLS_X509_FMT_PEM), 0);
+    assert_int_equal(gnutls_x509_crt_set_version(crt, 3) | gnutls_x509_crt_set_serial(crt, "\1", 1) | gnutls_x509_crt_set_key(crt, secret) |
+                         gnutls_x509_crt_set_dn(crt, "CN=Comity", NULL) | gnutls_x509_crt_set_basic_constraints(crt, 1, 0) |
+                         gnutls_x509_crt_set_activation_time(crt, NOW_S) | gnutls_x509_crt_set_expiration_time(crt, NOW_S + 3650 * DAY_S), 0);
+    assert_int_equal(gnutls_x509_crt_sign2(crt, crt, secret, GNUTLS_DIG_SHA256, 0), 0);
+    assert_int_equal(gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem), 0);
+    buf_put_raw(out, pem.data, pem.size);
+    gnutls_free(pem.data);
+    gnutls_x509_crt_deinit(crt);
+    gnutls_x509_privkey_deinit(secret);
+}
+
+/* An earlier release's authority is reported, and goes on renewing. A limited one with the same key is no issuer for other sites. */
+static void limited(void **state) {
+    struct buf authority = {0}, keys = {0}, earlier = {0}, first = {0}, second = {0}, again = {0};
+    (void)state;
+    assert_int_equal(web_certificate_authority(&authority, &keys, &names, NOW_S), OK);
+    const size_t skipped = web_certificate_server_key(bytes_of_buf(&keys)).size;
+    const struct bytes key = bytes_of(keys.data + skipped, keys.size - skipped);
+    unlimited_make(&earlier, key);
+    assert_int_equal(web_certificate_renew(&first, bytes_of_buf(&earlier), key, &names, NOW_S), OK);
+    assert_true(web_certificate_faults(bytes_of_buf(&first), &names).unlimited);
+    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &more, NOW_S, &again), WEB_CERTIFICATE_DUE);
+    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), key, &more, NOW_S), OK);
+    assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&earlier), "new.example"));
+    assert_true(trusted(bytes_of(first.data, first.size - earlier.size), bytes_of_buf(&authority), "node.example"));
+    assert_false(trusted(bytes_of(second.data, second.size - earlier.size), bytes_of_buf(&authority), "new.example"));
+    struct buf *all[] = {&authority, &keys, &earlier, &first, &second, &again};
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) buf_free(all[i]);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(renewed)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(renewed), cmocka_unit_test(limited)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
