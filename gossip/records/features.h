@@ -45,10 +45,12 @@
 #define FEATURE_MEMORY 32768u
 /* the node obeys the standings of partners that its agency has set */
 #define FEATURE_STANDINGS (1u << 18)
+/* the node tells the other nodes of its agency its transfers of personal data */
+#define FEATURE_TRANSFERS (1u << 19)
 #define FEATURES_HERE                                                                                                              \
-    (FEATURE_SKIPS_UNKNOWN | FEATURE_STANDINGS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS |          \
-     FEATURE_SAY | FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | FEATURE_MEMORY |   \
-     FEATURE_TEXTS_PAYLOAD)
+    (FEATURE_SKIPS_UNKNOWN | FEATURE_STANDINGS | FEATURE_TRANSFERS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT |         \
+     FEATURE_CHARTERS | FEATURE_SAY | FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | \
+     FEATURE_MEMORY | FEATURE_TEXTS_PAYLOAD)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / FEATURES_MINUTE_MS;

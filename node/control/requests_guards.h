@@ -13,10 +13,18 @@ VERB(ASK_GUARD, "third-country", "trust third-country", TABLE(ask_named), BY_LOG
 VERB(ASK_GUARD, "member", "trust member", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | WIDENS, standing_ask_set)
 /* What could be sent after the end of an agreement that is refused now. Reply: a document. */
 VERB(ASK_GUARD, "outlook", "agreement outlook", TABLE(ask_named), BY_LOGIN, 0, agreement_ask_outlook)
+/* Asks the agency's other nodes for their ledgers' rows about transfers of personal data. Reply: as of ASK_NODES, with
+   ANSWER_LEDGER frames. */
+VERB(ASK_GUARD, "transfers", "nodes transfers", TABLE(ask_period), BY_LOGIN, 0, nodes_ask_transfers)
 
 #elif !defined NODE_REQUESTS_GUARDS_H
 #define NODE_REQUESTS_GUARDS_H
 
 #include "node/control/bodies.h"
+
+struct ask_period {
+    uint64_t since_ms, until_ms;
+};
+SCHEMA_FOR(ask_period);
 
 #endif

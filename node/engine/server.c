@@ -166,7 +166,9 @@ static enum err request_good(struct engine *engine, struct client *client, struc
 /* `confirmed`: a second person has confirmed the request. */
 static enum err carry_out(struct engine *engine, struct client *client, const struct frame *frame, const struct request *request,
                           bool confirmed) {
-    const bool acts = (request->flags & REQUEST_EFFECTS) || ((client->principal.role & BY_USERS) != 0 && request_acts(request));
+    /* What is disclosed gets a row of its own when it is sealed. */
+    const bool acts = (request->flags & REQUEST_EFFECTS & ~(unsigned)REQUEST_DISCLOSES) ||
+                      ((client->principal.role & BY_USERS) != 0 && request_acts(request));
     if ((request->flags & REQUEST_CHANGES) || (acts && !(request->flags & REQUEST_OWN_ROW))) {
         char about[REQUEST_ABOUT_BYTES];
         request_about(about, request, frame->body);

@@ -57,7 +57,8 @@ static bool limit_add(gnutls_x509_name_constraints_t limits, const struct web_na
     char below[300];
     const unsigned size = address_of(range, host);
     memset(range + size, 0xff, size);
-    if (size > 0) return gnutls_x509_name_constraints_add_permitted(limits, GNUTLS_SAN_IPADDRESS, &(gnutls_datum_t){range, 2 * size}) == 0;
+    if (size > 0)
+        return gnutls_x509_name_constraints_add_permitted(limits, GNUTLS_SAN_IPADDRESS, &(gnutls_datum_t){range, 2 * size}) == 0;
     (void)snprintf(below, sizeof below, ".%s", host);
     const gnutls_datum_t name = datum_of(bytes_of_text(host)), subtree = datum_of(bytes_of_text(below));
     return gnutls_x509_name_constraints_add_permitted(limits, GNUTLS_SAN_DNSNAME, &name) == 0 &&
@@ -84,7 +85,8 @@ static bool permitted_add(gnutls_x509_crt_t crt, gnutls_x509_crt_t issuer) {
     gnutls_x509_name_constraints_t limits = NULL;
     gnutls_datum_t name;
     unsigned type;
-    bool good = gnutls_x509_name_constraints_init(&limits) == 0 && gnutls_x509_crt_get_name_constraints(issuer, limits, 0, NULL) == 0;
+    bool good =
+        gnutls_x509_name_constraints_init(&limits) == 0 && gnutls_x509_crt_get_name_constraints(issuer, limits, 0, NULL) == 0;
     for (unsigned i = 0; good && gnutls_x509_name_constraints_get_permitted(limits, i, &type, &name) == 0; i++)
         good = gnutls_x509_crt_set_subject_alt_name(crt, type, name.data, type == GNUTLS_SAN_IPADDRESS ? name.size / 2 : name.size,
                                                     GNUTLS_FSAN_APPEND) == 0;
@@ -103,9 +105,10 @@ static const char *name_lacking(gnutls_x509_crt_t crt, const struct web_names *n
 static bool key_make(struct buf *out, gnutls_x509_privkey_t *secret) {
     char pem[KEY_PEM_BYTES];
     size_t size = sizeof pem;
-    const bool good = gnutls_x509_privkey_init(secret) == 0 &&
-                      gnutls_x509_privkey_generate(*secret, GNUTLS_PK_ECDSA, GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0) == 0 &&
-                      gnutls_x509_privkey_export(*secret, GNUTLS_X509_FMT_PEM, pem, &size) == 0;
+    const bool good =
+        gnutls_x509_privkey_init(secret) == 0 &&
+        gnutls_x509_privkey_generate(*secret, GNUTLS_PK_ECDSA, GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1), 0) == 0 &&
+        gnutls_x509_privkey_export(*secret, GNUTLS_X509_FMT_PEM, pem, &size) == 0;
     if (good) buf_put_raw(out, pem, size);
     secret_wipe(pem, sizeof pem);
     return good && !out->failed;
@@ -153,7 +156,8 @@ static bool crt_sign(gnutls_x509_crt_t crt, gnutls_x509_crt_t issuer, gnutls_x50
     uint8_t id[64];
     size_t size = sizeof id;
     return gnutls_x509_crt_get_key_id(issuer, GNUTLS_KEYID_USE_SHA1, id, &size) == 0 &&
-           gnutls_x509_crt_set_authority_key_id(crt, id, size) == 0 && gnutls_x509_crt_sign2(crt, issuer, secret, GNUTLS_DIG_SHA256, 0) == 0;
+           gnutls_x509_crt_set_authority_key_id(crt, id, size) == 0 &&
+           gnutls_x509_crt_sign2(crt, issuer, secret, GNUTLS_DIG_SHA256, 0) == 0;
 }
 
 static bool pem_put(struct buf *out, gnutls_x509_crt_t crt) {
@@ -202,7 +206,9 @@ static bool is_fresh(gnutls_x509_crt_t crt, uint64_t now_s) {
 static unsigned file_read(gnutls_x509_crt_t list[static 2], struct bytes certificates) {
     gnutls_datum_t pem = datum_of(certificates);
     unsigned count = 2;
-    return gnutls_x509_crt_list_import(list, &count, &pem, GNUTLS_X509_FMT_PEM, GNUTLS_X509_CRT_LIST_IMPORT_FAIL_IF_EXCEED) < 0 ? 0 : count;
+    return gnutls_x509_crt_list_import(list, &count, &pem, GNUTLS_X509_FMT_PEM, GNUTLS_X509_CRT_LIST_IMPORT_FAIL_IF_EXCEED) < 0
+               ? 0
+               : count;
 }
 
 enum web_certificate web_certificate_check(struct bytes certificates, const struct web_names *names, uint64_t now_s,

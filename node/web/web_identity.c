@@ -85,7 +85,8 @@ static void nodes_put(struct hosts *hosts, const struct agency *own) {
     uint16_t port;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
         for (size_t i = 0; !node->revoked && i < node->endpoint_count; i++, count++)
-            if (endpoint_split(bytes_of_text(node->endpoints[i].text), hosts->others[count], &port) == OK) names_put(&hosts->names, hosts->others[count]);
+            if (endpoint_split(bytes_of_text(node->endpoints[i].text), hosts->others[count], &port) == OK)
+                names_put(&hosts->names, hosts->others[count]);
 }
 
 static void keys_free(struct buf *keys) {
@@ -136,7 +137,9 @@ static enum err own_problem(const char *dir, enum err err, char *problem) {
 static enum err own_make(const char *dir, const struct config *config, const struct agency *own) {
     struct buf names = {0};
     const enum err err = web_identity_make(dir, config, own, &(struct web_names){0}, &names);
-    if (err == OK) log_info("made the certificate of the web process: %s/" DIR_WEB_CERT ", for %.*s", dir, (int)names.size, (const char *)names.data);
+    if (err == OK)
+        log_info("made the certificate of the web process: %s/" DIR_WEB_CERT ", for %.*s", dir, (int)names.size,
+                 (const char *)names.data);
     buf_free(&names);
     return err;
 }
@@ -153,7 +156,9 @@ static enum err own_renew(const char *dir, const struct config *config, struct b
         buf_clear(certificate);
         err = web_certificate_renew(certificate, bytes_of_buf(&authority), bytes_of_buf(keys), &hosts.names, now_s);
         if (err == OK) err = dir_write(dir, DIR_WEB_CERT, bytes_of_buf(certificate), 0644);
-        if (err == OK) log_info("renewed the certificate of the web process: %s/" DIR_WEB_CERT "; clients keep using the one that they have", dir);
+        if (err == OK)
+            log_info("renewed the certificate of the web process: %s/" DIR_WEB_CERT "; clients keep using the one that they have",
+                     dir);
     }
     const size_t size = web_certificate_server_key(bytes_of_buf(keys)).size;
     if (size < keys->size) secret_wipe(keys->data + size, keys->size - size);
@@ -162,8 +167,8 @@ static enum err own_renew(const char *dir, const struct config *config, struct b
     return err;
 }
 
-enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate, struct buf *key,
-                          char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
+enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate,
+                          struct buf *key, char problem[static WEB_IDENTITY_PROBLEM_MAX]) {
     char paths[2][DIR_PATH_MAX], fingerprint[WEB_IDENTITY_FINGERPRINT_MAX];
     bool own = !config->web_certificate[0];
     const char *wrong = paths[0];

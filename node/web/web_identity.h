@@ -11,8 +11,8 @@
 
 /* Reads the files that the configuration names, or DIR's; those are made and renewed here (web_certificate.h). `key` gets the server's
    key alone. Says the fingerprint in the log. On an error `problem` says what and what to do. */
-enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate, struct buf *key,
-                          char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
+enum err web_identity_get(const char *dir, const struct config *config, const struct agency *agency, struct buf *certificate,
+                          struct buf *key, char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;
 
 /* Replaces DIR's files with a new authority. It is for localhost, the hosts of web.listen, web.url and advertise, the machine's name,
    the endpoints of the agency's nodes, and `more`. `told` gets these names, with commas between. */

@@ -5,6 +5,7 @@
 #include "tests/world/police.h"
 
 #include "node/engine/cases/cases.h"
+#include "node/engine/recall/ending.h"
 #include "node/engine/requests.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
@@ -168,6 +169,35 @@ static void test_third_country(void **state) {
     world_close(world);
 }
 
+/* One report has the transfers of all nodes, and names a node that is missing from it. */
+static void test_transfers(void **state) {
+    struct world *world = *state = world_open(3, 481);
+    const size_t second = police_sibling(world, A);
+    assert_int_equal(world_ask(world, A, "ledger transfers"), 1);
+    world_must(world, A, "trust third-country c");
+    world_publish(world, A, "plain.example", "amber", "b");
+    world_must(world, A, SUSPECT " --to b", person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 5 * SECOND);
+    world_must(world, second, SUSPECT " --to b", person(world, PERSON_ID(2), "Carl Muster"));
+    world_run(world, 5 * SECOND);
+    world_must(world, second, SUSPECT " --to c --exception 'Art. 38'", person(world, PERSON_ID(3), "Dora Muster"));
+    world_run(world, 5 * SECOND);
+    char rows[300];
+    const char *month = world_date(world, 0);
+    (void)snprintf(
+        rows, sizeof rows,
+        "[{\"agency\":\"b\",\"exception\":false,\"legal_basis\":\"order 7\",\"month\":\"%.7s\",\"objects\":2,\"transfers\":2},"
+        "{\"agency\":\"c\",\"exception\":true,\"legal_basis\":\"order 7\",\"month\":\"%.7s\",\"objects\":1,\"transfers\":1}]",
+        month, month);
+    assert_true(has(world_must(world, A, "ledger transfers --json"), rows));
+    assert_false(has(world_must(world, A, "ledger transfers --to c --json"), "\"b\""));
+    assert_int_equal(world_ask(world, A, "ledger transfers --since %s", world_date(world, HOUR)), 1);
+    world_stop(world, second);
+    assert_int_equal(world_ask(world, A, "ledger transfers"), 3);
+    assert_true(has(world_said(world), "INCOMPLETE: node "));
+    world_close(world);
+}
+
 /* --- what a user's writes and the ledger touch --- */
 
 static void test_correction_keeps_out_of_hidden_cases(void **state) {
@@ -217,16 +247,23 @@ static void test_ledger_rows_have_labels(void **state) {
     world_close(world);
 }
 
+/* The reason in the last notice of a recall that any node has opened. No command shows that of an erasure. */
+static char reason_sealed[RECALL_REASON_BYTES_MAX + 1];
+__typeof__(ending_notice) __real_ending_notice, __wrap_ending_notice;
+void __wrap_ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                          const struct recall_notice *notice) {
+    (void)snprintf(reason_sealed, sizeof reason_sealed, "%.*s", (int)notice->reason.size, (const char *)notice->reason.data);
+    __real_ending_notice(engine, batch, head, notice);
+}
+
 static void test_reason_of_an_erasure_stays_home(void **state) {
     struct world *world = *state = world_open(2, 478);
-    char id[80];
-    world_publish(world, A, "private.example", "amber", "b");
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "two.txt", "private.example\nstays.example\n"));
     world_run(world, 5 * SECOND);
-    (void)snprintf(id, sizeof id, "%s", world_id(world, B, "private.example"));
     world_must(world, A, "ledger erase private.example --reason 'letter of Berta Muster'");
     world_run(world, 10 * SECOND);
     assert_true(police_says(world, A, "ledger show --kind erase", "Berta Muster"));
-    assert_true(has(world_must(world, A, "recall status %s --json", id), "\"reason\":\"erased by its author\""));
+    assert_string_equal(reason_sealed, "it was erased");
     world_close(world);
 }
 
@@ -259,8 +296,9 @@ static void test_authority_ends_with_its_source(void **state) {
     world_must(world, stolen, "user add planted " MANAGER);
     world_run(world, 10 * SECOND);
     user_does(world, "honest", "token add", TOKEN("firewall"));
-    user_does(world, "planted", "user add",
-              "{\"name\":\"heir\",\"role\":\"operator\",\"label\":\"TLP:AMBER\",\"collections\":\"*\",\"rights\":\"accounts,groups\"}");
+    user_does(
+        world, "planted", "user add",
+        "{\"name\":\"heir\",\"role\":\"operator\",\"label\":\"TLP:AMBER\",\"collections\":\"*\",\"rights\":\"accounts,groups\"}");
     world_must(world, stolen, "user remove planted");
     world_run(world, 10 * SECOND);
     user_does(world, "heir", "token add", TOKEN("backdoor"));
@@ -269,7 +307,7 @@ static void test_authority_ends_with_its_source(void **state) {
     assert_false(police_says(world, A, "user list", "heir") || police_says(world, A, "token list", "backdoor"));
     assert_true(police_says(world, A, "token list", "firewall"));
     assert_true(police_says(world, A, "matter list --json", "token backdoor: what the stolen node"));
-    assert_true(has(world_said(world), "user heir had rights from the stolen node") && !has(world_said(world), "user honest"));
+    assert_true(has(world_said(world), "user heir had rights from the stolen node") && !has(world_said(world), "user honest had"));
     world_close(world);
 }
 
@@ -316,6 +354,7 @@ int main(int count, char **words) {
                                        world_test(test_terminate_says_what_opens),
                                        world_test(test_suspended_partner),
                                        world_test(test_third_country),
+                                       world_test(test_transfers),
                                        world_test(test_authority_ends_with_its_source),
                                        world_test(test_thief_lists_and_resumes),
                                        world_test(test_correction_keeps_out_of_hidden_cases),

@@ -294,8 +294,13 @@ static enum outcome revoke(const struct invocation *invocation) {
 }
 
 static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the released version passed over what follows */
-                                            {"renew", "[NODE]", renew}, {"revoke", "NODE|self", revoke},     {"add", "", node_add},
-                                            {"clock", "", node_clock},  {"passphrase", "", node_passphrase}, {"certificate", "", node_certificate}, {0}};
+                                            {"renew", "[NODE]", renew},
+                                            {"revoke", "NODE|self", revoke},
+                                            {"add", "", node_add},
+                                            {"clock", "", node_clock},
+                                            {"passphrase", "", node_passphrase},
+                                            {"certificate", "", node_certificate},
+                                            {0}};
 
 static const struct command_option options[] = {
     {"after", "SEQ", "revoke: the node's last valid entry (default: the last one stored here); 0: no entry is valid"},

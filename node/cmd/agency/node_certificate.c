@@ -42,13 +42,17 @@ enum outcome node_certificate(const struct invocation *invocation) {
     struct buf names = {0};
     for (const char *host; (host = command_value_at(invocation, "name", more.count)); more.list[more.count++] = host)
         if (!host_good(host) || more.count == MORE_MAX)
-            return command_usage(invocation, "--name %s: give at most %d host names or addresses, without a port or a star", host, MORE_MAX);
+            return command_usage(invocation, "--name %s: give at most %d host names or addresses, without a port or a star", host,
+                                 MORE_MAX);
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS && config.web_certificate[0])
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "web.certificate in " DIR_CONFIG " names a certificate of your own: replace that file");
-    const enum err err = outcome == OUTCOME_SUCCESS ? web_identity_make(invocation->dir, &config, &own.card.agency, &more, &names) : OK;
-    if (err != OK) outcome = command_fail(invocation, OUTCOME_INTERNAL, "writing %s/" DIR_WEB_CERT ": %s", invocation->dir, err_text(err));
+        outcome = command_fail(invocation, OUTCOME_REFUSED,
+                               "web.certificate in " DIR_CONFIG " names a certificate of your own: replace that file");
+    const enum err err =
+        outcome == OUTCOME_SUCCESS ? web_identity_make(invocation->dir, &config, &own.card.agency, &more, &names) : OK;
+    if (err != OK)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "writing %s/" DIR_WEB_CERT ": %s", invocation->dir, err_text(err));
     if (outcome == OUTCOME_SUCCESS) made_print(invocation, bytes_of_buf(&names));
     card_file_free(&own);
     buf_free(&names);

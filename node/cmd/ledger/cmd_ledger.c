@@ -176,14 +176,16 @@ static enum outcome verify(const struct invocation *invocation) {
 static enum outcome run(const struct invocation *invocation) {
     const char *what = invocation->arguments[0];
     const char *about = invocation->argument_count > 1 ? invocation->arguments[1] : NULL;
-    bool alone = strcmp(what, "show") == 0 || strcmp(what, "verify") == 0;
+    bool alone = strcmp(what, "show") == 0 || strcmp(what, "verify") == 0 || strcmp(what, "transfers") == 0;
     if (alone && about) return command_usage(invocation, "unexpected '%s'", about);
     if (strcmp(what, "show") == 0) return ledger_show(invocation);
+    if (strcmp(what, "transfers") == 0) return ledger_transfers(invocation);
     if (command_has(invocation, "objects") || command_value(invocation, "to"))
         return command_usage(invocation, "--objects and --to are for show");
     if (strcmp(what, "verify") == 0) return verify(invocation);
     bool other = strcmp(what, "export") == 0 || strcmp(what, "subject") == 0 || strcmp(what, "erase") == 0;
-    if (!other) return command_usage(invocation, "unexpected '%s': expected show, verify, export, subject or erase", what);
+    if (!other)
+        return command_usage(invocation, "unexpected '%s': expected show, transfers, verify, export, subject or erase", what);
     if (!about)
         return command_usage(invocation, "comity ledger %s: %s is missing", what, strcmp(what, "export") == 0 ? "FILE" : "VALUE");
     if (strcmp(what, "export") == 0) return ledger_export(invocation, about);
@@ -191,12 +193,12 @@ static enum outcome run(const struct invocation *invocation) {
 }
 
 static const struct command_option options[] = {
-    {"since", "T", "show, export: rows from this time on (2026-01-31, or 2026-01-31T12:00:00Z)"},
-    {"until", "T", "show, export: rows before this time"},
+    {"since", "T", "show, transfers, export: rows from this time on (2026-01-31, or 2026-01-31T12:00:00Z)"},
+    {"until", "T", "show, transfers, export: rows before this time"},
     {"kind", "K", "show: rows of this kind only: begin, out, in, look, act, erase"},
-    {"to", "NAME", "show: only disclosures to the agency pinned under this name; give the id if it is no longer pinned"},
+    {"to", "NAME", "show, transfers: only disclosures to the agency pinned under this name; give the id if it is no longer pinned"},
     {"objects", NULL, "show: disclosures with their objects; objects that are no longer stored are only counted"},
-    {"reason", "TEXT", "erase, subject, show: the reason, which the ledger records"},
+    {"reason", "TEXT", "erase, subject, show, transfers: the reason, which the ledger records"},
     {"similar", NULL, "erase: also objects that have the name only in another spelling, on this node; read them first"},
     {"answer", "FILE", "subject: write the answer to the person as HTML; passages that may have to be withheld are marked"},
     {"passphrase-file", "FILE", "for a stopped node: take the passphrase from FILE instead of the terminal"},
@@ -207,7 +209,7 @@ const struct command cmd_ledger = {
     .name = "ledger",
     .synopsis = "show [--since T] [--until T] [--kind K] [--to NAME] [--objects] | verify |\n"
                 "              export FILE [--since T] [--until T] | subject VALUE [--answer FILE] |\n"
-                "              erase VALUE --reason TEXT [--similar]",
+                "              erase VALUE --reason TEXT [--similar] | transfers [--since T] [--until T] [--to NAME]",
     .summary = "show, verify and export the record of disclosures, received objects, queries and actions",
     .details =
         "Each row contains the hash of the previous row and a commitment to its own details, and the node signs the end of\n"
@@ -215,13 +217,15 @@ const struct command cmd_ledger = {
         "and `show` also work while the node is stopped.\n"
         "`show --objects` lists the disclosed objects, with --to for one agency. Objects that have since been recalled,\n"
         "expired or erased are only counted. It needs a running node, which records the query in its ledger.\n"
+        "`transfers` adds up the personal and police data that all nodes of this agency sent, by partner, month and legal\n"
+        "basis. It exits with 3 if a node did not answer.\n"
         "`export` writes a signed file for an audit; verify_ledger.py (/usr/share/doc/comity/audit/) checks it without a\n"
         "node. `subject` lists the stored and disclosed data about a value, and who searched for the value. `erase` removes\n"
         "the stored data about the value and leaves a record.",
     .arguments_min = 1,
     .arguments_max = 2,
     .prints_json = true,
-    .looks = "subject show erase",
+    .looks = "subject show erase transfers",
     .options = options,
     .run = run,
 };

@@ -15,6 +15,7 @@ enum outcome ledger_filter_read(struct ledger_filter *out, const struct invocati
 bool ledger_filter_takes(const struct ledger_filter *filter, const struct disclosure_row *row);
 
 enum outcome ledger_show(const struct invocation *invocation);                       /* cmd_ledger_show.c */
+enum outcome ledger_transfers(const struct invocation *invocation);                  /* cmd_ledger_transfers.c */
 enum outcome ledger_export(const struct invocation *invocation, const char *path);   /* cmd_ledger_export.c */
 enum outcome ledger_subject(const struct invocation *invocation, const char *value); /* cmd_ledger_subject.c */
 struct subject;

@@ -78,7 +78,8 @@ static enum outcome listen_resolve(const struct invocation *invocation, const ch
 
 /* Nothing where the configuration enables no web process. */
 static enum outcome web_settings_make(const struct invocation *invocation, const char *dir, const struct config *config,
-                                      const struct agency *own, enum log_level level, struct buf *out, struct engine_settings *engine) {
+                                      const struct agency *own, enum log_level level, struct buf *out,
+                                      struct engine_settings *engine) {
     struct web_settings web = {.log_level = level};
     char text[CONFIG_TEXT_MAX + 8];
     bool serves = config->web_listen[0] != 0;

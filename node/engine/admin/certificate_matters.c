@@ -55,11 +55,16 @@ static void authority_tell(const struct matter_visitor *visitor, const struct en
     if (!settings->web_unlimited && !settings->web_lacking[0]) return;
     matter_id(&matter, MATTER_CERTIFICATE, settings->web_unlimited ? "web-authority" : "web-name");
     if (settings->web_unlimited)
-        matter_cause(&matter, "whoever has this node's web key can pose as any site to the browsers and tools that trust its web certificate. "
-                              "Make a limited one, restart the node, and give it to them in place of the old one");
+        matter_cause(
+            &matter,
+            "whoever has this node's web key can pose as any site to the browsers and tools that trust its web certificate. "
+            "Make a limited one, restart the node, and give it to them in place of the old one");
     else
-        matter_cause(&matter, "the web certificate is not for %s, so tools that call the node by that name refuse it. Make a new one, restart "
-                              "the node, and give it to them", settings->web_lacking);
+        matter_cause(
+            &matter,
+            "the web certificate is not for %s, so tools that call the node by that name refuse it. Make a new one, restart "
+            "the node, and give it to them",
+            settings->web_lacking);
     matter_command(&matter, "comity node certificate");
     visitor->visit(visitor->context, &matter);
 }

@@ -146,7 +146,7 @@ static void item_count(struct erasing *erasing, const struct page_head *head, ui
 static void item_end(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     struct engine *engine = erasing->engine;
     /* The operator's own reason may name the person who asked, and is for the ledger alone. */
-    const struct ending_reason reason = {.text = bytes_of_text("erased by its author")};
+    const struct ending_reason reason = {.text = bytes_of_text("it was erased")};
     struct object_view view;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && object_view_at(engine, &view, cursor) == OK;
     const struct item *object = passed_on ? &view.item : item;

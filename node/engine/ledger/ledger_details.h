@@ -25,6 +25,8 @@ void ledger_details_words(struct buf *out, struct bytes details, ledger_name *na
 /* Appends a map {key, values: [text...]} for each key but the hashes that only a proof needs, and returns their number. */
 uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_name *name, void *context);
 
+/* Of a row `out`: how many objects with personal or police data it newly disclosed to each recipient. */
+uint64_t ledger_details_transferred(struct bytes details);
 /* Appends the details without one field. */
 void ledger_details_without(struct buf *out, struct bytes details, const char *key);
 

@@ -5,6 +5,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ledger/ledger_details.h"
 #include "node/control/requests_ledger.h"
 
 #include <stdio.h>
@@ -26,6 +27,7 @@ struct looks {
     size_t count;
     struct subject_look *subject;
     struct ledger_look *ledger;
+    uint64_t next_row; /* of a question about transfers: the ledger's row that is read next; 0: it has not begun */
     struct buf answer;
     bool cut; /* the answer to the other node's question was truncated, because it became too long */
 };
@@ -43,6 +45,7 @@ static void first_end(struct looks *looks) {
     if (looks->ledger) ledger_check_free(&looks->ledger->check);
     free(looks->ledger);
     looks->ledger = NULL;
+    looks->next_row = 0;
     buf_free(&looks->answer);
     looks->cut = false;
 }
@@ -115,6 +118,46 @@ enum err looks_add(struct engine *engine, struct store_batch *batch, const uint8
     return err;
 }
 
+/* --- transfers of personal data --- */
+
+/* Adds a row that records a transfer in the period, or may have: one that cannot be read is the asker's to report. */
+static bool transfer_put(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct looks *looks = context;
+    static const uint8_t no_salt[DISCLOSURE_SALT_BYTES];
+    struct cursor period = cursor_of(bytes_of_buf(&looks->waiting[0].value));
+    const uint64_t since_ms = cursor_u64(&period), until_ms = cursor_u64(&period);
+    struct buf details = {0}, body = {0};
+    struct disclosure_row row;
+    const bool readable =
+        record->row_state == DISCLOSURE_GOOD && disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) == OK;
+    if (readable && (row.kind != DISCLOSURE_OUT || row.time_ms < since_ms || row.time_ms >= until_ms)) return true;
+    if (readable && record->details_state == DISCLOSURE_GOOD) {
+        if (ledger_details_transferred(bytes_of_buf(&record->details)) == 0) return true;
+        ledger_details_without(&details, bytes_of_buf(&record->details), "asked");
+    }
+    const struct told_ledger_row told = {.number = number,
+                                         .row_state = record->row_state,
+                                         .row = bytes_of(record->row, sizeof record->row),
+                                         .details_state = record->details_state,
+                                         .written = bytes_of(record->written, sizeof record->written),
+                                         .salt = bytes_of(no_salt, sizeof no_salt),
+                                         .details = bytes_of_buf(&details)};
+    looks->answer.failed |= details.failed || told_ledger_row_write(&body, &told) != OK;
+    frame_put(looks, FRAME_ANSWER_LEDGER, bytes_of_buf(&body));
+    buf_free(&details);
+    buf_free(&body);
+    return true;
+}
+
+static enum err transfers_turn(struct engine *engine, struct looks *looks) {
+    uint8_t hash[HASH_BYTES];
+    const uint64_t last = store_disclosure_last(engine->store, hash), from = looks->next_row;
+    if (from > last || looks->cut) return OK;
+    looks->next_row = last - from < LEDGER_RUN_ROWS ? last + 1 : from + LEDGER_RUN_ROWS;
+    const enum err err = store_disclosures(engine->store, from, looks->next_row - 1, transfer_put, looks);
+    return err == OK ? ERR_BUSY : err;
+}
+
 /* --- processing --- */
 
 static enum err begin(struct engine *engine, struct looks *looks) {
@@ -122,6 +165,11 @@ static enum err begin(struct engine *engine, struct looks *looks) {
     if (look->what == QUESTION_SUBJECT) {
         looks->subject = subject_look_new(engine, bytes_of_buf(&look->value), bytes_of_text(look->by), found, looks);
         return looks->subject ? ERR_BUSY : ERR_MEMORY;
+    }
+    if (look->what == QUESTION_TRANSFERS) {
+        looks->next_row = 1;
+        ledger_act(engine, NULL, NULL, "ledger transfers", look->by);
+        return ERR_BUSY;
     }
     looks->ledger = calloc(1, sizeof *looks->ledger);
     if (!looks->ledger) return ERR_MEMORY;
@@ -134,6 +182,9 @@ static void summary_put(struct engine *engine, struct looks *looks) {
     struct buf document = {0};
     if (looks->ledger) {
         ledger_check_document(&document, &looks->ledger->check);
+    } else if (looks->next_row > 0) {
+        document_map(&document, KEY("more", looks->cut));
+        looks->cut = false;
     } else {
         ledger_access_end(engine, &looks->subject->client);
         document_map(&document, KEY("more", (bool)(looks->subject->more || looks->cut)), KEY("texts_read", looks->subject->read));
@@ -151,6 +202,8 @@ void looks_work(struct engine *engine, struct looks *looks) {
         err = subject_look_turn(engine, looks->subject);
     else if (looks->ledger)
         err = ledger_look_turn(engine, looks->ledger);
+    else if (looks->next_row > 0)
+        err = transfers_turn(engine, looks);
     else
         err = begin(engine, looks);
     if (err == ERR_BUSY) return;

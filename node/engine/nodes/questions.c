@@ -1,3 +1,4 @@
+#include "node/control/requests_guards.h"
 #include "node/control/requests_ledger.h"
 #include "node/engine/nodes/questions.h"
 
@@ -28,7 +29,7 @@
 /* appended to the requester's name in an erasure request that a second person has confirmed */
 #define SECOND_PERSON " (second person)"
 
-SCHEMA(node_question, IS(1), FIXED(id), UINT(what, QUESTION_LEDGER, QUESTION_ERASE), STR(by, 0, PRINCIPAL_TEXT_BYTES),
+SCHEMA(node_question, IS(1), FIXED(id), UINT(what, QUESTION_LEDGER, QUESTION_TRANSFERS), STR(by, 0, PRINCIPAL_TEXT_BYTES),
        BIN(value, 0, ITEM_VALUE_BYTES_MAX), BIN(known, 0, 8 * QUESTION_KNOWN_MAX), STR(reason, 0, 1000));
 SCHEMA(node_answer, IS(1), FIXED(id), UINT(part, 0, ANSWER_PARTS_MAX), UINT(parts, 0, ANSWER_PARTS_MAX),
        BIN(text, 0, ANSWER_PART_BYTES));
@@ -308,18 +309,19 @@ uint64_t questions_due_ms(const struct engine *engine) {
 
 /* Can the node `node_id` answer questions from its agency's other nodes? The first release cannot, so a node that runs it is
    reported as not answering at once, instead of being waited for. */
-static bool knows_questions(const struct engine *engine, const uint8_t *node_id) {
+static bool knows_questions(const struct engine *engine, const uint8_t *node_id, enum question_what what) {
     uint32_t features;
-    return !announced_find(announced_of(engine), node_id, &features) || (features & FEATURE_SAY) != 0;
+    if (!announced_find(announced_of(engine), node_id, &features)) return what != QUESTION_TRANSFERS;
+    return (features & (what == QUESTION_TRANSFERS ? FEATURE_TRANSFERS : FEATURE_SAY)) != 0;
 }
 
-static void nodes_add(struct engine *engine, struct question *question, struct client *client) {
+static void nodes_add(struct engine *engine, struct question *question, struct client *client, enum question_what what) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     node_put(client, question->tag, engine->node_id, true, NULL);
     for (size_t i = 0; i < own->node_count; i++) {
         const uint8_t *node_id = own->nodes[i].id;
         if (own->nodes[i].revoked || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (!knows_questions(engine, node_id)) {
+        if (!knows_questions(engine, node_id, what)) {
             node_put(client, question->tag, node_id, false, "its version does not support the query: ask there, and upgrade it");
             continue;
         }
@@ -370,7 +372,7 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
        nodes so. */
     if (told.what == QUESTION_ERASE && needs_two_persons(engine)) snprintf(by + strlen(by), sizeof by - strlen(by), SECOND_PERSON);
     told.by = bytes_of_text(by);
-    nodes_add(engine, &question, client);
+    nodes_add(engine, &question, client, told.what);
     questions->list[questions->count++] = question;
     enum err err = nodes_tell(engine, batch, &question, &told);
     store_commit(engine->store, batch, 0);
@@ -415,6 +417,15 @@ enum err nodes_ask_subject(struct engine *engine, struct client *client, const s
     const struct ask_nodes_subject *ask = frame->record;
     const struct node_question told = {.what = QUESTION_SUBJECT, .value = ask->value, .known = ask->known};
     return nodes_ask(engine, client, frame, told);
+}
+
+enum err nodes_ask_transfers(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_period *ask = frame->record;
+    uint8_t period[16];
+    put_be64(period, ask->since_ms);
+    put_be64(period + 8, ask->until_ms);
+    return nodes_ask(engine, client, frame,
+                     (struct node_question){.what = QUESTION_TRANSFERS, .value = bytes_of(period, sizeof period)});
 }
 
 enum err nodes_ask_erase(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -20,9 +20,10 @@
 #define ANSWER_PARTS_MAX  1024
 
 enum question_what {
-    QUESTION_LEDGER = 1,  /* verify the disclosure ledger */
-    QUESTION_SUBJECT = 2, /* report the stored and disclosed data about a value or person */
-    QUESTION_ERASE = 3    /* erase all data about a value or person: node/engine/nodes/erasures.h */
+    QUESTION_LEDGER = 1,   /* verify the disclosure ledger */
+    QUESTION_SUBJECT = 2,  /* report the stored and disclosed data about a value or person */
+    QUESTION_ERASE = 3,    /* erase all data about a value or person: node/engine/nodes/erasures.h */
+    QUESTION_TRANSFERS = 4 /* report the transfers of personal data; the value is the period, as two times of 8 bytes */
 };
 
 struct node_question {

@@ -18,8 +18,8 @@ struct engine_settings {
     char proxy[CONFIG_TEXT_MAX + 8];     /* "tcp://HOST:PORT" of the SOCKS5 proxy; empty: links are direct */
     char proxy_except[CONFIG_TEXT_MAX];  /* hosts that are dialled without the proxy, as in struct config */
     uint64_t web_begins_ms, web_ends_ms; /* when the web process's TLS certificate is valid; 0: it has none */
-    bool web_unlimited; /* that certificate is the node's own, and its authority may certify any site */
-    char web_lacking[CONFIG_TEXT_MAX]; /* a name of this node that the authority may not certify; empty: none */
+    bool web_unlimited;                  /* that certificate is the node's own, and its authority may certify any site */
+    char web_lacking[CONFIG_TEXT_MAX];   /* a name of this node that the authority may not certify; empty: none */
     enum tlp live_pub_max;               /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
     bool factor_optional;                /* console users may act without a second factor */
 };

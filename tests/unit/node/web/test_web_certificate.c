@@ -72,7 +72,9 @@ static void renewed(void **state) {
     assert_int_equal(web_certificate_check(bytes_of_buf(&first), &more, NOW_S, &again), WEB_CERTIFICATE_GOOD);
     assert_false(web_certificate_faults(bytes_of_buf(&first), &more).unlimited);
     assert_string_equal(web_certificate_faults(bytes_of_buf(&first), &more).lacking, "new.example");
-    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), web_certificate_server_key(bytes_of_buf(&key)), &names, NOW_S), ERR_FORMAT);
+    assert_int_equal(
+        web_certificate_renew(&second, bytes_of_buf(&authority), web_certificate_server_key(bytes_of_buf(&key)), &names, NOW_S),
+        ERR_FORMAT);
 
     /* A certificate issued near the end of its authority expires with the authority. */
     buf_clear(&second);
@@ -96,9 +98,11 @@ static void unlimited_make(struct buf *out, struct bytes key) {
     gnutls_x509_crt_t crt;
     assert_int_equal(gnutls_x509_privkey_init(&secret) | gnutls_x509_crt_init(&crt), 0);
     assert_int_equal(gnutls_x509_privkey_import(secret, &pem, GNUTLS_X509_FMT_PEM), 0);
-    assert_int_equal(gnutls_x509_crt_set_version(crt, 3) | gnutls_x509_crt_set_serial(crt, "\1", 1) | gnutls_x509_crt_set_key(crt, secret) |
-                         gnutls_x509_crt_set_dn(crt, "CN=Comity", NULL) | gnutls_x509_crt_set_basic_constraints(crt, 1, 0) |
-                         gnutls_x509_crt_set_activation_time(crt, NOW_S) | gnutls_x509_crt_set_expiration_time(crt, NOW_S + 3650 * DAY_S), 0);
+    assert_int_equal(gnutls_x509_crt_set_version(crt, 3) | gnutls_x509_crt_set_serial(crt, "\1", 1) |
+                         gnutls_x509_crt_set_key(crt, secret) | gnutls_x509_crt_set_dn(crt, "CN=Comity", NULL) |
+                         gnutls_x509_crt_set_basic_constraints(crt, 1, 0) | gnutls_x509_crt_set_activation_time(crt, NOW_S) |
+                         gnutls_x509_crt_set_expiration_time(crt, NOW_S + 3650 * DAY_S),
+                     0);
     assert_int_equal(gnutls_x509_crt_sign2(crt, crt, secret, GNUTLS_DIG_SHA256, 0), 0);
     assert_int_equal(gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem), 0);
     buf_put_raw(out, pem.data, pem.size);
