@@ -338,12 +338,12 @@ static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form 
 static bool gone(struct misp *misp, const struct misp_put *put, const char *bar) {
     const struct misp_attribute *attribute = put->attribute;
     if (yes(attribute->deleted) || (put->object && yes(put->object->deleted))) {
-        leave_out(misp, 1, bytes_of(NULL, 0), "attributes deleted in MISP: withdrawn, if they were published");
+        leave_out(misp, 1, bytes_of(NULL, 0), "attributes deleted in MISP" MISP_WITHDRAWN);
     } else if (bar) {
         refuse(misp, attribute->uuid, bar);
         if (repeated(misp)) return true;
     } else if (put->until_ms > 0 && put->until_ms <= misp->options->now_ms) {
-        leave_out(misp, 1, bytes_of(NULL, 0), "attributes that a sighting says have expired: withdrawn, if they were published");
+        leave_out(misp, 1, bytes_of(NULL, 0), "attributes that a sighting says have expired" MISP_WITHDRAWN);
     } else {
         return false;
     }

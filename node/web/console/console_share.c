@@ -17,6 +17,7 @@
 #include "node/formats/derived.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsontree.h"
+#include "node/formats/misp/misp.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/json/left_out_json.h"
 #include "node/formats/table/report.h"
@@ -297,15 +298,14 @@ static void on_answered(void *context, const struct answer *answer, struct bytes
     web_markings_answered(&((struct sharing *)context)->markings, answer);
 }
 
-static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
-    (void)place;
-    (void)id;
-    ((struct sharing *)context)->withdrawn++;
-}
-
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    struct sharing *sharing = context;
     (void)place;
-    left_out_add(&((struct sharing *)context)->left_out, reason, count);
+    /* The console recalls nothing, and has words of its own for that. */
+    if (strstr(reason, MISP_WITHDRAWN))
+        sharing->withdrawn += count;
+    else
+        left_out_add(&sharing->left_out, reason, count);
 }
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
@@ -435,7 +435,6 @@ void console_share(struct console_ask *ask, struct buf *out) {
                                                .refuse = on_refuse,
                                                .unsure = on_unsure,
                                                .answered = on_answered,
-                                               .withdraw = on_withdraw,
                                                .note = on_note,
                                                .leave_out = on_leave_out,
                                                .containers = on_containers};
