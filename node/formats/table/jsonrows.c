@@ -149,6 +149,11 @@ static void on_layout(void *context, const struct table *table) {
     struct jsonrows *records = context;
     records->options->layout(records->options->context, table);
 }
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    struct jsonrows *records = context;
+    struct intake_place back = place_back(records, place);
+    records->options->leave_out(records->options->context, &back, reason, count);
+}
 static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
     struct jsonrows *records = context;
     struct intake_place back = place_back(records, place);
@@ -317,6 +322,7 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     if (options->note) records->own.note = on_note;
     if (options->layout) records->own.layout = on_layout;
     if (options->withdraw) records->own.withdraw = on_withdraw;
+    if (options->leave_out) records->own.leave_out = on_leave_out;
     records->next_line = 1;
     records->json = json_new(&handlers, CSV_ROW_BYTES_MAX, offset_first);
     records->walk = jsonwalk_new(&events);

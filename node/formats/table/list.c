@@ -38,6 +38,8 @@ struct list {
     struct list_section *continued; /* as given to list_continue; null: the input is a whole list */
     struct bytes written;           /* the line under way */
     struct bytes remark;            /* the comment behind it */
+    bool indented;                  /* the line under way */
+    bool entered;                   /* the last value began its line, so indented lines are its details */
     bool rules;                     /* this is an ad blocker's list */
     bool bulleted;                  /* that line */
     enum tlsprint print;            /* the hashes that follow are these fingerprints, as the last heading or comment says */
@@ -113,7 +115,7 @@ static void refuse(struct list *list, struct bytes value, const char *reason) {
 
 /* The line is refused because it is no line of a list at all. It may be a sentence that names the whole text's label. */
 static void unreadable(struct list *list, struct bytes text, const char *reason) {
-    if (!list->rules) survey_unreadable(list->options->survey, text);
+    if (!list->rules && !(list->indented && list->entered)) survey_unreadable(list->options->survey, text);
     survey_sentence(list->options->survey, text);
     refuse(list, text, reason);
 }
@@ -176,6 +178,8 @@ static enum err value_put(struct list *list, struct generate_source *source, con
         refuse(list, list->written, advice);
         return OK;
     }
+    list->entered = !list->indented;
+    if (list->indented) survey_indented(list->options->survey);
     source->observable = reading->value;
     source->written = reading->written;
     source->port = reading->port;
@@ -450,6 +454,7 @@ static enum err line_read(struct list *list, struct bytes line) {
         return OK;
     }
     list->place.index++;
+    list->indented = blank(line.data[0]);
     if (!pack_utf8_valid(text)) {
         unreadable(list, text, "invalid UTF-8; save the list as UTF-8");
         return OK;

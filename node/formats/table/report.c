@@ -31,6 +31,7 @@ enum err report_read(struct report *report, struct bytes text) {
     struct buf windows = {0}, page = {0};
     text = encoding_utf8(&windows, text);
     if (html_likely(text)) {
+        (void)textlabel_read(&report->label, html_title(text));
         html_text(&page, text, false);
         text = bytes_of_buf(&page);
     }

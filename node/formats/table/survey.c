@@ -23,6 +23,10 @@ void survey_value(struct survey *survey, uint64_t line) {
     survey->line = line;
 }
 
+void survey_indented(struct survey *survey) {
+    if (runs(survey)) survey->indented++;
+}
+
 void survey_heading(struct survey *survey, const struct textlabel *label) {
     if (runs(survey)) textlabel_merge(&survey->pending, label);
 }
@@ -69,7 +73,9 @@ void survey_end(struct survey *survey) {
         if (shapes[shape] > shapes[most]) most = shape;
     const uint64_t shaped = survey->unreadable - shapes[FOREIGN_WORDS];
     const bool other = shaped >= SHAPED_MIN && shaped >= shapes[FOREIGN_WORDS];
-    if (survey->unreadable <= survey->read || !(other || survey->unreadable >= UNREADABLE_MIN)) return;
+    /* However long its lists of addresses are, a configuration has them below its settings. */
+    const bool nested = other && survey->indented >= survey->read;
+    if (!nested && (survey->unreadable <= survey->read || !(other || survey->unreadable >= UNREADABLE_MIN))) return;
     snprintf(survey->refusal, sizeof survey->refusal,
              "%" PRIu64 " of %" PRIu64 " lines cannot be read: this seems to be %s, so nothing of it is published; "
              "--format list or --format csv takes the lines that can be read, and names the others",

@@ -18,15 +18,16 @@ struct survey {
     bool running; /* the first reading is under way: nothing is generated */
     bool failed;  /* memory ran out */
     /* A marking between two values of a sheet heads a section. Any other is a title or a footer, and covers the whole input. */
-    struct textlabel pending;                               /* the markings since the last value */
-    uint64_t line;                                          /* of the sheet's last value; 0: it had none yet */
-    uint64_t read, unreadable, shapes[FOREIGN_SHAPE_COUNT]; /* lines */
+    struct textlabel pending;                                         /* the markings since the last value */
+    uint64_t line;                                                    /* of the sheet's last value; 0: it had none yet */
+    uint64_t read, indented, unreadable, shapes[FOREIGN_SHAPE_COUNT]; /* lines */
 };
 
 void survey_free(struct survey *survey);
 
 /* What the readers tell it. Each does nothing unless `survey` is running; it may be null. */
 void survey_value(struct survey *survey, uint64_t line);
+void survey_indented(struct survey *survey); /* the next value of a list does not begin its line */
 void survey_heading(struct survey *survey, const struct textlabel *label);
 void survey_sentence(struct survey *survey, struct bytes text); /* a text outside the rows, which may name a label */
 void survey_unreadable(struct survey *survey, struct bytes line);

@@ -19,6 +19,15 @@ bool html_likely(struct bytes text) {
     return strcasestr(head, "<html") || strcasestr(head, "<!doctype html") || strcasestr(head, "<body");
 }
 
+struct bytes html_title(struct bytes page) {
+    for (size_t at = 0; at < page.size; at++) {
+        if (page.data[at] != '<' || !opens(bytes_of(page.data + at, page.size - at), "<title")) continue;
+        const uint8_t *end = memchr(page.data + at + 1, '<', page.size - at - 1);
+        return bytes_of(page.data + at + strlen("<title"), (end ? (size_t)(end - page.data) : page.size) - at - strlen("<title"));
+    }
+    return bytes_of(NULL, 0);
+}
+
 static bool named(struct bytes tag, const char *name) {
     size_t size = strlen(name);
     return tag.size >= size && strncasecmp((const char *)tag.data, name, size) == 0 &&

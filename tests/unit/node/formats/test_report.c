@@ -36,6 +36,7 @@ static void test_label_covers_all(void **state) {
         {"TLP:CLEAR\n" STORY "Please treat all of this as TLP\u00a0Red, as agreed.\n", TLP_RED},
         {"Traffic Light Protocol (TLP): Amber\n" STORY, TLP_AMBER},
         {"<html><body><p>" STORY "</p><footer>TLP:<b>RED</b></footer></body></html>", TLP_RED},
+        {"<html><head><title>TLP:AMBER</title></head><body>" STORY, TLP_AMBER},
         {"TLP:CLEAR\n" STORY, TLP_GREEN},
         {"Red\n" STORY "It kept a secret. We use the TLP: see our terms.\n", TLP_GREEN},
     };

@@ -51,6 +51,7 @@ static void test_other_kinds(void **state) {
     static const char *const cases[][2] = {
         {"[resolver]\nport = 53\nmode=strict\n192.0.2.53\n", "configuration"},
         {"upstream app {\n  keepalive 8;\n  192.0.2.8\n}\n", "program or a configuration"},
+        {"mode: strict\nport: 53\nforward:\n  - 192.0.2.1\n  - 192.0.2.2\n  - 192.0.2.3\n  - 192.0.2.4\n", "configuration"},
         {"#!/bin/sh\nhelper.example\n", "program"},
         {"403 Forbidden\n192.0.2.77\n", "error page"},
         {"Received: by a\nFrom: b\n\nlure.example\n", "mail"},
@@ -60,7 +61,7 @@ static void test_other_kinds(void **state) {
         if (taking.item_count > 0 || taking.refusal_count != 1 || !taking_refused(&taking, cases[i][1]))
             fail_msg("%s", cases[i][0]);
         publish(bytes_of_text(cases[i][0]), INTAKE_LIST);
-        assert_int_equal(taking.item_count, 1);
+        assert_true(taking.item_count > 0);
     }
 }
 
@@ -75,6 +76,7 @@ static void test_mostly_unreadable(void **state) {
                  {"", "no value", 10, 10, true},
                  {"", "no value", 9, 10, false},
                  {"", "CVE-2031-1234", 1, 20, true},
+                 {"", "\tdetail: of the entry", 1, 20, true},
                  {"", "||a.example^$csp=x", 1, 20, true},
                  {"", "??", 4000, 4001, false},
                  {"value,type\n", "no value,", 3, 10, false},

@@ -488,6 +488,8 @@ static void test_rows_accounted(void **state) {
     buf_put_u8(&taking.left, 0);
     assert_string_equal((char *)taking.left.data,
                         "1 lines with values above the names of the columns\n1 rows whose columns of values are empty\n");
+    taking_run_text(&taking, "{\"ip\":\"192.0.2.1\",\"note\":\"a\"}\n{\"note\":\"the end\"}\n");
+    assert_true(bytes_equal_text(bytes_of_buf(&taking.left), "1 rows whose columns of values are empty\n"));
     taking.options.marks = &personal;
     taking_run_text(&taking, "Sukunimi,IBAN\nAa," IBAN "\nBb,\n");
     assert_true(taking.item_count == 1 && taking_refused(&taking, "no name"));
