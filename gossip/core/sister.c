@@ -1,5 +1,6 @@
 #include "gossip/core/sister.h"
 
+#include "crypto/epoch.h"
 #include "gossip/core/core.h"
 
 #include <stdlib.h>
@@ -20,10 +21,21 @@ static struct sister_block *find(const struct gossip *gossip, const uint8_t *nod
     return NULL;
 }
 
+static enum err readers_add(struct gossip *gossip, struct sister_block *block, struct bytes readers) {
+    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size && block->count < EPOCH_SLOTS_MAX; at += NODE_ID_BYTES) {
+        if (sister_reads(gossip, block->node_id, block->seq, readers.data + at)) continue;
+        uint8_t(*grown)[NODE_ID_BYTES] = realloc(block->readers, (block->count + 1) * NODE_ID_BYTES);
+        if (!grown) return ERR_MEMORY;
+        block->readers = grown;
+        memcpy(block->readers[block->count++], readers.data + at, NODE_ID_BYTES);
+    }
+    return OK;
+}
+
 enum err gossip_sister_block(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                              struct bytes readers) {
-    struct sister_block block = {.seq = seq, .count = readers.size / NODE_ID_BYTES};
-    if (find(gossip, node_id, seq)) return OK;
+    struct sister_block block = {.seq = seq, .count = readers.size / NODE_ID_BYTES}, *known = find(gossip, node_id, seq);
+    if (known) return readers_add(gossip, known, readers);
     if (!gossip->sisters) gossip->sisters = calloc(LIMIT_SISTER_BLOCKS, sizeof *gossip->sisters);
     block.readers = gossip->sisters ? calloc(block.count + 1, NODE_ID_BYTES) : NULL;
     if (!block.readers) return ERR_MEMORY;

@@ -47,8 +47,10 @@
 #define FEATURE_STANDINGS (1u << 18)
 /* the node tells the other nodes of its agency its transfers of personal data */
 #define FEATURE_TRANSFERS (1u << 19)
+/* the node sends a restored reader what retired nodes of its agency had sent, and says whether that is all */
+#define FEATURE_RETIRED 131072u
 #define FEATURES_HERE                                                                                                              \
-    (FEATURE_SKIPS_UNKNOWN | FEATURE_STANDINGS | FEATURE_TRANSFERS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT |         \
+    (FEATURE_SKIPS_UNKNOWN | FEATURE_RETIRED | FEATURE_STANDINGS | FEATURE_TRANSFERS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT |         \
      FEATURE_CHARTERS | FEATURE_SAY | FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | \
      FEATURE_MEMORY | FEATURE_TEXTS_PAYLOAD)
 

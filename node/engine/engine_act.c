@@ -9,7 +9,8 @@
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/owed.h"
-#include "node/engine/recall/narrow.h"
+#include "node/engine/memory/address.h"
+#include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/net/proxy.h"
 
@@ -53,7 +54,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     struct entry entry;
     const struct draft *draft = publisher_store_entries(engine, action, &batch);
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
-    if (draft->type == ENTRY_BLOCK) narrow_keep(engine, batch, draft->seq, bytes_of_buf(&draft->narrowed));
+    if (draft->type == ENTRY_BLOCK) address_keep(engine, batch, draft);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);
 }

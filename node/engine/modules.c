@@ -52,6 +52,7 @@
 #include "node/engine/sources/sources.h"
 #include "node/engine/admin/post_store.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/ingest/gaps.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
@@ -99,8 +100,15 @@
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
-    {MEMORY_END, ending_learned},      {MEMORY_END_KEY, ending_learned}, {MEMORY_END_OF_ONE, ending_learned},
-    {FACT_RECALL, recall_due_learned}, {FACT_RECEIPT, receipt_learned},  {0},
+    {MEMORY_END, ending_learned},
+    {MEMORY_END_KEY, ending_learned},
+    {MEMORY_END_OF_ONE, ending_learned},
+    {FACT_RECALL, recall_due_learned},
+    {FACT_RECEIPT, receipt_learned},
+    {FACT_EPOCH, makeup_learned},
+    {FACT_AUDIENCE, makeup_learned},
+    {FACT_ADDRESS, makeup_addressed},
+    {0},
 };
 
 static enum err memory_open(struct engine *engine) {
@@ -138,7 +146,6 @@ static const struct module list[] = {
     {.name = "ML-KEM ciphertexts", STATE(pair_texts)},
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
-    {.name = "narrow", STATE(narrowing), .load = narrow_load, .work = narrow_pump},
     {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
     {.name = "recalls of other nodes",
      STATE(awaited),
@@ -153,6 +160,7 @@ static const struct module list[] = {
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
     {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
     {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
+    {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},
     {.name = "groups",
      STATE(groups),
@@ -351,6 +359,7 @@ static const struct module list[] = {
      .free = versions_free,
      .busy = versions_busy,
      .arrived = versions_arrived},
+    {.name = "addresses", STATE(addresses), .load = narrow_load, .free = addresses_free},
     {.name = "make-up",
      STATE(makeup),
      .load = makeup_load,
@@ -398,6 +407,7 @@ static const struct message_type messages[] = {
     {GRANT_ASK_TYPE, grants_asked, true},
     {GRANT_TYPE, grants_taken, true},
     {HEIR_TYPE, successors_take, true},
+    {GAPS_TYPE, gaps_take, true},
     {LOST_ASK_TYPE, lost_epochs_asked, true},
     {LOST_GIVEN_TYPE, lost_epochs_given, true},
     {HIT_QUESTION_TYPE, answering_question, true},

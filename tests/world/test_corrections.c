@@ -159,7 +159,10 @@ static void test_without_permissions(void **state) {
     const size_t second = police_sibling(world, A);
     world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(3), "Carl Beispiel", "1960-01-02", ""));
     world_run(world, 5 * SECOND);
-    world_refused(world, second, "correct it there", "correct " PERSON_ID(3) " --set name=Karl --reason name");
+    world_must(world, second, "correct " PERSON_ID(3) " --set name=Karl --reason name");
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, B, "get " PERSON_ID(3), "Karl"));
+    assert_false(world_holds(world, C, "Karl"));
     world_close(world);
 }
 

@@ -1,6 +1,9 @@
-/* What a partner has missed is made up: rosters, history, and what remains of recalled blocks. */
+/* What a partner has missed is made up: rosters, narrowings, history, and the objects of retired nodes. */
 #include "tests/world/parts.h"
+#include "tests/world/police.h"
 
+#include "node/engine/ownlog/epochs.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
@@ -143,6 +146,216 @@ static void test_an_erasure_at_a_reader_is_no_difference(void **state) {
     world_close(world);
 }
 
+/* --- narrowing --- */
+
+static size_t sibling(struct world *world, size_t first) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, first));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void test_a_partner_that_is_pinned_again_loses_a_narrowed_version(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 8);
+    publish(world, A, VERSION("1", "coral.example"), "--tlp green --to b,c");
+    must(world, A, "trust remove c");
+    publish(world, A, VERSION("2", "shoal.example"), "--tlp amber --to b");
+    pin(world, A, 'c');
+    assert_false(world_holds(world, C, "coral.example"));
+    assert_true(world_finds(world, B, "shoal.example"));
+    world_close(world);
+}
+
+/* The nodes publish while they hear nothing of each other, the later version first. */
+static void test_any_node_narrows_in_any_order(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 9);
+    const size_t second = sibling(world, A);
+    world_stop(world, A);
+    publish(world, second, VERSION("2", "shoal.example"), "--tlp amber --to b");
+    world_stop(world, second);
+    world_stop(world, B);
+    world_cut(world, A, C);
+    world_start(world, A);
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to b,c");
+    world_heal(world, A, C);
+    world_run(world, 2 * MINUTE);
+    world_start(world, B);
+    world_start(world, second);
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, C, "coral.example") || world_holds(world, C, "shoal.example"));
+    assert_true(world_finds(world, B, "shoal.example") && world_finds(world, A, "shoal.example"));
+    world_close(world);
+}
+
+static void test_only_a_version_that_leaves_somebody_out_narrows(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 10);
+    const size_t second = sibling(world, A);
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to b");
+    publish(world, A, "listed.example\n", "--format list --tlp amber --to c");
+    publish(world, second, VERSION("2", "shoal.example"), "--tlp amber --to b,c");
+    publish(world, second, "listed.example (again)\n", "--format list --tlp amber --to b");
+    assert_true(world_holds(world, B, "coral.example") && world_finds(world, C, "listed.example"));
+    publish(world, A, VERSION("3", "lagoon.example"), "--tlp amber --to c");
+    world_run(world, 5 * SECOND);
+    assert_false(world_holds(world, B, "coral.example") || world_holds(world, B, "shoal.example"));
+    assert_true(world_finds(world, C, "lagoon.example"));
+    world_close(world);
+}
+
+static void test_an_old_file_in_another_form_goes_to_no_further_agency(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 11);
+    must(world, A, "group create dune");
+    must(world, A, "group add dune b");
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to group:dune");
+    publish(world, A, VERSION("2", "shoal.example"), "--tlp amber --to group:dune");
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to c --json");
+    assert_non_null(strstr(world_said(world), "\"replaced\":1"));
+    assert_false(world_holds(world, C, "coral.example"));
+    world_close(world);
+}
+
+static void test_a_reader_that_may_not_have_the_new_version_loses_the_old_one(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 12);
+    publish(world, A, VERSION("1", "coral.example"), "--tlp green --to b,c");
+    world_stop(world, C);
+    world_sleep(world, 80 * DAY);
+    world_run(world, MINUTE);
+    publish(world, A, VERSION("2", "shoal.example"), "--tlp amber --to b,c");
+    police_policy(world, A, "agencies:\n  c: {label_max: TLP:GREEN}\n");
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, C, "coral.example") || world_holds(world, C, "shoal.example"));
+    assert_true(world_finds(world, B, "shoal.example"));
+    world_close(world);
+}
+
+static void test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 17);
+    const size_t away[] = {sibling(world, A), sibling(world, B)};
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to b");
+    for (size_t i = 0; i < 2; i++) world_stop(world, away[i]);
+    for (size_t i = 0; i < 8; i++) world_sleep(world, 10 * DAY);
+    publish(world, A, VERSION("2", "shoal.example"), "--tlp amber --to b");
+    publish(world, A, "others.example\n", "--format list --tlp amber --to c");
+    for (size_t i = 0; i < 2; i++) world_start(world, away[i]);
+    world_run(world, 3 * MINUTE);
+    for (size_t i = 0; i < 2; i++) assert_true(world_finds(world, away[i], "shoal.example"));
+    assert_true(world_finds(world, away[0], "others.example"));
+    assert_false(world_holds(world, away[1], "others.example"));
+    world_close(world);
+}
+
+/* --- retired nodes and restored readers --- */
+
+static void retire(struct world *world, size_t by, size_t node) {
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+    world_crash(world, node);
+    world_must(world, by, "node revoke %s", id);
+    world_run(world, 5 * SECOND);
+}
+
+static size_t b_restore(struct world *world) {
+    char dir[WORLD_DIR_BYTES];
+    world_crash(world, B);
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s/../b.backup --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", world_dir(world, A));
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    world_run(world, 5 * MINUTE);
+    return node;
+}
+
+static void test_a_sibling_serves_what_a_retired_node_published(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 13);
+    const size_t second = sibling(world, A);
+    publish(world, second, "early.example\n", "--format list --tlp amber --to b");
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    publish(world, second, "strict.example\n", "--format list --tlp amber+strict --to b");
+    publish(world, second, "sand.example\n", "--format list --tlp green --to all");
+    publish(world, second, "others.example\n", "--format list --tlp amber --to c");
+    retire(world, A, second);
+    const size_t node = b_restore(world);
+    assert_true(world_finds(world, node, "sand.example") && world_finds(world, node, "strict.example"));
+    assert_false(world_holds(world, node, "others.example"));
+    assert_null(strstr(world_must(world, node, "matter list --json"), "delivery-retired"));
+    world_must(world, node, "verify --with a");
+    world_close(world);
+}
+
+/* Only the retired node could read the copy that it had sealed to b. */
+static void test_a_restored_node_says_what_it_lacks(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 14);
+    const size_t second = sibling(world, A);
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    publish(world, second, "sand.example\n", "--format list --tlp amber --to c");
+    publish(world, second, "sand.example\n", "--format list --tlp amber --to b,c");
+    retire(world, A, second);
+    const size_t node = b_restore(world);
+    world_crash(world, node);
+    world_start(world, node);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, node, "sand.example"));
+    assert_non_null(strstr(world_must(world, node, "matter list"), "lacks objects that a retired node of a"));
+    assert_int_equal(world_ask(world, node, "verify --with a"), 1);
+    world_close(world);
+}
+
+static void test_the_history_of_a_retired_node_is_not_lost(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 15);
+    const size_t second = sibling(world, A);
+    must(world, A, "group create dune --history all");
+    must(world, A, "group add dune b");
+    must(world, A, "trust remove c");
+    publish(world, second, "sand.example\n", "--format list --tlp amber --to group:dune");
+    publish(world, second, "open.example\n", "--format list --tlp green --to all");
+    pin(world, A, 'c');
+    publish(world, second, "withheld.example\n", "--format list --tlp amber --to 'group:dune - c'");
+    retire(world, A, second);
+    must(world, A, "group add dune c");
+    assert_true(world_finds(world, C, "sand.example"));
+    assert_false(world_holds(world, C, "withheld.example") || world_holds(world, C, "open.example"));
+    must(world, A, "publish --again-to c");
+    assert_true(world_finds(world, C, "open.example"));
+    world_close(world);
+}
+
+/* After a start the key process is asked again about an epoch that is not ours, and ML-KEM ciphertexts arrive meanwhile. */
+static void test_an_epoch_that_is_decided_does_not_wait_again(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 16);
+    struct entry entry;
+    struct block_body body;
+    struct buf bytes = {0};
+    bool verified, busy;
+    publish(world, A, "sand.example\n", "--format list --tlp amber --to b");
+    const struct engine *author = world->nodes[A].engine;
+    const uint64_t seq = publisher_of(author)->durable;
+    assert_int_equal(store_entry(author->store, author->node_id, seq, &bytes, &verified), OK);
+    assert_int_equal(entry_parse(&entry, bytes_of_buf(&bytes)), OK);
+    assert_int_equal(block_body_read(&body, entry.body), OK);
+    world_crash(world, C);
+    world_start(world, C);
+    world_run(world, 5 * SECOND);
+    struct engine *relay = world->nodes[C].engine;
+    assert_int_equal(epochs_of_block(relay, author->node_id, seq, body.epoch_seq, &busy)->state, EPOCH_PENDING);
+    epochs_retry(relay, author->node_id);
+    world_run(world, 5 * SECOND);
+    assert_int_equal(epochs_of_block(relay, author->node_id, seq, body.epoch_seq, &busy)->state, EPOCH_NOT_OURS);
+    buf_free(&bytes);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_partner_that_is_pinned_again_gets_the_rosters),
@@ -152,6 +365,16 @@ int main(void) {
         world_test(test_history_waits_until_the_new_member_is_pinned),
         world_test(test_a_partner_that_is_pinned_again_gets_what_remains_of_a_block),
         world_test(test_an_erasure_at_a_reader_is_no_difference),
+        world_test(test_a_partner_that_is_pinned_again_loses_a_narrowed_version),
+        world_test(test_any_node_narrows_in_any_order),
+        world_test(test_only_a_version_that_leaves_somebody_out_narrows),
+        world_test(test_an_old_file_in_another_form_goes_to_no_further_agency),
+        world_test(test_a_reader_that_may_not_have_the_new_version_loses_the_old_one),
+        world_test(test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got),
+        world_test(test_a_sibling_serves_what_a_retired_node_published),
+        world_test(test_a_restored_node_says_what_it_lacks),
+        world_test(test_the_history_of_a_retired_node_is_not_lost),
+        world_test(test_an_epoch_that_is_decided_does_not_wait_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -73,7 +73,7 @@ const struct command cmd_correct = {
     .details =
         "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"
         "pass the correction on too. Whoever may not or cannot get it loses the wrong version by a recall. FILE holds the whole\n"
-        "corrected object in JSON. Run the command at the node that published the object.\n"
+        "corrected object in JSON. Any node of the agency that knows its recipients can correct an object.\n"
         "Of a person from a table or from MISP, --set takes the fields name, alias, date_of_birth, phone, email, iban, wallet,\n"
         "plate, vin, passport and others. It replaces all values of the field; write several as '[\"one\", \"two\"]'.\n"
         "A correction of personal or police data is an open matter at each recipient, until somebody there runs `show`, which\n"

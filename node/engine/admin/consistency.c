@@ -3,6 +3,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
+#include "node/engine/ingest/gaps.h"
 #include "node/engine/runtime/request_answers.h"
 #include "gossip/core/clocks.h"
 
@@ -96,6 +97,16 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }
 
+/* The payloads of a retired node may all be here, and sealed to the node from whose backup this one was restored. */
+static void gap_reason(struct engine *engine, struct reasons *reasons, const char *peer, const uint8_t *node_id) {
+    struct gossip_log_view log;
+    const enum gap gap = gossip_log_find(engine->gossip, node_id, &log) ? gaps_with(engine, log.agency_id) : GAP_NONE;
+    if (gap == GAP_NONE) return;
+    reason(reasons, "%s %s objects that a retired node of %s sent since the backup from which it was restored", engine->own_name,
+           gap == GAP_CERTAIN ? "lacks" : "may lack", peer);
+    reasons->notes += gap != GAP_CERTAIN;
+}
+
 /* Collects the reasons why this node and the peer do not hold the same data. The list may end with a note that the peer's report
    was incomplete. That note is not counted as a difference, so that it does not change the exit code of `comity verify`, on which
    scripts rely. */
@@ -110,6 +121,7 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
         for (unsigned why = 0; why <= LACK_KINDS; why++) there -= row->lacks_there[why] < there ? row->lacks_there[why] : there;
     }
     if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still requested", peer, (unsigned long long)there);
+    gap_reason(engine, reasons, peer, action->verified.node_id);
     if (looking) reason(reasons, "%s is still scanning its store: try again later", engine->own_name);
     if (action->verified.looking) reason(reasons, "%s is still scanning its store: try again later", peer);
     if (llabs(ahead_ms) > (long long)CLOCKS_APART_MS)

@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ingest/gaps.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "gossip/core/author.h"
@@ -330,6 +331,7 @@ void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t
 void grants_taken(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct grant grant;
     if (!grant_read(&grant, seen->item->text)) return;
+    gaps_granted(engine, batch, seen->node_id);
     for (size_t at = 0; at + GRANT_BYTES <= grant.epochs.size; at += GRANT_BYTES)
         grants_keep(engine, batch, seen->node_id, get_be64(grant.epochs.data + at), grant.epochs.data + at + 8);
 }

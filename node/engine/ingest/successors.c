@@ -2,6 +2,7 @@
 
 #include "crypto/verify.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/ingest/gaps.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/recall/receipts.h"
@@ -36,26 +37,32 @@ static bool mark_read(struct heir *heir, const char *mark) {
            heir_read(heir, bytes_of(text, size));
 }
 
+enum err successors_tell(struct engine *engine, const struct heir *heir, const struct agency *agency,
+                         const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct statement statement = {.type = HEIR_TYPE,
+                                        .schema = heir_schema(),
+                                        .record = heir,
+                                        .agencies = agency->id,
+                                        .agency_count = memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .over_link = true,
+                                        .node_id = node_id};
+    return statement_publish(engine, NULL, &statement);
+}
+
 void successors_announce(struct engine *engine, const char *mark) {
     struct heir heir;
     enum err err = mark_read(&heir, mark) ? OK : ERR_NOT_FOUND;
+    if (err == OK) gaps_begin(engine, &heir);
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (size_t k = 0; err == OK && k < agency->node_count; k++) {
             const struct agency_node *node = &agency->nodes[k];
-            const struct statement statement = {.type = HEIR_TYPE,
-                                                .schema = heir_schema(),
-                                                .record = &heir,
-                                                .agencies = agency->id,
-                                                .agency_count = i > 0,
-                                                .tlp = TLP_AMBER,
-                                                .carriage = CARRIAGE_RELAY,
-                                                .over_link = true,
-                                                .node_id = node->id};
             if (node->revoked || memcmp(node->id, heir.lost, NODE_ID_BYTES) == 0 ||
                 memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
                 continue;
-            err = statement_publish(engine, NULL, &statement);
+            err = successors_tell(engine, &heir, agency, node->id);
         }
     }
     if (err != OK && err != ERR_NOT_FOUND)
@@ -137,6 +144,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, get_be64(row.data));
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost);
     grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
+    gaps_serve(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
     publisher_readers_forget(engine);
@@ -144,7 +152,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
 }
 
 void successors_work(struct engine *engine) {
-    if (!grants_of(engine)->heirs) return;
+    if (!grants_of(engine)->heirs || engine->replaying) return;
     grants_of(engine)->heirs = false;
     store_wait(engine->store);
     if (store_meta_each(engine->store, META_HEIR, heir_serve, engine) != OK)

@@ -338,6 +338,16 @@ static void known(struct engine *engine, const struct epoch *epoch) {
     if (engine_step(engine, &event) != OK) engine_fail(engine, "the core refused an epoch");
 }
 
+static bool verdict_stored(struct engine *engine, const struct epoch *epoch) {
+    char name[96];
+    struct buf row = {0};
+    verdict_name(name, epoch->node_id, epoch->seq);
+    const bool stored = store_meta(engine->store, name, &row) == OK;
+    if (row.size > 0) secret_wipe(row.data, row.size);
+    buf_free(&row);
+    return stored;
+}
+
 void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret, enum err why) {
     if (which >= EPOCHS_HELD) return;
     struct epoch *epoch = &epochs_of(engine)->table[which];
@@ -348,7 +358,9 @@ void epochs_opened(struct engine *engine, uint64_t which, const uint8_t *secret,
     }
     struct unsearched texts = {0};
     if (!secret) texts = pair_texts_unsearched(engine, epoch->node_id, epoch->seq, epoch->dated_ms);
-    if (!secret && (epoch->again || texts.awaited)) { /* the answer is open: free the slot for other epochs meanwhile */
+    /* The answer is open: free the slot for other epochs meanwhile. Not if it was stored before: nobody would ask again, and the
+       payloads that wait for it would wait for ever. */
+    if (!secret && (epoch->again || texts.awaited) && !verdict_stored(engine, epoch)) {
         postpone(engine, epoch->agency_id, epoch->node_id, epoch->seq, !epoch->again);
         secret_wipe(epoch, sizeof *epoch);
         return;

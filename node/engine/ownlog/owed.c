@@ -206,6 +206,7 @@ void owed_free(struct engine *engine) {
     audience_free(&owed->sending.all);
     buf_free(&owed->sending.row);
     buf_free(&owed->sending.page);
+    buf_free(&owed->sending.holding);
     free(owed->sending.runs);
     free(owed->sending.lacks);
     *owed = (struct owed){0};

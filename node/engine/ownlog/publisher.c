@@ -31,7 +31,7 @@ void publisher_free(struct engine *engine) {
     for (size_t i = 0; i < PUBLISHER_DRAFTS_MAX; i++) {
         struct draft *draft = &publisher->drafts[i];
         buf_free(&draft->entry), buf_free(&draft->payload), buf_free(&draft->readers), buf_free(&draft->recipients);
-        buf_free(&draft->withheld), buf_free(&draft->narrowed), buf_free(&draft->moved), buf_free(&draft->away);
+        buf_free(&draft->withheld), buf_free(&draft->effects), buf_free(&draft->moved), buf_free(&draft->away);
         block_free(draft->block);
     }
     for (size_t i = 0; i < publisher->pool_count; i++) block_free(publisher->pool[i]);
@@ -82,7 +82,7 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
     memcpy(fields.node_id, engine->node_id, NODE_ID_BYTES);
     memcpy(fields.previous, publisher->head_id, HASH_BYTES);
     buf_clear(&draft->entry), buf_clear(&draft->payload), buf_clear(&draft->readers), buf_clear(&draft->recipients);
-    buf_clear(&draft->withheld), buf_clear(&draft->narrowed), buf_clear(&draft->moved), buf_clear(&draft->away);
+    buf_clear(&draft->withheld), buf_clear(&draft->effects), buf_clear(&draft->moved), buf_clear(&draft->away);
     if (entry_write(&draft->entry, &fields) != OK || entry_parse_draft(&entry, bytes_of_buf(&draft->entry)) != OK) return NULL;
     draft->seq = fields.seq;
     draft->type = type;
@@ -231,14 +231,14 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->cause = builder->cause;
             ledger_recipients(engine, publication, &draft->recipients);
             buf_put(&draft->withheld, bytes_of_buf(&publication->withheld));
-            buf_put(&draft->narrowed, bytes_of_buf(&builder->narrowed));
-            buf_clear(&builder->narrowed);
+            buf_put(&draft->effects, bytes_of_buf(&builder->effects));
+            buf_clear(&builder->effects);
             buf_put(&draft->moved, bytes_of_buf(&builder->moved));
             buf_clear(&builder->moved);
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->exception = publication->exception;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
-            if (draft->withheld.failed || draft->narrowed.failed || draft->moved.failed || draft->away.failed)
+            if (draft->withheld.failed || draft->effects.failed || draft->moved.failed || draft->away.failed)
                 engine_fail(engine, "out of memory for a block");
             publication->last_seq = draft->seq;
             buf_clear(&builder->recent);
@@ -268,7 +268,7 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
         struct builder *builder = &publication->builders[carriage];
         for (size_t at = 0; at < builder->recent.size; at += 8)
             inflight_remove(&publisher_of(engine)->inflight, get_be64(builder->recent.data + at));
-        buf_free(&builder->recent), buf_free(&builder->narrowed), buf_free(&builder->moved);
+        buf_free(&builder->recent), buf_free(&builder->effects), buf_free(&builder->moved);
         publisher_block_give(engine, builder->block);
     }
     audience_free(&publication->audience);

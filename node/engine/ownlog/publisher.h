@@ -43,9 +43,7 @@ struct draft {
     struct buf recipients;     /* for a BLOCK entry: the recipients' agency ids, for the ledger */
     struct buf withheld;       /* for a BLOCK entry: the group members excluded from it (ownlog/exclusion.h) */
     struct ledger_basis cause; /* for a BLOCK entry: why its items may be disclosed, for the ledger */
-    /* for a BLOCK entry: older versions of its objects, which must be recalled because the new versions go to fewer agencies
-       (recall/narrow.h) */
-    struct buf narrowed;
+    struct buf effects;        /* for a BLOCK entry: as in struct builder */
     struct buf moved; /* for a BLOCK entry with republished items: their previous store positions */
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
        (ownlog/owed.h) */
@@ -69,9 +67,8 @@ struct builder {
     /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
        duplicates, and are removed from that set if the block is abandoned */
     struct buf recent;
-    /* store positions (8 bytes each) of older versions of the collected objects, which must be recalled because the new versions go
-       to fewer agencies */
-    struct buf narrowed;
+    /* for each newly published object, a byte that says what it does to older versions (memory/address.h); empty for other blocks */
+    struct buf effects;
     /* for items that are published again in this block: the store positions that they had before, 8 bytes each; empty: there are no
        such items */
     struct buf moved;

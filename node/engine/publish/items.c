@@ -43,18 +43,30 @@ static void size_judge(struct engine *engine, const struct item *item, struct by
     refuse(verdict, ERR_TOO_BIG, "size", reason);
 }
 
-/* Passes over an item that was published before, if a further agency would get it without the version that has replaced it. A value
-   from a list is exempt: it has a version for each list, and each is meant for its own recipients. */
+/* Does the converted item say the same as the stored version at `cursor`? Then only its date is older. */
+static bool restates(struct engine *engine, const struct item *item, unsigned flags, uint64_t cursor) {
+    struct page_head head;
+    struct item held;
+    struct bytes encoded;
+    return (flags & CONTROL_ITEM_CONVERTED) && store_item(engine->store, cursor, &head, &held, &encoded) == OK &&
+           restated_same(held.text, item->text, true);
+}
+
+/* Passes over an old version, if a further agency would get it without the version that has replaced it. A value from a list is
+   exempt: it has a version for each list, and each is meant for its own recipients. */
 static void successor_judge(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                             struct item_verdict *verdict) {
-    const struct buf *lacks = &publication->lacks;
-    if (publisher_of(engine)->hit_count < 2 || (flags & CONTROL_ITEM_GENERATED)) return;
-    if (publication->unmarked && successors_of(engine, item, NULL).newest != 0) publication->unmarked = false;
+    const bool stored = publisher_of(engine)->same.size > 0; /* in this form; otherwise all recipients lack it */
+    const struct buf *lacks = stored ? &publication->lacks : &publication->agencies;
+    if (publisher_of(engine)->hit_count < 1u + stored || (flags & CONTROL_ITEM_GENERATED)) return;
+    if (!stored && (verdict->err != OK || (flags & CONTROL_ITEM_AGAIN))) return;
+    const struct successors newest = successors_of(engine, item, NULL);
+    if (newest.newest == 0 || (!stored && (newest.same_date || restates(engine, item, flags, newest.newest)))) return;
+    publication->unmarked = false;
     for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;
-        if (publisher_agency_reads(engine, agency_id)) continue;
-        const struct successors later = successors_of(engine, item, engine_agency(engine, agency_id));
-        if (later.newest != 0 && later.read == 0)
+        if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || publisher_agency_reads(engine, agency_id)) continue;
+        if (successors_of(engine, item, engine_agency(engine, agency_id)).read == 0 && !owed_has(engine, agency_id, newest.newest))
             refuse(verdict, ERR_EXISTS, CONTROL_RULE_REPLACED, "it has a later version, and so goes to no further recipient");
     }
 }
@@ -234,8 +246,8 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     if (err == OK && verdict->err == OK) {
         struct builder *builder = &publication->builders[carriage];
         items_answer(publication, verdict, &builder->cause);
-        if (publisher_of(engine)->hit_count > 0 && !publication->copy)
-            narrow_note(engine, publication, &item, flags, &builder->narrowed);
+        buf_put_u8(&builder->effects, (uint8_t)narrow_effect(engine, publication, &item, flags));
+        if (builder->effects.failed) engine_fail(engine, "out of memory for a publication");
         ledger_basis_answer(&builder->cause, publication->answers);
     }
     buf_free(&version);

@@ -3,6 +3,8 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/recall/narrow.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/policy/sealing.h"
@@ -189,13 +191,27 @@ static void self_add(struct engine *engine, struct audience *audience) {
     audience_free(&own);
 }
 
+/* Finds who was sent the item, by this node and by the agency's others. */
+static void sent_find(struct engine *engine, const struct item *item) {
+    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct holders holders = {0};
+    publisher_same(engine, item);
+    if (publisher_of(engine)->hit_count > publisher_of(engine)->same.size / 16 && !(sending->flags & OWED_ANEW))
+        holders_of(engine, held_versions(engine, item->id), item->modified_ms, item, &holders);
+    buf_free(&sending->holding);
+    sending->holding = holders.nodes;
+    holders.nodes = (struct buf){0};
+    holders_free(&holders);
+}
+
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
-    bool anew = owed_of(engine)->sending.flags & OWED_ANEW;
-    return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, anew);
+    const struct owed_sending *sending = &owed_of(engine)->sending;
+    return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->flags & OWED_ANEW) &&
+           !holders_node(&(struct holders){.nodes = sending->holding}, node_id);
 }
 
 /* Selects, as the readers of the next block, those nodes of the recipient agency that lack the object about to be sent (the one
-   last passed to publisher_same). Usually they are the same nodes as for the previous object. ERR_NOT_FOUND: no node lacks the
+   last passed to sent_find). Usually they are the same nodes as for the previous object. ERR_NOT_FOUND: no node lacks the
    object. ERR_BUSY: the items for the previous readers are still being put into a block. */
 static enum err readers_choose(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
@@ -231,7 +247,7 @@ static void refusal_count(struct owed_sending *sending, const char *reason) {
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", reason);
 }
 
-/* Sends the item that was last passed to publisher_same to the nodes that lack it. */
+/* Sends the item that was last passed to sent_find to the nodes that lack it. */
 static enum err copy_send(struct engine *engine, const struct item *item, struct bytes encoded, uint64_t cursor) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
@@ -250,6 +266,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
         return buf_result(&sending->publication.owing);
     }
     refusal_count(sending, verdict.reason);
+    narrow_refused(engine, item, sending->agency_id);
     return OK;
 }
 
@@ -262,7 +279,7 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err == OK) buf_put(&copy, encoded); /* its page may leave the cache */
     if (err == OK) err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
-    if (err == OK) publisher_same(engine, &item);
+    if (err == OK) sent_find(engine, &item);
     if (err == OK) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
     buf_free(&copy);
     return err;
@@ -295,7 +312,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     struct successors later = {0};
     enum err err = OK;
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
-    publisher_same(engine, &item);
+    sent_find(engine, &item);
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));

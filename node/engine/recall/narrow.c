@@ -1,163 +1,164 @@
 #include "node/engine/recall/narrow.h"
 
+#include "node/engine/objects/holders.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
-#include "node/engine/ownlog/exclusion.h"
-#include "node/engine/ownlog/owed.h"
-#include "node/engine/policy/groups.h"
 #include "node/store/keys.h"
-#include "node/engine/recall/ending.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define REASON "a newer version is for fewer readers"
 
-static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t block) {
-    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_NARROWED "%016llx", (unsigned long long)block);
+static void older_end(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms) {
+    ending_add(engine, batch, id, modified_ms, RECALL_BY_AUTHOR, bytes_of_text(REASON));
 }
 
-/* --- finding older versions that went to more agencies --- */
-
-static bool goes_to(const struct publication *publication, const uint8_t *agency_id) {
-    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES)
-        if (memcmp(publication->agencies.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
-/* Is the agency of the node `node_id` missing from the publication's recipients? False if that agency is no longer pinned, or the
-   node is revoked. */
-static bool leaves_out(const struct engine *engine, const struct publication *publication, const uint8_t *node_id) {
-    for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
-        const struct agency *agency = gossip_agency(engine->gossip, index);
-        const struct agency_node *node = agency_node_find(agency, node_id);
-        if (node) return !goes_to(publication, agency->id) && !node->revoked;
-    }
-    return false;
-}
-
-static bool epoch_left_out(struct engine *engine, const struct publication *publication, uint64_t epoch) {
-    struct buf readers = {0};
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    bool left_out = false;
-    snprintf(name, sizeof name, META_AUDIENCE "%016llx", (unsigned long long)epoch);
-    if (store_meta(engine->store, name, &readers) != OK) buf_clear(&readers);
-    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size && !left_out; at += NODE_ID_BYTES)
-        left_out = leaves_out(engine, publication, readers.data + at);
-    buf_free(&readers);
-    return left_out;
-}
-
-/* Did the block go to an agency that this publication leaves out? Caches the last result: consecutive objects usually come from a
-   few blocks, and from even fewer epochs. */
-static bool block_left_out(struct engine *engine, const struct publication *publication, uint64_t block) {
-    struct narrowing *narrowing = narrowing_of(engine);
-    struct block_body body;
-    struct entry entry;
-    bool verified, same = memcmp(narrowing->asked_audience, publication->audience.key, HASH_BYTES) == 0;
-    if (same && narrowing->asked_block == block) return narrowing->left_out;
-    buf_clear(&engine->scratch_entry);
-    if (store_entry(engine->store, engine->node_id, block, &engine->scratch_entry, &verified) != OK) return false;
-    if (entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) != OK || block_body_read(&body, entry.body) != OK) return false;
-    if (!same || narrowing->asked_epoch != body.epoch_seq)
-        narrowing->left_out = epoch_left_out(engine, publication, body.epoch_seq);
-    narrowing->asked_block = block;
-    narrowing->asked_epoch = body.epoch_seq;
-    memcpy(narrowing->asked_audience, publication->audience.key, HASH_BYTES);
-    return narrowing->left_out;
-}
-
-/* Does the version at `cursor` wait for an agency that this publication leaves out, or for any that is pinned later? */
-static bool owed_left_out(const struct engine *engine, const struct publication *publication, uint64_t cursor) {
-    const struct owed *owed = owed_of(engine);
-    for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++)
-        if (!owed_is_set(list) && spans_has(&list->spans, cursor) && !goes_to(publication, list->agency_id)) return true;
-    return !publication->everybody && owed_has(engine, OWED_EVERYBODY, cursor);
-}
-
-/* Would a group's new members get the version `held` of the block as history, but not this publication? */
-static bool history_left_out(struct engine *engine, const struct publication *publication, const struct item *held,
-                             uint64_t block) {
-    struct marks marks;
-    struct buf withheld = {0};
-    if (held->marks.size == 0 || marks_decode(&marks, held->marks) != OK || marks.group.size == 0) return false;
-    const struct group_known *known = groups_find(engine, marks.group.data);
-    if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return false;
-    if (!publication->group_set || memcmp(publication->group_id, known->id, HASH_BYTES) != 0) return true;
-    if (publication->withheld.size == 0) return false;
-    exclusion_of(engine->store, block, &withheld);
-    const bool other = !bytes_equal(bytes_of_buf(&withheld), bytes_of_buf(&publication->withheld));
-    buf_free(&withheld);
-    return other;
-}
-
-void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
-                 struct buf *out) {
-    struct item held;
-    const uint64_t *cursors = publisher_of(engine)->hits;
-    /* An object generated from a list of values has the time of reading the list as its date. Publishing the same list to another
-       partner therefore makes no real newer version, and must not recall the earlier one. */
-    if (flags & CONTROL_ITEM_GENERATED) return;
-    for (size_t i = 0; i < publisher_of(engine)->hit_count; i++) {
-        struct page_head head;
-        struct bytes encoded;
-        if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
-        if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || held.modified_ms >= item->modified_ms) continue;
-        if ((flags & CONTROL_ITEM_CONVERTED) && restated_same(held.text, item->text, true)) continue;
-        if (!sender_replaces(&publication->user, &held)) continue;
-        if (history_left_out(engine, publication, &held, head.seq) || owed_left_out(engine, publication, cursors[i]) ||
-            block_left_out(engine, publication, head.seq))
-            buf_put_u64(out, cursors[i]);
-    }
-    if (out->failed) engine_fail(engine, "out of memory for a publication");
-}
-
-/* --- ending the older versions --- */
-
-void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct bytes narrowed) {
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    if (narrowed.size == 0) return;
-    name_of(name, block);
-    store_batch_meta(batch, name, narrowed);
-    narrowing_of(engine)->due = true;
-}
-
-enum err narrow_load(struct engine *engine) {
-    narrowing_of(engine)->due = true;
-    return OK;
-}
-
-struct ending_older {
+struct loading {
     struct engine *engine;
     struct store_batch *batch;
-    size_t rows;
 };
 
-static bool older_end(void *context, const char *key, struct bytes value) {
-    struct ending_older *older = context;
+static enum err old_row_load(void *context, const char *key, struct bytes value) {
+    struct loading *loading = context;
     struct page_head head;
     struct item item;
     struct bytes encoded;
+    if (!loading->batch) loading->batch = store_batch_new(loading->engine->store);
+    if (!loading->batch) return ERR_MEMORY;
     for (size_t at = 0; at + 8 <= value.size; at += 8)
-        if (store_item(older->engine->store, get_be64(value.data + at), &head, &item, &encoded) == OK)
-            ending_add(older->engine, older->batch, item.id, item.modified_ms, RECALL_BY_AUTHOR, bytes_of_text(REASON));
-    store_batch_meta_delete(older->batch, key);
-    older->rows++;
-    return true;
+        if (store_item(loading->engine->store, get_be64(value.data + at), &head, &item, &encoded) == OK)
+            older_end(loading->engine, loading->batch, item.id, item.modified_ms);
+    store_batch_meta_delete(loading->batch, key);
+    return OK;
 }
 
-void narrow_pump(struct engine *engine) {
-    if (!narrowing_of(engine)->due) return;
-    engine_settle(engine); /* the newer versions are shown before the older ones go */
-    struct ending_older older = {engine, store_batch_new(engine->store), 0};
-    if (!older.batch) return;
-    narrowing_of(engine)->due = false;
-    const enum err err = store_meta_each(engine->store, META_NARROWED, older_end, &older);
-    if (err != OK)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of older versions to recall cannot be read: %s", err_text(err));
-    if (older.rows > 0)
-        store_commit(engine->store, older.batch, 0);
-    else
-        store_batch_free(older.batch);
+enum err narrow_load(struct engine *engine) {
+    struct loading loading = {.engine = engine};
+    const enum err err = meta_load(engine->store, META_NARROWED, old_row_load, &loading);
+    if (loading.batch) store_commit(engine->store, loading.batch, 0);
+    return err;
+}
+
+enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
+                                  unsigned flags) {
+    const struct publisher *publisher = publisher_of(engine);
+    struct page_head head;
+    struct item held;
+    struct bytes encoded;
+    /* Its date is that of reading the list, so the same list for another partner makes no real newer version. */
+    if (flags & CONTROL_ITEM_GENERATED) return EFFECT_NONE;
+    for (size_t i = 0; sender_limited(&publication->user) && i < publisher->hit_count; i++)
+        if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
+            memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(&publication->user, &held))
+            return EFFECT_NONE;
+    if (flags & CONTROL_ITEM_CONVERTED) return EFFECT_CONVERTED;
+    return flags & CONTROL_ITEM_AGAIN ? EFFECT_AGAIN : EFFECT_NARROWS;
+}
+
+/* --- two versions --- */
+
+/* Would a group's new members get the older version as history, but not the later one? */
+static bool history_left_out(const struct engine *engine, const struct holders *older, const struct holders *later) {
+    const struct group_known *known = older->shown->grouped ? groups_find(engine, older->shown->group_id) : NULL;
+    if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return false;
+    if (!later->shown->grouped || memcmp(later->shown->group_id, known->id, HASH_BYTES) != 0) return true;
+    return later->withheld.size > 0 && !bytes_equal(bytes_of_buf(&older->withheld), bytes_of_buf(&later->withheld));
+}
+
+static bool leaves_out(const struct engine *engine, const struct holders *older, const struct holders *later) {
+    for (size_t at = 0; at < older->agencies.size; at += 8)
+        if (!holders_agency(later, older->agencies.data + at)) return true;
+    return older->stranger || (older->everybody && !later->everybody) || history_left_out(engine, older, later);
+}
+
+static bool say_the_same(struct engine *engine, uint64_t cursor, uint64_t other) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct buf text = {0};
+    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return false;
+    buf_put(&text, item.text); /* its page may leave the cache */
+    const bool same = store_item(engine->store, other, &head, &item, &encoded) == OK && restated_same(bytes_of_buf(&text), item.text, true);
+    buf_free(&text);
+    return same;
+}
+
+static bool replaces(struct engine *engine, const struct holders *older, const struct holders *later) {
+    const bool afterwards = older->addressed && older->shown->cursor > later->shown->cursor;
+    if (afterwards && older->effect == EFFECT_AGAIN) return false;
+    const bool converted = later->effect == EFFECT_CONVERTED || (afterwards && older->effect == EFFECT_CONVERTED);
+    return !converted || !say_the_same(engine, older->shown->cursor, later->shown->cursor);
+}
+
+/* Has the version been compared with all older ones? Then a later version that covers its readers covers theirs. */
+static bool covers_older(const struct holders *version) {
+    return version->shown && version->addressed && !version->unknown && version->effect == EFFECT_NARROWS;
+}
+
+/* --- one object --- */
+
+struct judging {
+    struct engine *engine;
+    struct held_versions held;
+    const uint8_t *refused; /* the agency for which the later version was refused; null: any that it leaves out */
+    struct holders older, later;
+    bool ends, awaited;
+    uint64_t ends_ms; /* the latest `modified` that ends */
+};
+
+/* Compares the version whose first copy has this index with older ones, until one ends or covers the rest. */
+static void later_judge(struct judging *judging, size_t index) {
+    struct engine *engine = judging->engine;
+    const struct held_version *list = judging->held.list;
+    const struct holders *older = &judging->older, *later = &judging->later;
+    holders_of(engine, judging->held, list[index].version.modified_ms, NULL, &judging->later);
+    judging->awaited |= later->awaited;
+    if (!later->shown || !later->addressed || later->awaited || later->effect == EFFECT_NONE) return;
+    if (later->unknown && later->effect != EFFECT_ENDS_ALL && !judging->refused) return;
+    for (size_t i = index; i-- > 0;) {
+        const uint64_t modified_ms = list[i].version.modified_ms;
+        if (modified_ms == list[i + 1].version.modified_ms) continue;
+        holders_of(engine, judging->held, modified_ms, NULL, &judging->older);
+        judging->awaited |= older->awaited;
+        if (!older->shown) continue;
+        const bool left_out = judging->refused ? holders_agency(older, judging->refused) : leaves_out(engine, older, later);
+        if (later->effect == EFFECT_ENDS_ALL || (left_out && replaces(engine, older, later))) {
+            if (!judging->ends || modified_ms > judging->ends_ms) judging->ends_ms = modified_ms;
+            judging->ends = true;
+            return;
+        }
+        if (covers_older(older) && !left_out) return;
+    }
+}
+
+static void judging_end(struct judging *judging, struct store_batch *batch, struct bytes id) {
+    holders_free(&judging->older);
+    holders_free(&judging->later);
+    if (judging->ends) older_end(judging->engine, batch, id, judging->ends_ms);
+}
+
+bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item) {
+    struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id)};
+    for (size_t i = 1; i < judging.held.count; i++) {
+        const uint64_t modified_ms = judging.held.list[i].version.modified_ms;
+        if (modified_ms < item->modified_ms || modified_ms == judging.held.list[i - 1].version.modified_ms) continue;
+        later_judge(&judging, i);
+        if (modified_ms > item->modified_ms && covers_older(&judging.later)) break;
+    }
+    judging_end(&judging, batch, item->id);
+    return !judging.awaited;
+}
+
+void narrow_refused(struct engine *engine, const struct item *item, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id), .refused = agency_id};
+    size_t index = 0;
+    while (index < judging.held.count && judging.held.list[index].version.modified_ms < item->modified_ms) index++;
+    if (index < judging.held.count) later_judge(&judging, index);
+    struct store_batch *batch = judging.ends ? store_batch_new(engine->store) : NULL;
+    if (judging.ends && !batch) engine_fail(engine, "out of memory for a recall");
+    judging.ends = batch != NULL;
+    judging_end(&judging, batch, item->id);
+    if (batch) store_commit(engine->store, batch, 0);
 }

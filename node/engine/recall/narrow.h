@@ -1,38 +1,25 @@
-/* narrow: a newer version of one of this node's objects goes to fewer agencies than an older version did. The agencies that are
-   left out would show the older version for ever, so it is recalled once the newer version is on disk. The other readers keep the
-   object in its newer version. The same holds for agencies that would get the older version later: those that are away, new
-   partners and a group's new members.
+/* narrow: an older version of this agency's object ends when a later one leaves out somebody who got it or waits for it: an agency,
+   new partners, or a group's new members. Those would show the older version for ever. The other readers keep the object in its later
+   version. Any node that holds both versions and knows their readers (objects/holders.h) decides so, in whatever order it learns.
 
-   Meta key "secret/narrowed/BLOCK": the cursors (8 bytes each) of the older versions that this node's block BLOCK narrows. The key
-   is written with that block and deleted when their ends are recorded (ending.h), so a crash in between loses no recall. */
+   Meta key "secret/narrowed/BLOCK": cursors (8 bytes each) of older versions that release 0.3.0 had yet to recall. */
 #ifndef NODE_NARROW_H
 #define NODE_NARROW_H
 
-#include "node/engine/recall/recalls.h"
-#include "node/engine/runtime/state.h"
+#include "node/engine/memory/address.h"
 
-struct engine;
+struct item;
 struct publication;
 
-struct narrowing {
-    bool due; /* some rows may wait to become ends */
-    /* The block and epoch of the last check, cached with its result: did that epoch include a reader that the current publication
-       leaves out? */
-    uint64_t asked_block, asked_epoch;
-    uint8_t asked_audience[HASH_BYTES];
-    bool left_out;
-};
-MODULE_STATE(narrowing);
-
 enum err narrow_load(struct engine *engine) MUST_USE;
-/* Finds older versions of an item that must be recalled because they went to agencies that this publication leaves out, and appends
-   their store positions to `out`, 8 bytes each. Call it after the item was looked up with publisher_find and added to a block of
-   this publication. `flags`: CONTROL_ITEM_ bits. */
-void narrow_note(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
-                 struct buf *out);
-/* Saves `narrowed`, the positions of older versions to recall, in the batch that stores this node's block with the newer
-   versions. */
-void narrow_keep(struct engine *engine, struct store_batch *batch, uint64_t block, struct bytes narrowed);
-void narrow_pump(struct engine *engine);
+/* What an item of this publication does to older versions. Call it after publisher_find. `flags`: CONTROL_ITEM_ bits. */
+enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
+                                  unsigned flags);
+
+/* In both functions, `item` is a stored version in the caller's memory. */
+/* Compares the version with the ones before and after it. False: facts are on their way; ask again when they are here. */
+bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item);
+/* The version was meant for this agency, and may not go to it any more. Ends the older ones that it has. */
+void narrow_refused(struct engine *engine, const struct item *item, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

@@ -1,7 +1,7 @@
 #include "node/engine/recall/successors.h"
 
 #include "gossip/records/marks.h"
-#include "node/engine/objects/recall_rows.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/runtime/runtime.h"
@@ -9,14 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-static bool sealed_to(struct engine *engine, uint64_t block, const struct agency *agency) {
-    struct buf readers = {0};
-    bool sealed = false;
-    if (recall_block_readers(engine, block, &readers) != OK) buf_clear(&readers);
-    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size && !sealed; at += NODE_ID_BYTES)
-        sealed = agency_node_find(agency, readers.data + at) != NULL;
-    buf_free(&readers);
-    return sealed;
+static bool sealed_to(struct engine *engine, const uint8_t *node_id, uint64_t block, const struct agency *agency) {
+    return sent_to_agency(engine, &address_of(engine, node_id, block)->readers, agency->id);
 }
 
 static bool names_within(const struct marks_names *part, const struct marks_names *whole) {
@@ -52,37 +46,25 @@ static bool restricts(const struct item *earlier, const struct item *later) {
 }
 
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
-    struct item other;
+    const struct held_versions held = held_versions(engine, item->id);
     struct successors found = {0};
-    uint64_t *cursors = NULL, newest_ms = item->modified_ms, read_ms = item->modified_ms, asked_block = 0;
-    bool sealed = false;
-    size_t count = 0;
-    if (versions_single(engine, item)) return found;
-    if (store_find_id_all(engine->store, item->id, &cursors, &count) == ERR_MEMORY)
-        engine_fail(engine, "out of memory for the versions of an object");
-    for (size_t i = 0; count > 1 && i < count; i++) {
-        struct page_head head;
-        struct bytes encoded;
-        if (store_item(engine->store, cursors[i], &head, &other, &encoded) != OK || !bytes_equal(other.id, item->id)) continue;
-        if (other.modified_ms < item->modified_ms || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        const bool less = restricts(item, &other), later = less || other.modified_ms > item->modified_ms;
-        if (revocation_hides(engine, head.node_id, head.seq)) continue;
-        /* Among versions with one date the last counts, and a copy keeps the place of its original. */
-        if (other.modified_ms >= newest_ms && !owed_is_copy(engine, cursors[i])) {
-            newest_ms = other.modified_ms;
-            found =
-                (struct successors){later ? cursors[i] : 0, less, other.modified_ms == item->modified_ms, later ? found.read : 0};
+    struct page_head head;
+    struct item other;
+    struct bytes encoded;
+    /* From the newest down. Among versions with one date the last counts, and a copy keeps the place of its original. */
+    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= item->modified_ms;) {
+        const struct held_version *version = &held.list[i];
+        const bool same_date = version->version.modified_ms == item->modified_ms;
+        if (!holders_own(engine, version) || store_item(engine->store, version->cursor, &head, &other, &encoded) != OK) continue;
+        const bool less = restricts(item, &other), later = less || !same_date;
+        if (found.newest == 0 && !owed_is_copy(engine, version->cursor)) {
+            if (!later) return (struct successors){0};
+            found = (struct successors){version->cursor, less, same_date, found.read};
         }
-        const bool own = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
-        if (!later || found.newest == 0 || !agency || !own || other.modified_ms < read_ms) continue;
-        if (head.seq != asked_block) sealed = sealed_to(engine, head.seq, agency);
-        asked_block = head.seq;
-        if (!sealed) continue;
-        read_ms = other.modified_ms;
-        found.read = cursors[i];
+        if (later && agency && found.read == 0 && sealed_to(engine, version->node_id, version->seq, agency)) found.read = version->cursor;
+        if (found.newest != 0 && (!agency || found.read != 0)) break;
     }
-    free(cursors);
-    return found;
+    return found.newest != 0 ? found : (struct successors){0};
 }
 
 /* Looks at the version that this agency stored last. True if it has the same date as the item, and stricter terms. Usually this
@@ -110,7 +92,7 @@ bool successors_overrule(struct engine *engine, const struct item *item, uint64_
     if (!later.restricts || !later.same_date) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
-        if (sealed_to(engine, block, agency) && successors_of(engine, item, agency).read == 0) return false;
+        if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;
     }
     return true;
 }

@@ -10,7 +10,7 @@ struct successors {
     /* The newest version takes something back: it is revoked, has other values, or has a stricter label or marks. */
     bool restricts;
     bool same_date; /* it has the item's `modified`, so readers take whichever of the two arrives last */
-    uint64_t read;  /* the cursor of the newest later version that this node has sealed to the asked agency; 0: there is none */
+    uint64_t read;  /* the cursor of the newest later version that was sealed to the asked agency; 0: there is none */
 };
 
 /* Looks for later versions of a stored item. The same version counts as later if it was published again under stricter terms.

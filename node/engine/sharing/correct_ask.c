@@ -3,10 +3,10 @@
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_correct.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "node/engine/ownlog/owed.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/lifetime.h"
@@ -35,7 +35,6 @@ void correcting_left(struct engine *engine, struct client *client) {
     publisher_drop(engine, &correcting->publication);
     buf_free(&correcting->item);
     buf_free(&correcting->before);
-    buf_free(&correcting->wrong);
     buf_free(&correcting->readers.values);
     *correcting = (struct correcting){0};
 }
@@ -87,25 +86,10 @@ static enum err item_make(struct engine *engine, struct client *client, const st
 
 /* --- its recipients --- */
 
-/* Lists this node's versions of the object, which publisher_same has looked up, and those of the agency's other nodes. */
-static void versions_note(struct engine *engine, struct correcting *correcting, struct bytes id) {
-    const struct publisher *publisher = publisher_of(engine);
-    struct page_head head;
-    struct bytes encoded;
-    struct item item;
-    for (size_t i = 0; i < publisher->hit_count; i++) {
-        if (store_item(engine->store, publisher->hits[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id)) continue;
-        if (memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        buf_put_u64(&correcting->wrong, publisher->hits[i]);
-        /* This node does not know who has another node's version. */
-        correcting->recalls |= memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0;
-    }
-}
-
-static bool is_owed(const struct engine *engine, const uint8_t *agency_id) {
-    const struct buf *same = &publisher_of(engine)->same;
-    for (size_t at = 0; at < same->size; at += 16)
-        if (owed_has(engine, agency_id, get_be64(same->data + at))) return true;
+/* Has another node published an earlier version? It may run a release that does not narrow it. */
+static bool earlier_elsewhere(const struct engine *engine, struct held_versions held, uint64_t modified_ms) {
+    for (size_t i = 0; i < held.count && held.list[i].version.modified_ms < modified_ms; i++)
+        if (holders_own(engine, &held.list[i]) && memcmp(held.list[i].node_id, engine->node_id, NODE_ID_BYTES) != 0) return true;
     return false;
 }
 
@@ -125,31 +109,22 @@ static const char *refusal_for(struct engine *engine, const struct publication *
     return verdict.allow ? NULL : verdict.reason;
 }
 
-/* Makes the readers of the corrected version the recipients. publisher_same has found that version's copies. */
-static enum err readers_add(struct engine *engine, struct correcting *correcting, const struct item *item) {
+/* Makes the readers of the corrected version the recipients. */
+static enum err readers_add(struct engine *engine, struct correcting *correcting, const struct holders *holders,
+                            const struct item *item) {
     struct publication *publication = &correcting->publication;
-    const struct buf *same = &publisher_of(engine)->same;
-    struct gossip_log_view log;
-    struct buf nodes = {0};
+    size_t pinned = 0;
     enum err err = recipients_add(engine, publication, 0, NULL);
-    for (size_t at = 0; at < same->size && err == OK; at += 16) {
-        struct buf some = {0};
-        err = recall_block_readers(engine, get_be64(same->data + at + 8), &some);
-        buf_put(&nodes, bytes_of_buf(&some));
-        buf_free(&some);
-        /* The object's copies come newest first, so after the loop `withheld` holds the group members that the original publication
-           excluded. */
-        buf_clear(&publication->withheld);
-        exclusion_of(engine->store, get_be64(same->data + at + 8), &publication->withheld);
-    }
-    /* A recall also reaches an agency that is no longer pinned. */
-    for (size_t at = 0; at < nodes.size; at += NODE_ID_BYTES)
-        correcting->recalls |= !gossip_log_find(engine->gossip, nodes.data + at, &log) || !engine_agency(engine, log.agency_id);
-    publication->everybody = is_owed(engine, OWED_EVERYBODY);
+    if (memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        exclusion_of(engine->store, holders->shown->seq, &publication->withheld);
+    else
+        buf_put(&publication->withheld, bytes_of_buf(&holders->withheld));
+    publication->everybody = holders->everybody;
     publication->named = !publication->everybody;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
-        if (!exchange_is_reader(agency, bytes_of_buf(&nodes)) && !is_owed(engine, agency->id)) continue;
+        if (!holders_agency(holders, agency->id)) continue;
+        pinned++;
         const char *why = refusal_for(engine, publication, agency->id, item);
         const bool older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
         correcting->recalls |= why || older;
@@ -159,8 +134,9 @@ static enum err readers_add(struct engine *engine, struct correcting *correcting
                                          : ""));
         if (!why) err = recipients_add(engine, publication, i, NULL);
     }
-    if (err == OK) err = buf_result(&nodes);
-    buf_free(&nodes);
+    /* A recall also reaches an agency that is no longer pinned. */
+    correcting->recalls |= holders->stranger || pinned < holders->agencies.size / 8;
+    if (err == OK) err = buf_result(&publication->withheld);
     recipients_close(engine, publication);
     return err;
 }
@@ -230,13 +206,9 @@ static enum err item_publish(struct engine *engine, struct client *client) {
     if (err != OK) return err;
     if (verdict.err != OK) return server_refuse(client, ERR_DENIED, "%s [%s]; " NOTHING, verdict.reason, verdict.rule);
     correcting->accepted = true;
-    /* The list of wrong versions to recall is stored with the block that carries the correction, so a crash cannot keep one and
-       lose the other. */
-    for (size_t i = 0; correcting->recalls && i <= CARRIAGE_DIRECT; i++) {
-        if (!publication->builders[i].block) continue;
-        buf_clear(&publication->builders[i].narrowed);
-        buf_put(&publication->builders[i].narrowed, bytes_of_buf(&correcting->wrong));
-    }
+    /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. */
+    for (size_t i = 0; correcting->recalls && i <= CARRIAGE_DIRECT; i++)
+        if (publication->builders[i].effects.size > 0) publication->builders[i].effects.data[0] = EFFECT_ENDS_ALL;
     return OK;
 }
 
@@ -259,8 +231,9 @@ static enum err go_on(struct engine *engine, struct client *client) {
     return err;
 }
 
-/* Copies the newest version of the agency's object into `out`, if this node has published it. */
-static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item) {
+/* Copies the newest version of the agency's object into `out`, and finds its readers. */
+static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item,
+ struct holders *holders) {
     struct object_view view;
     char hex[9];
     bool found = object_view_newest(engine, &view, id, engine->agency_id) == OK && !statement_is(view.item.type);
@@ -275,11 +248,14 @@ static enum err before_find(struct engine *engine, struct client *client, struct
     buf_put(out, view.encoded);
     enum err err = out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
     if (err != OK) return err;
-    publisher_same(engine, item);
-    if (publisher_of(engine)->same.size > 0) return OK;
+    const struct held_versions held = held_versions(engine, id);
+    holders_of(engine, held, item->modified_ms, item, holders);
+    correcting_of(client)->recalls = earlier_elsewhere(engine, held, item->modified_ms);
+    const bool own = holders->shown && memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    if (own || (holders->addressed && !holders->unknown)) return OK;
     return server_refuse(client, ERR_DENIED,
-                         "this agency's node %s published the object, and only it knows the recipients: correct it there. If that "
-                         "node is lost, recall the object and publish the right one",
+                         "this agency's node %s published the object, and has not told this node the recipients: correct it there. "
+                         "If that node is lost, recall the object and publish the right one",
                          hex);
 }
 
@@ -304,20 +280,20 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     struct correcting *correcting = correcting_of(client);
     struct publication *publication = &correcting->publication;
     struct buf encoded = {0};
+    struct holders holders = {0};
     struct item before;
     const char *why = NULL;
     room_look(engine);
     if (!publisher_open(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
         return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
     engine_settle(engine);
-    enum err err = before_find(engine, client, ask->id, &encoded, &before);
+    enum err err = before_find(engine, client, ask->id, &encoded, &before, &holders);
     if (err == OK) err = sender_set(client, &publication->user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, before.text);
-    if (err == OK) versions_note(engine, correcting, ask->id);
     if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->item));
-    if (err == OK) err = readers_add(engine, correcting, &before);
-    if (err == OK) err = buf_result(&correcting->wrong);
+    if (err == OK) err = readers_add(engine, correcting, &holders, &before);
+    holders_free(&holders);
     buf_free(&encoded);
     if (err != OK) {
         correcting_left(engine, client);

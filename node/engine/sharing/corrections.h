@@ -45,7 +45,6 @@ struct correcting {
     struct publication publication;
     struct buf item;   /* the corrected object, encoded */
     struct buf before; /* the text of the version that is corrected */
-    struct buf wrong;  /* cursors of this agency's earlier versions, 8 bytes each */
     struct document_rows readers;
     bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
     bool accepted;

@@ -3,6 +3,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/lifetime.h"
@@ -54,13 +55,14 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
     return count;
 }
 
-/* A removed member does not get this version, so it loses the earlier ones. */
-static void older_take_back(struct passing *passing) {
+/* A member that is removed, or that may not have this version, loses the earlier ones. */
+static void older_take_back(struct passing *passing, const uint8_t (*readers)[AGENCY_ID_BYTES], size_t count, bool old) {
     const struct sharing *sharing = &passing->sharing;
     const struct group *group = passing->known->group;
     for (size_t i = 0; i < group->roster.member_count; i++) {
         const uint8_t *id = group->roster.members[i].agency_id;
-        if (group_place(group, id) == ROSTER_REMOVED)
+        if (memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0 || roster_admin(&group->roster, id) >= 0) continue;
+        if (old ? group_place(group, id) == ROSTER_REMOVED : !exchange_among(readers, count, id) || !engine_agency(passing->engine, id))
             reshare_take_back(passing->engine, passing->batch, sharing->author, sharing->item.id, sharing->item.modified_ms, id);
     }
 }
@@ -80,10 +82,12 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;
     *sharing = (struct sharing){0};
     enum err err = sharing_begin(sharing, &view);
-    size_t count = err == OK ? readers_find(passing, &view, cursor < passing->known->pass_old_until, readers, &carriage) : 0;
+    const bool old = cursor < passing->known->pass_old_until;
+    size_t count = err == OK ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
-    if (err == OK && !versions_single(engine, &sharing->item)) older_take_back(passing);
+    if (err == OK && !versions_single(engine, &sharing->item)) 
+        older_take_back(passing, (const uint8_t(*)[AGENCY_ID_BYTES])readers, count, old);
     sharing_free(sharing);
     if (err == ERR_FULL || err == ERR_MEMORY) return err;
     if (err != OK)

@@ -12,8 +12,9 @@
 #include <string.h>
 
 #define LOOK_MS 5000
+#define LAPSED_BYTES (NODE_ID_BYTES + 8)
 
-SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms));
+SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed));
 
 enum err makeup_load(struct engine *engine) {
     const enum err err = records_load(&makeup_of(engine)->readers, engine->store, META_MADE_UP, engine->agency_id);
@@ -24,20 +25,36 @@ enum err makeup_load(struct engine *engine) {
 void makeup_free(struct engine *engine) {
     records_free(&makeup_of(engine)->readers);
     spans_free(&makeup_of(engine)->unreviewed);
+    spans_free(&makeup_of(engine)->undecided);
 }
 
 /* --- readers --- */
 
-/* The agency's revoked nodes count too: whatever one of them still had to tell a reader is left to the others. */
-static uint64_t terms_of(struct engine *engine, size_t index) {
-    const struct agency *own = gossip_agency(engine->gossip, 0);
+static bool is_sealed_to(const struct audience *audience, const uint8_t *node_id) {
+    for (size_t i = 0; i < audience->count; i++)
+        if (memcmp(audience->readers[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
+    return false;
+}
+
+/* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to tell a
+   reader is left to the others. */
+static struct makeup_reader reader_now(struct engine *engine, size_t index, uint8_t lapsed[static AGENCY_NODES_MAX * LAPSED_BYTES]) {
+    const struct agency *own = gossip_agency(engine->gossip, 0), *agency = gossip_agency(engine->gossip, index);
+    struct makeup_reader reader = {.lapsed = {lapsed, 0}};
     struct audience audience = {0};
-    uint64_t terms = 0;
+    memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
     if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
-    for (size_t i = 0; i < audience.count; i++) terms += get_be64(audience.readers[i].node_id);
-    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) terms += own->nodes[i].revoked;
+    for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
+    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
+    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
+        const struct prekey *prekey = node->revoked || is_sealed_to(&audience, node->id) ? NULL : gossip_prekey(engine->gossip, node->id);
+        if (!prekey || gossip_node_waits(engine->gossip, node->id)) continue;
+        memcpy(lapsed + reader.lapsed.size, node->id, NODE_ID_BYTES);
+        put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey->created_ms);
+        reader.lapsed.size += LAPSED_BYTES;
+    }
     audience_free(&audience);
-    return terms;
+    return reader;
 }
 
 /* Returns the index of the agency's row; SIZE_MAX: it has none. */
@@ -60,19 +77,33 @@ static enum err reader_make_up(struct engine *engine, struct store_batch *batch,
     return err == OK && before->unpinned_ms != 0 ? makeup_repinned(engine, batch, agency, before->unpinned_ms) : err;
 }
 
+/* Makes up for the nodes that are no longer lapsed. Those that still are keep the earlier time. */
+static void lapsed_compare(struct engine *engine, struct store_batch *batch, const struct agency *agency, struct bytes before,
+                           uint8_t *now, size_t size) {
+    for (size_t at = 0; at + LAPSED_BYTES <= before.size; at += LAPSED_BYTES) {
+        const uint8_t *row = before.data + at;
+        const struct agency_node *node = agency_node_find(agency, row);
+        size_t still = 0;
+        while (still < size && memcmp(now + still, row, NODE_ID_BYTES) != 0) still += LAPSED_BYTES;
+        if (still < size)
+            memcpy(now + still, row, LAPSED_BYTES);
+        else if (node && !node->revoked)
+            makeup_returned(engine, batch, agency, row, get_be64(row + NODE_ID_BYTES));
+    }
+}
+
 static enum err reader_compare(struct engine *engine, struct store_batch *batch, size_t index) {
     struct records *readers = &makeup_of(engine)->readers;
     const struct agency *agency = gossip_agency(engine->gossip, index);
-    const uint64_t terms = terms_of(engine, index);
-    struct makeup_reader reader;
-    const size_t at = reader_find(readers, agency->id, &reader);
-    if (at != SIZE_MAX && reader.terms == terms) return OK;
-    const enum err err = terms != 0 ? reader_make_up(engine, batch, agency, &reader) : OK;
+    uint8_t lapsed[AGENCY_NODES_MAX * LAPSED_BYTES];
+    struct makeup_reader before, now = reader_now(engine, index, lapsed);
+    const size_t at = reader_find(readers, agency->id, &before);
+    if (at != SIZE_MAX && before.terms == now.terms && before.lapsed.size == now.lapsed.size) return OK;
+    const enum err err = index > 0 && now.terms != 0 ? reader_make_up(engine, batch, agency, &before) : OK;
     if (err != OK) return err;
-    memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
-    reader.terms = terms;
-    if (terms != 0) reader.unpinned_ms = 0;
-    return records_keep(readers, batch, at, makeup_reader_schema(), &reader, &(struct records_cause){.agency_id = agency->id});
+    lapsed_compare(engine, batch, agency, before.lapsed, lapsed, now.lapsed.size);
+    if (now.terms == 0) now.unpinned_ms = before.unpinned_ms;
+    return records_keep(readers, batch, at, makeup_reader_schema(), &now, &(struct records_cause){.agency_id = agency->id});
 }
 
 static enum err unpinned_note(struct engine *engine, struct store_batch *batch) {
@@ -94,12 +125,16 @@ static void readers_compare(struct engine *engine) {
     struct makeup *makeup = makeup_of(engine);
     const size_t count = gossip_agency_count(engine->gossip);
     uint64_t terms = 1;
-    for (size_t i = 1; i < count; i++) terms += terms_of(engine, i) + get_be64(gossip_agency(engine->gossip, i)->id);
+    for (size_t i = 0; i < count; i++) {
+        uint8_t lapsed[AGENCY_NODES_MAX * LAPSED_BYTES];
+        const struct makeup_reader reader = reader_now(engine, i, lapsed);
+        terms += reader.terms + reader.lapsed.size + get_be64(reader.agency_id);
+    }
     if (terms == makeup->terms) return;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     enum err err = unpinned_note(engine, batch);
-    for (size_t i = 1; err == OK && i < count; i++) err = reader_compare(engine, batch, i);
+    for (size_t i = 0; err == OK && i < count; i++) err = reader_compare(engine, batch, i);
     makeup->terms = err == OK ? terms : 0;
     if (err != OK && err != ERR_FULL)
         engine_tell(engine, LOG_STORE_DAMAGED, NULL, "what partners have missed cannot be made up: %s; will retry", err_text(err));
@@ -123,6 +158,7 @@ static void changes_look(struct engine *engine) {
     makeup->changes = changes;
     makeup->look_ms = now_ms + LOOK_MS;
     readers_compare(engine);
+    makeup_retired(engine);
 }
 
 void makeup_work(struct engine *engine) {

@@ -2,23 +2,30 @@
 
    Each round does the first of these that has work, so that what takes something away goes before what gives:
      1. rosters: a reader whose pin, keys or nodes have changed is told again what it may know of each group (makeup.c);
-     2. review: the agency's new objects are filed under their group (makeup_review.c);
+     2. review: the agency's new objects end the older versions that they narrow, and are filed as history (makeup_review.c);
      3. objects: what a reader may lack is queued for it (makeup_objects.c), compared node by node and sent (ownlog/owed.h).
 
-   Meta keys: "secret/made-up/NUMBER", a struct makeup_reader. "reviewed", the cursor from which the review resumes at a start. */
+   Meta keys: "secret/made-up/NUMBER", a struct makeup_reader. "reviewed": the cursor from which the review resumes at a start,
+   and `retired` below. */
 #ifndef NODE_MAKEUP_H
 #define NODE_MAKEUP_H
 
 #include "node/base/spans.h"
+#include "node/engine/memory/address.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/state.h"
+
+struct block_body;
+struct recall_place;
 
 /* The state in which a reader was last made up for. */
 struct makeup_reader {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t terms;       /* a hash of its nodes that could be sealed to; 0: there were none */
     uint64_t unpinned_ms; /* since when it is not pinned; 0: it is, and has been made up for */
+    /* Its nodes that are left out because their keys have lapsed: for each, its id and when it was last online (8 bytes). */
+    struct bytes lapsed;
 };
 SCHEMA_FOR(makeup_reader);
 
@@ -30,7 +37,9 @@ struct makeup {
     /* Publications up to this outbox record and this log entry chose their recipients before the last change. */
     uint64_t outbox_end, log_end;
     struct spans unreviewed; /* cursors */
+    struct spans undecided;  /* reviewed again when more facts have come */
     uint64_t reviewed;       /* as stored */
+    uint64_t retired;        /* a bit for each own node whose objects this node serves in its place */
 };
 MODULE_STATE(makeup);
 
@@ -41,12 +50,30 @@ void makeup_work(struct engine *engine);
 /* --- makeup_review.c --- */
 enum err makeup_review_load(struct engine *engine) MUST_USE;
 void makeup_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+/* Call when a block's address has come; makeup_learned, for the facts of sent.h. */
+memory_handler makeup_addressed, makeup_learned;
+/* Has the blocks reviewed that own nodes published which were revoked since the last call. */
+void makeup_retired(struct engine *engine);
 /* Reviews some pages. True: all that are on disk have been reviewed. */
 bool makeup_review(struct engine *engine);
 
 /* --- makeup_objects.c --- */
 /* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. */
 void makeup_newcomers(struct engine *engine);
+/* Take over what a retired node had to do with a page, and with a group's objects in it. */
+void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct address *address);
+void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
+                          const struct page_head *head, struct bytes withheld, struct span run);
+/* Visits the blocks of one of the agency's nodes since this time, the last first, without those that were replaced. False: some of
+   its valid entries are not here, or cannot be read. */
+typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);
+bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context);
+/* Queues what went to an agency without its node `node_id`, whose keys had lapsed after `since_ms`. */
+void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                     const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
+/* Queues the objects of one of the agency's blocks. */
+void makeup_place_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                      const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`. */

@@ -14,6 +14,19 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
+
+#define COPY_ENTRIES 2 /* a copy takes an epoch and a block */
+
+/* When the agency was last online, judging by its newest prekey; UINT64_MAX: it has none. */
+static uint64_t online_ms(const struct engine *engine, const struct agency *agency) {
+    uint64_t newest = 0;
+    for (size_t i = 0; i < agency->node_count; i++) {
+        const struct prekey *prekey = gossip_prekey(engine->gossip, agency->nodes[i].id);
+        if (prekey && prekey->created_ms > newest) newest = prekey->created_ms;
+    }
+    return newest > 0 ? newest : UINT64_MAX;
+}
 
 /* --- a group's history. PROTOCOL.md 5.7 --- */
 
@@ -107,6 +120,36 @@ void makeup_matters(struct engine *engine, const struct matter_visitor *visitor)
     }
 }
 
+/* --- what a retired node leaves --- */
+
+void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct address *address) {
+    const struct span run = {head->cursor, head->cursor + head->item_count};
+    if (address->everybody && !owed_has(engine, OWED_EVERYBODY, run.from))
+        owed_add(engine, batch, OWED_EVERYBODY, 0, bytes_of(NULL, 0), &run, 1);
+    /* The retired node has served the agencies that are back, unless its log ends too early for that. */
+    for (size_t at = 0; at + 8 <= address->away.size; at += 8)
+        for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+            const struct agency *agency = gossip_agency(engine->gossip, i);
+            struct gossip_log_view log;
+            if (memcmp(agency->id, address->away.data + at, 8) != 0 || owed_has(engine, agency->id, run.from)) continue;
+            const bool last = gossip_log_find(engine->gossip, head->node_id, &log) && log.head < head->seq + COPY_ENTRIES;
+            if (last || recipients_unreachable(engine, agency->id))
+                owed_add(engine, batch, agency->id, address->everybody ? 0 : OWED_NAMED, address->withheld, &run, 1);
+        }
+}
+
+void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
+                          const struct page_head *head, struct bytes withheld, struct span run) {
+    const struct group_known *known = groups_find(engine, group_id);
+    const struct addressed *block = address_of(engine, head->node_id, head->seq);
+    for (size_t i = 1; known && known->group && block->has_readers && i < gossip_agency_count(engine->gossip); i++) {
+        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        if (is_member(engine, known, id) && can_be_served(engine, known, id) && exclusion_lets(withheld, id) &&
+            !sent_to_agency(engine, &block->readers, id))
+            owed_add(engine, batch, id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
+    }
+}
+
 /* --- what remains of a recalled block ---
 
    Its replacement is sealed to the nodes that its readers have now. A reader that is left out can no longer fetch the block, and
@@ -114,7 +157,6 @@ void makeup_matters(struct engine *engine, const struct matter_visitor *visitor)
 
 struct replaced {
     struct recall_place place;
-    const struct recall *recall; /* the items of `place` that do not remain */
     struct buf before, after;    /* the node ids of the readers of the block and of its replacement */
     uint64_t published_ms;
 };
@@ -125,20 +167,25 @@ static bool has_node(struct bytes node_ids, const uint8_t *node_id) {
     return false;
 }
 
-static void remains_owe(struct engine *engine, struct store_batch *batch, const struct replaced *replaced, const uint8_t *agency_id,
-                        unsigned flags) {
-    const struct recall_place *place = &replaced->place;
+/* Queues the items of a block, without those that `recall` marks unless it is null. */
+static void remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *recall,
+                        const uint8_t *agency_id, unsigned flags) {
     const uint32_t items = place->own ? place->items : place->map_count + 1;
     struct spans remains = {0};
     uint32_t held;
     for (uint32_t i = 0; i < items && i < BLOCK_ITEMS_MAX; i++)
-        if (!recall_marked(replaced->recall, i) && recall_place_of(place, i, &held) &&
+        if (!(recall && recall_marked(recall, i)) && recall_place_of(place, i, &held) &&
             spans_add(&remains, place->cursor + held, place->cursor + held + 1) != OK)
             engine_fail(engine, "out of memory for the objects owed to an agency");
     if (remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from)) flags |= OWED_NAMED;
     owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), remains.list, remains.count);
     owed_of(engine)->look_ms = 0;
     spans_free(&remains);
+}
+
+void makeup_place_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                      const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    remains_owe(engine, batch, place, NULL, agency_id, 0);
 }
 
 /* Was the agency left out, and may it lack the block? It has fetched all that was published before `fetched_ms`. */
@@ -166,18 +213,8 @@ static bool replaced_read(struct engine *engine, struct replaced *replaced, uint
            recall_block_readers(engine, replacement, &replaced->after) == OK;
 }
 
-/* When the agency was last online, judging by its newest prekey; UINT64_MAX: it has none. */
-static uint64_t online_ms(const struct engine *engine, const struct agency *agency) {
-    uint64_t newest = 0;
-    for (size_t i = 0; i < agency->node_count; i++) {
-        const struct prekey *prekey = gossip_prekey(engine->gossip, agency->nodes[i].id);
-        if (prekey && prekey->created_ms > newest) newest = prekey->created_ms;
-    }
-    return newest > 0 ? newest : UINT64_MAX;
-}
-
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
-    struct replaced replaced = {.recall = recall};
+    struct replaced replaced = {0};
     if (recall->replacement == 0 || memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
     publisher_readers_forget(engine);
     const bool here = recall_place_find(engine, node_id, recall->block, &replaced.place) &&
@@ -185,9 +222,9 @@ void makeup_recalled(struct engine *engine, struct store_batch *batch, const uin
     for (size_t i = 0; here && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (gained_node(&replaced, agency))
-            remains_owe(engine, batch, &replaced, agency->id, 0);
+            remains_owe(engine, batch, &replaced.place, recall, agency->id, 0);
         else if (missed(&replaced, agency, online_ms(engine, agency)) && recipients_unreachable(engine, agency->id))
-            remains_owe(engine, batch, &replaced, agency->id, OWED_ANEW);
+            remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_ANEW);
     }
     buf_free(&replaced.before);
     buf_free(&replaced.after);
@@ -209,17 +246,74 @@ static enum err carrier_compare(void *context, const char *key, struct bytes val
                    carrier = value.size == 8 ? get_be64(value.data) : 0;
     if (recall_place_find(engine, engine->node_id, carrier, &replaced->place) && replaced->place.holder == holder &&
         replaced_read(engine, replaced, holder, carrier) && missed(replaced, repinned->agency, repinned->fetched_ms))
-        remains_owe(engine, repinned->batch, replaced, repinned->agency->id, OWED_ANEW);
+        remains_owe(engine, repinned->batch, &replaced->place, NULL, repinned->agency->id, OWED_ANEW);
     return OK;
 }
 
 enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
-    static const struct recall none;
     /* A reader that had not fetched a block for this long counted as away. */
     const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
-    struct repinned repinned = {engine, batch, agency, fetched_ms, {.recall = &none}};
+    struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
     const enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
     buf_free(&repinned.replaced.before);
     buf_free(&repinned.replaced.after);
     return err;
+}
+
+/* --- what one node has missed --- */
+
+/* A block that was recalled in a lost node's name has no replacement, and may still have objects. */
+static bool is_replaced(struct engine *engine, const uint8_t *node_id, uint64_t seq) {
+    struct recall_row row;
+    return recall_row_get(engine, node_id, seq, &row) == OK && row.recall.replacement != 0;
+}
+
+bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context) {
+    struct gossip_log_view log;
+    struct block_body body;
+    struct entry entry;
+    struct buf bytes = {0};
+    bool verified, read = true;
+    if (!gossip_log_find(engine->gossip, node->id, &log)) return false;
+    const uint64_t last = node->revoked ? node->revoked_seq : log.head_durable;
+    for (uint64_t seq = MIN(last, log.head_durable); seq > 0 && !engine->stopping; seq--) {
+        buf_clear(&bytes);
+        read = store_entry(engine->store, node->id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
+        if (!read || entry.time_ms < since_ms) break;
+        if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
+        if (!is_replaced(engine, node->id, seq)) visit(context, node->id, seq, &body);
+    }
+    buf_free(&bytes);
+    return read && last <= log.head_durable;
+}
+
+struct returned {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *agency_id, *node_id;
+    struct recall_place place;
+};
+
+static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+    struct returned *returned = context;
+    struct engine *engine = returned->engine;
+    const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
+    (void)body;
+    const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    if (!sent_to_agency(engine, readers, returned->agency_id) || sent_to_node(readers, returned->node_id)) return;
+    if (recall_place_find(engine, node_id, seq, &returned->place) && !(own && owed_is_copy(engine, returned->place.cursor)))
+        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id);
+}
+
+void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                     const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id};
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
+        const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
+        if ((self || node->revoked) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self)
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
+                         engine_agency_name(engine, agency->id));
+    }
 }

@@ -1,44 +1,54 @@
-/* Looks once at each page with objects of this agency that belong to a group. The pages that wait are known only in memory; after a
-   start, all pages from the stored cursor on are looked at again, which changes nothing that was done. */
+/* Looks once at each page with objects of this agency that have other versions, belong to a group, or were published by a node that
+   is retired. The pages that wait are known only in memory; after a start, all pages from the stored cursor on are looked at again,
+   which changes nothing that was done. */
 #include "node/engine/sharing/makeup.h"
 
+#include "node/engine/memory/address.h"
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/recall/narrow.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
 #include <string.h>
 #include <sys/param.h>
 
-#define PAGES_MAX    64    /* in one round */
+#define PAGES_MAX    16    /* in one round */
 #define UNSAVED_MOST 65536 /* so many cursors may pass before the stored cursor follows */
 
-static void unreviewed_add(struct engine *engine, uint64_t from, uint64_t until) {
-    if (from < until && spans_add(&makeup_of(engine)->unreviewed, from, until) != OK)
-        engine_fail(engine, "out of memory for the objects to review");
+static void spans_put(struct engine *engine, struct spans *spans, uint64_t from, uint64_t until) {
+    if (from < until && spans_add(spans, from, until) != OK) engine_fail(engine, "out of memory for the objects to review");
 }
 
-static bool keeps_history(const struct group_known *known) {
-    return known->group && known->group->roster.history == ROSTER_HISTORY_ALL;
+static void reviewed_keep(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+    struct makeup *makeup = makeup_of(engine);
+    makeup->reviewed = cursor;
+    meta_numbers_put(batch, META_REVIEWED, (uint64_t[]){cursor, makeup->retired}, 2);
 }
 
 enum err makeup_review_load(struct engine *engine) {
     struct makeup *makeup = makeup_of(engine);
-    const enum err err = meta_numbers(engine->store, META_REVIEWED, &makeup->reviewed, 1);
+    uint64_t stored[2] = {0};
+    const enum err err = meta_numbers(engine->store, META_REVIEWED, stored, 2);
     const uint64_t next = store_cursor_next(engine->store);
-    if (err != OK && err != ERR_NOT_FOUND) return err;
-    if (err == ERR_NOT_FOUND) {
-        /* An earlier release has filed nothing. */
+    if (err != OK && err != ERR_NOT_FOUND && err != ERR_CORRUPT) return err;
+    makeup->reviewed = stored[0];
+    makeup->retired = stored[1];
+    /* An earlier release has filed nothing, which matters only if there are groups. */
+    if (err == ERR_NOT_FOUND && groups_of(engine)->count == 0) {
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return ERR_MEMORY;
-        makeup->reviewed = groups_of(engine)->count > 0 ? 0 : next;
-        meta_numbers_put(batch, META_REVIEWED, &makeup->reviewed, 1);
+        reviewed_keep(engine, batch, next);
         store_commit(engine->store, batch, 0);
     }
-    unreviewed_add(engine, MAX(makeup->reviewed, 1), next);
+    spans_put(engine, &makeup->unreviewed, MAX(makeup->reviewed, 1), next);
     return OK;
 }
+
+/* --- what brings a page here --- */
 
 /* Returns the id of the item's group; null: it has none. */
 static const uint8_t *group_of(const struct item *item) {
@@ -48,9 +58,60 @@ static const uint8_t *group_of(const struct item *item) {
 }
 
 void makeup_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *head = object->head;
     (void)batch;
-    if (memcmp(object->head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 || statement_is(object->item->type)) return;
-    if (group_of(object->item)) unreviewed_add(engine, object->cursor, object->cursor + 1);
+    if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 || statement_is(object->item->type)) return;
+    const bool own = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    if (!versions_single(engine, object->item) || (own ? group_of(object->item) != NULL : address_retired(engine, head->node_id)))
+        spans_put(engine, &makeup_of(engine)->unreviewed, object->cursor, object->cursor + 1);
+}
+
+/* A block that is not here yet is reviewed when it arrives. */
+void makeup_addressed(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    uint64_t cursor;
+    uint32_t items;
+    if (fact->key.size != NODE_ID_BYTES + 8) return;
+    if (!store_block(engine->store, fact->key.data, get_be64(fact->key.data + NODE_ID_BYTES), &cursor, &items)) return;
+    spans_put(engine, &makeup_of(engine)->unreviewed, cursor, cursor + items);
+    if (cursor < makeup_of(engine)->reviewed) reviewed_keep(engine, batch, cursor);
+}
+
+void makeup_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    struct makeup *makeup = makeup_of(engine);
+    (void)batch;
+    (void)fact;
+    for (size_t i = 0; i < makeup->undecided.count; i++)
+        spans_put(engine, &makeup->unreviewed, makeup->undecided.list[i].from, makeup->undecided.list[i].until);
+    spans_free(&makeup->undecided);
+}
+
+struct adopting {
+    struct engine *engine;
+    struct store_batch *batch;
+};
+
+static bool block_adopt(void *context, const struct memory_fact *fact) {
+    const struct adopting *adopting = context;
+    makeup_addressed(adopting->engine, adopting->batch, fact);
+    return true;
+}
+
+void makeup_retired(struct engine *engine) {
+    struct makeup *makeup = makeup_of(engine);
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    uint64_t retired = 0;
+    for (size_t i = 0; i < own->node_count; i++) retired |= (uint64_t)own->nodes[i].revoked << i;
+    if (retired == makeup->retired) return;
+    struct adopting adopting = {engine, store_batch_new(engine->store)};
+    if (!adopting.batch) return;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < own->node_count; i++)
+        if ((retired & ~makeup->retired) >> i & 1)
+            err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+    if (err == OK) makeup->retired = retired;
+    makeup_learned(engine, NULL, NULL); /* no more facts come from such a node */
+    reviewed_keep(engine, adopting.batch, makeup->reviewed);
+    store_commit(engine->store, adopting.batch, 0);
 }
 
 /* --- one page --- */
@@ -58,6 +119,7 @@ void makeup_arrived(struct engine *engine, struct store_batch *batch, const stru
 struct reviewing {
     struct engine *engine;
     struct store_batch *batch;
+    struct page_head head;
     struct buf page;     /* a copy, because other pages are read meanwhile */
     struct buf withheld; /* the exclusion list of the page's block */
     uint8_t group_id[HASH_BYTES];
@@ -65,9 +127,12 @@ struct reviewing {
 };
 
 static void run_file(struct reviewing *reviewing) {
-    if (reviewing->run.from < reviewing->run.until)
-        owed_add(reviewing->engine, reviewing->batch, reviewing->group_id, OWED_SET, bytes_of_buf(&reviewing->withheld),
-                 &reviewing->run, 1);
+    struct engine *engine = reviewing->engine;
+    const struct bytes withheld = bytes_of_buf(&reviewing->withheld);
+    if (reviewing->run.from == reviewing->run.until) return;
+    owed_add(engine, reviewing->batch, reviewing->group_id, OWED_SET, withheld, &reviewing->run, 1);
+    if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+        makeup_history_adopt(engine, reviewing->batch, reviewing->group_id, &reviewing->head, withheld, reviewing->run);
     reviewing->run = (struct span){0};
 }
 
@@ -75,7 +140,8 @@ static void item_file(struct reviewing *reviewing, const struct item *item, uint
     const uint8_t *group_id = group_of(item);
     const struct group_known *known = group_id ? groups_find(reviewing->engine, group_id) : NULL;
     /* A member of a hidden group does not know whether it has a history, and may become its admin. */
-    if (!known || (known->group && !keeps_history(known)) || owed_has(reviewing->engine, group_id, cursor)) return;
+    if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return;
+    if (owed_has(reviewing->engine, group_id, cursor)) return;
     if (reviewing->run.until != cursor || memcmp(reviewing->group_id, group_id, HASH_BYTES) != 0) {
         run_file(reviewing);
         memcpy(reviewing->group_id, group_id, HASH_BYTES);
@@ -84,67 +150,87 @@ static void item_file(struct reviewing *reviewing, const struct item *item, uint
     reviewing->run.until = cursor + 1;
 }
 
-static enum err page_review(struct reviewing *reviewing, const struct page_head *head) {
+/* `files`: this node serves the page's objects. `judges`: they may end other versions. */
+static enum err items_review(struct reviewing *reviewing, bool files, bool judges) {
     struct engine *engine = reviewing->engine;
     struct page page;
     struct item item;
     struct bytes encoded;
-    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) != 0 || owed_is_copy(engine, head->cursor)) return OK;
-    exclusion_of(engine->store, head->seq, &reviewing->withheld);
-    if (exclusion_copy(bytes_of_buf(&reviewing->withheld))) return OK;
-    const enum err err = store_page_at(engine->store, head->cursor, &page);
-    if (err != OK) return err == ERR_CORRUPT || err == ERR_NOT_FOUND ? OK : err; /* the store has logged the damage */
+    const enum err err = store_page_at(engine->store, reviewing->head.cursor, &page);
+    if (err != OK) return err;
     buf_clear(&reviewing->page);
     buf_put(&reviewing->page, page.plain);
     if (reviewing->page.failed || reviewing->withheld.failed) return ERR_MEMORY;
     struct cursor walk = cursor_of(bytes_of_buf(&reviewing->page));
-    for (uint64_t cursor = head->cursor; block_frame_next(&walk, &encoded); cursor++) {
+    for (uint64_t cursor = reviewing->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (encoded.size == 0 || item_decode(&item, encoded) != OK || statement_is(item.type)) continue;
-        item_file(reviewing, &item, cursor);
+        if (files) item_file(reviewing, &item, cursor);
+        if (judges && !narrow_judge(engine, reviewing->batch, &item))
+            spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
     }
     run_file(reviewing);
     return OK;
 }
 
-/* --- the round --- */
-
-/* The first cursor that waits and is on disk, or else the end of what is on disk. */
-static uint64_t next_cursor(const struct engine *engine) {
-    const struct spans *unreviewed = &makeup_of(engine)->unreviewed;
-    const uint64_t end = store_cursor_end(engine->store);
-    return unreviewed->count > 0 ? MIN(unreviewed->list->from, end) : end;
+static bool any_effect(const struct address *address, const struct page_head *head) {
+    for (uint32_t i = 0; i < head->item_count; i++)
+        if (address_effect(address, head->item_first + i) != EFFECT_NONE) return true;
+    return false;
 }
 
-static enum err next_review(struct reviewing *reviewing) {
+static enum err page_review(struct reviewing *reviewing) {
     struct engine *engine = reviewing->engine;
-    struct page_head head;
-    const uint64_t from = next_cursor(engine), end = store_cursor_end(engine->store);
-    enum err err = store_page_head(engine->store, from, &head);
-    const bool there = err == OK && head.cursor < end;
-    if (there) err = page_review(reviewing, &head);
+    const struct page_head *head = &reviewing->head;
+    if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 || owed_is_copy(engine, head->cursor)) return OK;
+    if (revocation_hides(engine, head->node_id, head->seq)) return OK;
+    const struct addressed *block = address_of(engine, head->node_id, head->seq);
+    const bool judges = block->has_address && any_effect(&block->address, head);
+    bool files = block->has_address && address_retired(engine, head->node_id);
+    buf_clear(&reviewing->withheld);
+    buf_put(&reviewing->withheld, block->address.withheld);
+    if (files) makeup_page_adopt(engine, reviewing->batch, head, &block->address);
+    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
+        exclusion_of(engine->store, head->seq, &reviewing->withheld);
+        files = !exclusion_copy(bytes_of_buf(&reviewing->withheld));
+    }
+    files = files && groups_of(engine)->count > 0;
+    return files || judges ? items_review(reviewing, files, judges) : OK;
+}
+
+/* --- the round --- */
+
+static uint64_t first_of(const struct spans *spans, uint64_t end) { return spans->count > 0 ? MIN(spans->list->from, end) : end; }
+
+static enum err next_review(struct reviewing *reviewing, uint64_t end) {
+    struct engine *engine = reviewing->engine;
+    const uint64_t from = first_of(&makeup_of(engine)->unreviewed, end);
+    enum err err = store_page_head(engine->store, from, &reviewing->head);
+    uint64_t until = err == ERR_NOT_FOUND ? end : from + 1;
+    if (err == OK) {
+        until = reviewing->head.cursor + reviewing->head.item_count;
+        err = page_review(reviewing);
+    }
     if (err != OK && err != ERR_NOT_FOUND)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL,
-                     "objects from number %llu on cannot be compared with what their readers have: %s", (unsigned long long)from,
-                     err_text(err));
-    const uint64_t until = there ? head.cursor + head.item_count : err == OK || err == ERR_NOT_FOUND ? end : from + 1;
+        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s", err_text(err));
     return err == ERR_MEMORY ? err : spans_remove(&makeup_of(engine)->unreviewed, from, until);
 }
 
 bool makeup_review(struct engine *engine) {
     struct makeup *makeup = makeup_of(engine);
     const uint64_t end = store_cursor_end(engine->store);
-    if (next_cursor(engine) == end && end < makeup->reviewed + UNSAVED_MOST) return true;
+    const bool due = first_of(&makeup->unreviewed, end) < end;
+    if (!due && first_of(&makeup->undecided, end) < makeup->reviewed + UNSAVED_MOST) return true;
     struct reviewing reviewing = {.engine = engine, .batch = store_batch_new(engine->store)};
     enum err err = reviewing.batch ? OK : ERR_MEMORY;
-    for (size_t pages = 0; err == OK && pages < PAGES_MAX && next_cursor(engine) < end; pages++) err = next_review(&reviewing);
+    for (size_t pages = 0; err == OK && pages < PAGES_MAX && first_of(&makeup->unreviewed, end) < end; pages++)
+        err = next_review(&reviewing, end);
     buf_free(&reviewing.page);
     buf_free(&reviewing.withheld);
     if (err != OK) engine_fail(engine, "out of memory for the objects to review");
     if (!reviewing.batch) return false;
-    const uint64_t next = next_cursor(engine);
-    if (store_batch_bytes(reviewing.batch) > 0 || next >= makeup->reviewed + UNSAVED_MOST) {
-        makeup->reviewed = next;
-        meta_numbers_put(reviewing.batch, META_REVIEWED, &next, 1);
+    const uint64_t next = first_of(&makeup->unreviewed, end), open = first_of(&makeup->undecided, next);
+    if (store_batch_bytes(reviewing.batch) > 0 || open >= makeup->reviewed + UNSAVED_MOST) {
+        reviewed_keep(engine, reviewing.batch, open);
         store_commit(engine->store, reviewing.batch, 0);
     } else {
         store_batch_free(reviewing.batch);

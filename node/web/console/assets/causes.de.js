@@ -277,6 +277,17 @@ export const formats = [
       "eine ältere Version oder haben diesen Knoten nicht bestätigt",
   ],
   [
+    "this restored node lacks objects that a retired node of {} sent since the backup: ask that agency to publish them again",
+    "Diesem wiederhergestellten Knoten fehlen Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung gesendet hat." +
+      " Bitten Sie diese Stelle, sie erneut zu veröffentlichen",
+  ],
+  [
+    "this restored node may lack objects that a retired node of {} sent since the backup: no other node of that agency has" +
+      " told it so far",
+    "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung" +
+      " gesendet hat. Kein anderer Knoten dieser Stelle hat dazu bisher Auskunft gegeben",
+  ],
+  [
     "record {} of this agency's own trust chain was not made at this node: it {*}. If no colleague made it at another " +
       "node, somebody else has the agency's ops.key",
     "Eintrag {1} der eigenen Vertrauenskette entstand nicht an diesem Knoten ({2}). Stammt er nicht von Kollegen an einem" +

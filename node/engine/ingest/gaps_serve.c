@@ -1,0 +1,93 @@
+/* A partner's side of gaps.h. */
+#include "node/engine/ingest/gaps.h"
+
+#include "gossip/core/sister.h"
+#include "gossip/records/features.h"
+#include "gossip/statements/share.h"
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/makeup.h"
+
+#include <string.h>
+
+struct serving {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *heir;
+    const struct agency *agency; /* of the heir */
+    const struct agency_node *retired;
+    struct recall_place place;
+    enum gap gap;
+    uint64_t uncopied; /* the last block for the lost node that this node cannot copy */
+};
+
+enum content { CONTENT_UNREAD, CONTENT_NOTHING, CONTENT_SHARES, CONTENT_OBJECTS };
+
+/* Objects and statements share no block, apart from the notice with which a replacement begins. Sets serving->place. */
+static enum content content_of(struct serving *serving, uint64_t seq) {
+    struct engine *engine = serving->engine;
+    struct page page;
+    struct item item;
+    struct bytes encoded;
+    if (!recall_place_find(engine, serving->retired->id, seq, &serving->place)) return CONTENT_UNREAD;
+    for (uint64_t cursor = serving->place.cursor; recall_page_next(engine, &serving->place, &cursor, &page);)
+        for (struct cursor walk = cursor_of(page.plain); block_frame_next(&walk, &encoded);) {
+            if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
+            if (bytes_equal_text(item.type, SHARE_TYPE)) return CONTENT_SHARES;
+            if (!statement_is(item.type)) return CONTENT_OBJECTS;
+        }
+    return CONTENT_NOTHING;
+}
+
+static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+    struct serving *serving = context;
+    struct engine *engine = serving->engine;
+    const struct addressed *block = address_of(engine, node_id, seq);
+    const bool known = block->has_readers, reads = sent_to_node(&block->readers, serving->heir);
+    if (known && !reads) return;
+    /* The heir asks for this payload if its backup has the epoch's secret. */
+    if (reads && body->carriage == CARRIAGE_DIRECT &&
+        gossip_sister_block(engine->gossip, node_id, seq, bytes_of(serving->heir, NODE_ID_BYTES)) != OK)
+        engine_fail(engine, "out of memory for a restored reader");
+    const enum content content = content_of(serving, seq);
+    const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
+    if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
+    if (!known) serving->gap = GAP_UNKNOWN;
+    if (reads && content == CONTENT_OBJECTS) makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id);
+    if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
+}
+
+void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct serving serving = {.engine = engine, .batch = batch, .heir = heir};
+    struct gossip_log_view log;
+    uint8_t rows[AGENCY_NODES_MAX * GAP_TOLD_BYTES];
+    struct gaps_told told = {bytes_of(rows, 0)};
+    uint32_t features;
+    if (!gossip_log_find(engine->gossip, heir, &log)) return;
+    serving.agency = engine_agency(engine, log.agency_id);
+    if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
+    for (serving.retired = own->nodes; serving.retired < own->nodes + own->node_count; serving.retired++) {
+        if (!serving.retired->revoked) continue;
+        serving.uncopied = 0;
+        serving.gap = GAP_NONE;
+        if (!makeup_blocks(engine, serving.retired, since_ms, block_serve, &serving)) serving.gap = GAP_UNKNOWN;
+        memcpy(rows + told.rows.size, serving.retired->id, NODE_ID_BYTES);
+        rows[told.rows.size + NODE_ID_BYTES] = (uint8_t)serving.gap;
+        put_be64(rows + told.rows.size + GAP_ROW_BYTES, serving.uncopied);
+        told.rows.size += GAP_TOLD_BYTES;
+    }
+    if (told.rows.size == 0 || !announced_find(announced_of(engine), heir, &features) || !(features & FEATURE_RETIRED)) return;
+    const struct statement statement = {.type = GAPS_TYPE,
+                                        .schema = gaps_told_schema(),
+                                        .record = &told,
+                                        .agencies = log.agency_id,
+                                        .agency_count = 1,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .over_link = true,
+                                        .only_link = true,
+                                        .node_id = heir};
+    (void)!statement_publish(engine, batch, &statement); /* without an answer the heir asks again */
+}

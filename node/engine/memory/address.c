@@ -1,0 +1,86 @@
+#include "node/engine/memory/address.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+/* With these limits an address fits into a fact. */
+#define AWAY_BYTES     (48 * 8ul)
+#define WITHHELD_BYTES (1 + 16ul * AGENCY_ID_BYTES)
+#define EFFECTS_BYTES  (BLOCK_ITEMS_MAX / 4)
+#define KEY_BYTES      (NODE_ID_BYTES + 8)
+
+SCHEMA(address, IS(1), BOOL(everybody), BOOL(ends_all), BIN(away, 0, AWAY_BYTES), BIN(withheld, 0, WITHHELD_BYTES),
+       BIN(effects, 1, EFFECTS_BYTES));
+
+static struct bytes key_of(uint8_t out[static KEY_BYTES], const uint8_t *node_id, uint64_t seq) {
+    memcpy(out, node_id, NODE_ID_BYTES);
+    put_be64(out + NODE_ID_BYTES, seq);
+    return bytes_of(out, KEY_BYTES);
+}
+
+void addresses_free(struct engine *engine) {
+    for (size_t i = 0; i < ADDRESS_SLOTS; i++) {
+        sent_readers_free(&addresses_of(engine)->slots[i].readers);
+        buf_free(&addresses_of(engine)->slots[i].value);
+    }
+}
+
+/* `effects` has a byte for each item, and is not empty. */
+static struct bytes effects_pack(uint8_t out[static EFFECTS_BYTES], struct bytes effects) {
+    size_t size = MIN((effects.size + 3) / 4, EFFECTS_BYTES);
+    memset(out, 0, size);
+    for (size_t i = 0; i < 4 * size; i++) out[i / 4] |= (uint8_t)((effects.data[MIN(i, effects.size - 1)] & 3) << (i % 4 * 2));
+    while (size > 1 && out[size - 1] == out[size - 2]) size--;
+    return bytes_of(out, size);
+}
+
+enum address_effect address_effect(const struct address *address, uint32_t index) {
+    if (address->ends_all) return EFFECT_ENDS_ALL;
+    return (enum address_effect)(address->effects.data[MIN(index / 4, address->effects.size - 1)] >> (index % 4 * 2) & 3);
+}
+
+void address_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
+    uint8_t key[KEY_BYTES], away[AWAY_BYTES] = {0}, effects[EFFECTS_BYTES], nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
+    if (draft->effects.size == 0) return;
+    struct address address = {.everybody = draft->everybody,
+                              .ends_all = memchr(draft->effects.data, EFFECT_ENDS_ALL, draft->effects.size) != NULL,
+                              .away = bytes_of(away, MIN(draft->away.size / AGENCY_ID_BYTES * 8, AWAY_BYTES)),
+                              .withheld = bytes_of_buf(&draft->withheld),
+                              .effects = effects_pack(effects, bytes_of_buf(&draft->effects))};
+    for (size_t i = 0; i < address.away.size / 8; i++) memcpy(away + 8 * i, draft->away.data + i * AGENCY_ID_BYTES, 8);
+    if (address.withheld.size > WITHHELD_BYTES) {
+        hash_of(nobody + 1, "comity-withheld", address.withheld, bytes_of(NULL, 0)); /* so that equal lists stay equal */
+        address.withheld = bytes_of(nobody, sizeof nobody);
+    }
+    const enum err err =
+        memory_put_record(engine, batch, FACT_ADDRESS, key_of(key, engine->node_id, draft->seq), address_schema(), &address);
+    if (err != OK)
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "block %llu will end no older versions, because its address cannot be kept: %s",
+                     (unsigned long long)draft->seq, err_text(err));
+}
+
+const struct addressed *address_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct addressed *slot = &addresses_of(engine)->slots[(seq + node_id[0]) % ADDRESS_SLOTS];
+    uint8_t key[KEY_BYTES];
+    const bool same = slot->seq == seq && memcmp(slot->node_id, node_id, NODE_ID_BYTES) == 0;
+    if (same && slot->has_readers && slot->changes == memory_of(engine)->changes) return slot;
+    memcpy(slot->node_id, node_id, NODE_ID_BYTES);
+    slot->seq = seq;
+    buf_clear(&slot->value);
+    slot->has_readers = sent_readers(engine, node_id, seq, &slot->readers) == OK;
+    slot->has_address = memory_get(engine, FACT_ADDRESS, key_of(key, node_id, seq), &slot->value) == OK &&
+                        address_read(&slot->address, bytes_of_buf(&slot->value));
+    if (!slot->has_address) slot->address = (struct address){0};
+    slot->changes = memory_of(engine)->changes;
+    return slot;
+}
+
+bool address_retired(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
+    return node && node->revoked;
+}

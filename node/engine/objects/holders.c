@@ -1,0 +1,110 @@
+#include "node/engine/objects/holders.h"
+
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <string.h>
+
+void holders_free(struct holders *holders) {
+    buf_free(&holders->agencies);
+    buf_free(&holders->nodes);
+    buf_free(&holders->withheld);
+}
+
+static bool among(const struct buf *ids, const uint8_t *id, size_t size) {
+    for (size_t at = 0; at + size <= ids->size; at += size)
+        if (memcmp(ids->data + at, id, size) == 0) return true;
+    return false;
+}
+
+bool holders_agency(const struct holders *holders, const uint8_t *agency_id) { return among(&holders->agencies, agency_id, 8); }
+
+bool holders_node(const struct holders *holders, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return among(&holders->nodes, node_id, NODE_ID_BYTES);
+}
+
+bool holders_own(const struct engine *engine, const struct held_version *version) {
+    return !version->version.passed_on && memcmp(version->author, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
+           !revocation_hides(engine, version->node_id, version->seq);
+}
+
+static void agency_add(const struct engine *engine, struct holders *holders, const uint8_t *agency_id) {
+    if (memcmp(agency_id, engine->agency_id, 8) != 0 && !holders_agency(holders, agency_id))
+        buf_put_raw(&holders->agencies, agency_id, 8);
+}
+
+static void readers_add(const struct engine *engine, struct holders *holders, const struct addressed *block) {
+    static const uint8_t no_agency[AGENCY_ID_BYTES];
+    for (size_t i = 0; i < block->readers.count; i++) {
+        const struct sent_reader *reader = &block->readers.list[i];
+        struct gossip_log_view log;
+        if (memcmp(reader->agency_id, no_agency, AGENCY_ID_BYTES) != 0)
+            agency_add(engine, holders, reader->agency_id);
+        else if (gossip_log_find(engine->gossip, reader->node_id, &log))
+            agency_add(engine, holders, log.agency_id);
+        else
+            holders->stranger = true;
+        /* A restored node gets an epoch's secret from its author, if that is still there. */
+        if (!reader->heir || !address_retired(engine, block->node_id) || sent_heir_before(engine, reader->node_id, block->node_id, UINT64_MAX))
+            buf_put_raw(&holders->nodes, reader->node_id, NODE_ID_BYTES);
+    }
+}
+
+static void waiting_add(const struct engine *engine, struct holders *holders, const struct address *address, uint64_t cursor) {
+    const struct owed *owed = owed_of(engine);
+    for (size_t at = 0; at + 8 <= address->away.size; at += 8) agency_add(engine, holders, address->away.data + at);
+    for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++)
+        if (!owed_is_set(list) && spans_has(&list->spans, cursor)) agency_add(engine, holders, list->agency_id);
+    holders->everybody |= address->everybody || owed_has(engine, OWED_EVERYBODY, cursor);
+}
+
+static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version, const struct addressed *block) {
+    if (holders->addressed && !block->has_address) return;
+    holders->shown = version;
+    holders->addressed = block->has_address;
+    if (block->has_address) holders->effect = address_effect(&block->address, version->version.index);
+    buf_clear(&holders->withheld);
+    buf_put(&holders->withheld, block->address.withheld);
+    if (!block->has_address && memcmp(version->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        exclusion_of(engine->store, version->seq, &holders->withheld);
+}
+
+static bool is_like(struct engine *engine, const struct held_version *version, const struct item *like) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    return version->version.tlp == like->tlp && store_item(engine->store, version->cursor, &head, &item, &encoded) == OK &&
+           bytes_equal(item.marks, like->marks);
+}
+
+static size_t first_from(struct held_versions held, uint64_t modified_ms) {
+    size_t low = 0, high = held.count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (held.list[middle].version.modified_ms < modified_ms)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like, struct holders *out) {
+    *out = (struct holders){.agencies = out->agencies, .nodes = out->nodes, .withheld = out->withheld, .unknown = held.err != OK};
+    buf_clear(&out->agencies);
+    buf_clear(&out->nodes);
+    buf_clear(&out->withheld);
+    for (size_t i = first_from(held, modified_ms); i < held.count && held.list[i].version.modified_ms == modified_ms; i++) {
+        const struct held_version *version = &held.list[i];
+        if (!holders_own(engine, version) || (like && !is_like(engine, version, like))) continue;
+        const struct addressed *block = address_of(engine, version->node_id, version->seq);
+        out->unknown |= !block->has_readers;
+        out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
+        readers_add(engine, out, block);
+        waiting_add(engine, out, &block->address, version->cursor);
+        if (version->shown) shown_note(engine, out, version, block);
+    }
+    if (out->agencies.failed || out->nodes.failed || out->withheld.failed) engine_fail(engine, "out of memory for an object's readers");
+}

@@ -1,0 +1,33 @@
+/* holders: the agencies that got one version of this agency's object or wait for it, whichever of its nodes published it. Only a
+   copy that another node has sealed to a partner alone is not known here; that node knows it. */
+#ifndef NODE_HOLDERS_H
+#define NODE_HOLDERS_H
+
+#include "node/engine/memory/address.h"
+#include "node/engine/objects/held.h"
+
+/* Zero-initialise. */
+struct holders {
+    struct buf agencies; /* the first 8 bytes of each id; without this agency */
+    struct buf nodes;    /* the ids of the nodes that can read it */
+    bool stranger;       /* also an agency that was unpinned before the upgrade from 0.3.0, and whose id is not known */
+    bool everybody;      /* also any agency that is pinned later, if a user asks */
+    bool unknown;        /* the readers of one of its blocks are not known here */
+    bool awaited;        /* and their facts are on their way */
+    /* Of the last publication that is shown here; null: none is. It points into the versions that were passed. */
+    const struct held_version *shown;
+    bool addressed; /* `effect` is known, and so is `withheld` if another node published it */
+    enum address_effect effect;
+    struct buf withheld;
+};
+void holders_free(struct holders *holders);
+
+/* Is it a version that one of this agency's nodes published, and was entitled to? */
+bool holders_own(const struct engine *engine, const struct held_version *version);
+/* Gets the holders of the version with this `modified`; with `like`, only under that item's label and marks. Other pages may be
+   read, so `like` must be in the caller's memory. */
+void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like, struct holders *out);
+bool holders_agency(const struct holders *holders, const uint8_t *agency_id);
+bool holders_node(const struct holders *holders, const uint8_t node_id[static NODE_ID_BYTES]);
+
+#endif
