@@ -100,15 +100,9 @@
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
-    {MEMORY_END, ending_learned},
-    {MEMORY_END_KEY, ending_learned},
-    {MEMORY_END_OF_ONE, ending_learned},
-    {FACT_RECALL, recall_due_learned},
-    {FACT_RECEIPT, receipt_learned},
-    {FACT_EPOCH, makeup_learned},
-    {FACT_AUDIENCE, makeup_learned},
-    {FACT_ADDRESS, makeup_addressed},
-    {0},
+    {MEMORY_END, ending_learned},      {MEMORY_END_KEY, ending_learned}, {MEMORY_END_OF_ONE, ending_learned},
+    {FACT_RECALL, recall_due_learned}, {FACT_RECEIPT, receipt_learned},  {FACT_EPOCH, makeup_learned},
+    {FACT_AUDIENCE, makeup_learned},   {FACT_ADDRESS, makeup_addressed}, {0},
 };
 
 static enum err memory_open(struct engine *engine) {

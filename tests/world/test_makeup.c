@@ -266,7 +266,8 @@ static size_t b_restore(struct world *world) {
     world_crash(world, B);
     (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
     const size_t node = world_add(world, dir);
-    world_must(world, node, "restore %s/../b.backup --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", world_dir(world, A));
+    world_must(world, node, "restore %s/../b.backup --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000",
+               world_dir(world, A));
     world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
     world_start(world, node);
     world_run(world, 5 * MINUTE);

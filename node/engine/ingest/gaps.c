@@ -118,7 +118,8 @@ static bool leaves_gap(struct engine *engine, const struct agency_node *node) {
     bool verified;
     if (!node->revoked || !gossip_log_find(engine->gossip, node->id, &log)) return false;
     buf_clear(&engine->scratch_entry);
-    return store_entry(engine->store, node->id, MIN(log.head_durable, node->revoked_seq), &engine->scratch_entry, &verified) == OK &&
+    return store_entry(engine->store, node->id, MIN(log.head_durable, node->revoked_seq), &engine->scratch_entry, &verified) ==
+               OK &&
            entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && entry.time_ms >= gaps_of(engine)->heir.since_ms;
 }
 
@@ -156,7 +157,8 @@ void gaps_work(struct engine *engine) {
     gaps->pause_ms = MIN(MAX(4 * gaps->pause_ms, LOOK_MS), PAUSE_MAX_MS);
     gaps->ask_ms = now_ms + gaps->pause_ms;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
-        if (gaps_with(engine, gossip_agency(engine->gossip, i)->id) != GAP_NONE) agency_ask(engine, gossip_agency(engine->gossip, i));
+        if (gaps_with(engine, gossip_agency(engine->gossip, i)->id) != GAP_NONE)
+            agency_ask(engine, gossip_agency(engine->gossip, i));
 }
 
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor) {
@@ -172,11 +174,15 @@ void gaps_matters(struct engine *engine, const struct matter_visitor *visitor) {
         memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_DELIVERY, "retired-%s", hex);
         if (gap == GAP_CERTAIN)
-            matter_cause(&matter, "this restored node lacks objects that a retired node of %s sent since the backup: ask that agency "
-                                  "to publish them again", name);
+            matter_cause(&matter,
+                         "this restored node lacks objects that a retired node of %s sent since the backup: ask that agency "
+                         "to publish them again",
+                         name);
         else
-            matter_cause(&matter, "this restored node may lack objects that a retired node of %s sent since the backup: no other "
-                                  "node of that agency has told it so far", name);
+            matter_cause(&matter,
+                         "this restored node may lack objects that a retired node of %s sent since the backup: no other "
+                         "node of that agency has told it so far",
+                         name);
         matter_command(&matter, "comity verify --with %s", name);
         visitor->visit(visitor->context, &matter);
     }

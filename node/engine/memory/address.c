@@ -60,7 +60,8 @@ void address_keep(struct engine *engine, struct store_batch *batch, const struct
     const enum err err =
         memory_put_record(engine, batch, FACT_ADDRESS, key_of(key, engine->node_id, draft->seq), address_schema(), &address);
     if (err != OK)
-        engine_event(engine, LOG_RECALL_FAILED, NULL, "block %llu will end no older versions, because its address cannot be kept: %s",
+        engine_event(engine, LOG_RECALL_FAILED, NULL,
+                     "block %llu will end no older versions, because its address cannot be kept: %s",
                      (unsigned long long)draft->seq, err_text(err));
 }
 

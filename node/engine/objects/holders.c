@@ -47,7 +47,8 @@ static void readers_add(const struct engine *engine, struct holders *holders, co
         else
             holders->stranger = true;
         /* A restored node gets an epoch's secret from its author, if that is still there. */
-        if (!reader->heir || !address_retired(engine, block->node_id) || sent_heir_before(engine, reader->node_id, block->node_id, UINT64_MAX))
+        if (!reader->heir || !address_retired(engine, block->node_id) ||
+            sent_heir_before(engine, reader->node_id, block->node_id, UINT64_MAX))
             buf_put_raw(&holders->nodes, reader->node_id, NODE_ID_BYTES);
     }
 }
@@ -60,7 +61,8 @@ static void waiting_add(const struct engine *engine, struct holders *holders, co
     holders->everybody |= address->everybody || owed_has(engine, OWED_EVERYBODY, cursor);
 }
 
-static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version, const struct addressed *block) {
+static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version,
+                       const struct addressed *block) {
     if (holders->addressed && !block->has_address) return;
     holders->shown = version;
     holders->addressed = block->has_address;
@@ -91,7 +93,8 @@ static size_t first_from(struct held_versions held, uint64_t modified_ms) {
     return low;
 }
 
-void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like, struct holders *out) {
+void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,
+                struct holders *out) {
     *out = (struct holders){.agencies = out->agencies, .nodes = out->nodes, .withheld = out->withheld, .unknown = held.err != OK};
     buf_clear(&out->agencies);
     buf_clear(&out->nodes);
@@ -106,5 +109,6 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         waiting_add(engine, out, &block->address, version->cursor);
         if (version->shown) shown_note(engine, out, version, block);
     }
-    if (out->agencies.failed || out->nodes.failed || out->withheld.failed) engine_fail(engine, "out of memory for an object's readers");
+    if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
+        engine_fail(engine, "out of memory for an object's readers");
 }

@@ -26,7 +26,8 @@ void holders_free(struct holders *holders);
 bool holders_own(const struct engine *engine, const struct held_version *version);
 /* Gets the holders of the version with this `modified`; with `like`, only under that item's label and marks. Other pages may be
    read, so `like` must be in the caller's memory. */
-void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like, struct holders *out);
+void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,
+                struct holders *out);
 bool holders_agency(const struct holders *holders, const uint8_t *agency_id);
 bool holders_node(const struct holders *holders, const uint8_t node_id[static NODE_ID_BYTES]);
 

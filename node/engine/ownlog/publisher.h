@@ -44,7 +44,7 @@ struct draft {
     struct buf withheld;       /* for a BLOCK entry: the group members excluded from it (ownlog/exclusion.h) */
     struct ledger_basis cause; /* for a BLOCK entry: why its items may be disclosed, for the ledger */
     struct buf effects;        /* for a BLOCK entry: as in struct builder */
-    struct buf moved; /* for a BLOCK entry with republished items: their previous store positions */
+    struct buf moved;          /* for a BLOCK entry with republished items: their previous store positions */
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
        (ownlog/owed.h) */
     struct buf away;

@@ -80,7 +80,8 @@ static bool say_the_same(struct engine *engine, uint64_t cursor, uint64_t other)
     struct buf text = {0};
     if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return false;
     buf_put(&text, item.text); /* its page may leave the cache */
-    const bool same = store_item(engine->store, other, &head, &item, &encoded) == OK && restated_same(bytes_of_buf(&text), item.text, true);
+    const bool same =
+        store_item(engine->store, other, &head, &item, &encoded) == OK && restated_same(bytes_of_buf(&text), item.text, true);
     buf_free(&text);
     return same;
 }

@@ -61,7 +61,8 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
             if (!later) return (struct successors){0};
             found = (struct successors){version->cursor, less, same_date, found.read};
         }
-        if (later && agency && found.read == 0 && sealed_to(engine, version->node_id, version->seq, agency)) found.read = version->cursor;
+        if (later && agency && found.read == 0 && sealed_to(engine, version->node_id, version->seq, agency))
+            found.read = version->cursor;
         if (found.newest != 0 && (!agency || found.read != 0)) break;
     }
     return found.newest != 0 ? found : (struct successors){0};

@@ -233,7 +233,7 @@ static enum err go_on(struct engine *engine, struct client *client) {
 
 /* Copies the newest version of the agency's object into `out`, and finds its readers. */
 static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item,
- struct holders *holders) {
+                            struct holders *holders) {
     struct object_view view;
     char hex[9];
     bool found = object_view_newest(engine, &view, id, engine->agency_id) == OK && !statement_is(view.item.type);

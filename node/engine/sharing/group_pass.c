@@ -62,7 +62,8 @@ static void older_take_back(struct passing *passing, const uint8_t (*readers)[AG
     for (size_t i = 0; i < group->roster.member_count; i++) {
         const uint8_t *id = group->roster.members[i].agency_id;
         if (memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0 || roster_admin(&group->roster, id) >= 0) continue;
-        if (old ? group_place(group, id) == ROSTER_REMOVED : !exchange_among(readers, count, id) || !engine_agency(passing->engine, id))
+        if (old ? group_place(group, id) == ROSTER_REMOVED
+                : !exchange_among(readers, count, id) || !engine_agency(passing->engine, id))
             reshare_take_back(passing->engine, passing->batch, sharing->author, sharing->item.id, sharing->item.modified_ms, id);
     }
 }
@@ -86,7 +87,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     size_t count = err == OK ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
-    if (err == OK && !versions_single(engine, &sharing->item)) 
+    if (err == OK && !versions_single(engine, &sharing->item))
         older_take_back(passing, (const uint8_t(*)[AGENCY_ID_BYTES])readers, count, old);
     sharing_free(sharing);
     if (err == ERR_FULL || err == ERR_MEMORY) return err;

@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-#define LOOK_MS 5000
+#define LOOK_MS      5000
 #define LAPSED_BYTES (NODE_ID_BYTES + 8)
 
 SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed));
@@ -38,7 +38,8 @@ static bool is_sealed_to(const struct audience *audience, const uint8_t *node_id
 
 /* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to tell a
    reader is left to the others. */
-static struct makeup_reader reader_now(struct engine *engine, size_t index, uint8_t lapsed[static AGENCY_NODES_MAX * LAPSED_BYTES]) {
+static struct makeup_reader reader_now(struct engine *engine, size_t index,
+                                       uint8_t lapsed[static AGENCY_NODES_MAX * LAPSED_BYTES]) {
     const struct agency *own = gossip_agency(engine->gossip, 0), *agency = gossip_agency(engine->gossip, index);
     struct makeup_reader reader = {.lapsed = {lapsed, 0}};
     struct audience audience = {0};
@@ -47,7 +48,8 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index, uint
     for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
     for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        const struct prekey *prekey = node->revoked || is_sealed_to(&audience, node->id) ? NULL : gossip_prekey(engine->gossip, node->id);
+        const struct prekey *prekey =
+            node->revoked || is_sealed_to(&audience, node->id) ? NULL : gossip_prekey(engine->gossip, node->id);
         if (!prekey || gossip_node_waits(engine->gossip, node->id)) continue;
         memcpy(lapsed + reader.lapsed.size, node->id, NODE_ID_BYTES);
         put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey->created_ms);

@@ -61,7 +61,8 @@ bool makeup_review(struct engine *engine);
 /* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. */
 void makeup_newcomers(struct engine *engine);
 /* Take over what a retired node had to do with a page, and with a group's objects in it. */
-void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct address *address);
+void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                       const struct address *address);
 void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
                           const struct page_head *head, struct bytes withheld, struct span run);
 /* Visits the blocks of one of the agency's nodes since this time, the last first, without those that were replaced. False: some of

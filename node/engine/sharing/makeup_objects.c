@@ -122,7 +122,8 @@ void makeup_matters(struct engine *engine, const struct matter_visitor *visitor)
 
 /* --- what a retired node leaves --- */
 
-void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct address *address) {
+void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                       const struct address *address) {
     const struct span run = {head->cursor, head->cursor + head->item_count};
     if (address->everybody && !owed_has(engine, OWED_EVERYBODY, run.from))
         owed_add(engine, batch, OWED_EVERYBODY, 0, bytes_of(NULL, 0), &run, 1);
@@ -157,7 +158,7 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
 
 struct replaced {
     struct recall_place place;
-    struct buf before, after;    /* the node ids of the readers of the block and of its replacement */
+    struct buf before, after; /* the node ids of the readers of the block and of its replacement */
     uint64_t published_ms;
 };
 
@@ -168,8 +169,8 @@ static bool has_node(struct bytes node_ids, const uint8_t *node_id) {
 }
 
 /* Queues the items of a block, without those that `recall` marks unless it is null. */
-static void remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *recall,
-                        const uint8_t *agency_id, unsigned flags) {
+static void remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                        const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
     const uint32_t items = place->own ? place->items : place->map_count + 1;
     struct spans remains = {0};
     uint32_t held;
@@ -278,7 +279,8 @@ bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64
     const uint64_t last = node->revoked ? node->revoked_seq : log.head_durable;
     for (uint64_t seq = MIN(last, log.head_durable); seq > 0 && !engine->stopping; seq--) {
         buf_clear(&bytes);
-        read = store_entry(engine->store, node->id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
+        read =
+            store_entry(engine->store, node->id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
         if (!read || entry.time_ms < since_ms) break;
         if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
         if (!is_replaced(engine, node->id, seq)) visit(context, node->id, seq, &body);

@@ -211,7 +211,8 @@ static enum err next_review(struct reviewing *reviewing, uint64_t end) {
         err = page_review(reviewing);
     }
     if (err != OK && err != ERR_NOT_FOUND)
-        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s", err_text(err));
+        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s",
+                    err_text(err));
     return err == ERR_MEMORY ? err : spans_remove(&makeup_of(engine)->unreviewed, from, until);
 }
 
