@@ -12,6 +12,7 @@ import argparse
 import concurrent.futures
 import glob
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -423,6 +424,8 @@ def run(mutant, known, build, folder, number, cflags, libs, world):
     archives = [os.path.join(build, name) for name in ("helpers.a", "node.a", "gossip.a", "crypto.a")]
     stand_in = [os.path.join(build, "tests/sim/fake_sign.o")] if test in ("test_thefts", "test_introducers") else []
     parts = [place(build, test) + ".o"] + stand_in + (world if "/" in test else [])
+    with open(place(ROOT, test) + ".c", encoding="utf-8") as file:
+        parts += ["-Wl,--wrap=" + name for name in set(re.findall(r"\b__wrap_(\w+)", file.read()))]
     linked = compiled.returncode == 0 and done(["cc", base + ".o"] + parts + archives + libs + ["-lcmocka", "-o", base])
     if not linked or linked.returncode != 0:
         return False, "%s: cannot be built: %s" % (wrong, (linked or compiled).stdout.decode()[-1500:])

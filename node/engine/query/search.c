@@ -53,10 +53,10 @@ static uint64_t turn_take(struct engine *engine, struct client *client, const st
                         .items_max = TURN_ITEMS};
     struct object_view view;
     struct verdict_reader reader;
-    struct sight sight;
+    struct sight sight = {0};
     uint64_t shown = 0;
     verdict_reader_of(&reader, engine, &client->principal);
-    if (reply->found.count > 0) sight_of_person(&sight, engine, &client->principal);
+    if (reply->found.count > 0) sight_of_person(&sight, engine, &client->principal); /* most searches find nothing */
     while (walk_next(&walk, &view)) {
         if (!wanted(reply, terms, &view) || !sight_shows(&sight, &view)) continue;
         if (reply->count++ >= QUERY_CONSOLE_OBJECTS_MAX && reply->kind == SEARCH_CONSOLE) continue;
