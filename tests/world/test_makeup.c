@@ -218,6 +218,24 @@ static void test_an_old_file_in_another_form_goes_to_no_further_agency(void **st
     world_close(world);
 }
 
+/* The version went to a group, to one more agency, and before that under a weaker label to a third. */
+static void test_a_correction_reaches_the_readers_of_each_form(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 18);
+    must(world, A, "group create dune");
+    must(world, A, "group add dune b");
+    publish(world, A, VERSION("1", "coral.example"), "--tlp green --to d");
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to group:dune");
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to c");
+    must(world, A, "correct " ID " --set name=Mended --reason name");
+    assert_non_null(strstr(world_said(world), "another label"));
+    assert_true(world_holds(world, B, "Mended") && world_holds(world, C, "Mended"));
+    assert_false(world_holds(world, D, "coral.example"));
+    must(world, A, "group close dune");
+    assert_false(world_holds(world, B, "coral.example"));
+    world_close(world);
+}
+
 static void test_a_reader_that_may_not_have_the_new_version_loses_the_old_one(void **state) {
     (void)state;
     struct world *world = world_open(3, 12);
@@ -370,6 +388,7 @@ int main(void) {
         world_test(test_any_node_narrows_in_any_order),
         world_test(test_only_a_version_that_leaves_somebody_out_narrows),
         world_test(test_an_old_file_in_another_form_goes_to_no_further_agency),
+        world_test(test_a_correction_reaches_the_readers_of_each_form),
         world_test(test_a_reader_that_may_not_have_the_new_version_loses_the_old_one),
         world_test(test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got),
         world_test(test_a_sibling_serves_what_a_retired_node_published),

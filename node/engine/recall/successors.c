@@ -35,7 +35,7 @@ static bool marks_stricter(struct bytes earlier, struct bytes later) {
     return false;
 }
 
-static bool restricts(const struct item *earlier, const struct item *later) {
+bool successors_restricts(const struct item *earlier, const struct item *later) {
     if (later->tlp > earlier->tlp || later->revoked > earlier->revoked || marks_stricter(earlier->marks, later->marks)) return true;
     for (const struct observable *value = earlier->observables; value < earlier->observables + earlier->observable_count; value++) {
         const struct observable *other = later->observables, *end = other + later->observable_count;
@@ -56,7 +56,7 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         const struct held_version *version = &held.list[i];
         const bool same_date = version->version.modified_ms == item->modified_ms;
         if (!holders_own(engine, version) || store_item(engine->store, version->cursor, &head, &other, &encoded) != OK) continue;
-        const bool less = restricts(item, &other), later = less || !same_date;
+        const bool less = successors_restricts(item, &other), later = less || !same_date;
         if (found.newest == 0 && !owed_is_copy(engine, version->cursor)) {
             if (!later) return (struct successors){0};
             found = (struct successors){version->cursor, less, same_date, found.read};
@@ -84,7 +84,7 @@ static bool last_restricts(struct engine *engine, const struct item *item) {
                 bytes_equal(last.id, item->id) && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     }
     free(cursors);
-    return found && last.modified_ms == item->modified_ms && restricts(item, &last);
+    return found && last.modified_ms == item->modified_ms && successors_restricts(item, &last);
 }
 
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {

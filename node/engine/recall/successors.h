@@ -13,6 +13,9 @@ struct successors {
     uint64_t read;  /* the cursor of the newest later version that was sealed to the asked agency; 0: there is none */
 };
 
+/* Does `later` take something back: is it revoked, does it lack a value, or has it a stricter label or marks? */
+bool successors_restricts(const struct item *earlier, const struct item *later);
+
 /* Looks for later versions of a stored item. The same version counts as later if it was published again under stricter terms.
    `agency` may be null. `item` must point into the caller's memory, because other pages are read. */
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);

@@ -16,6 +16,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/sender.h"
+#include "node/engine/recall/successors.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/corrections.h"
@@ -24,15 +25,23 @@
 #include "node/engine/sharing/topic.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/restated.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/param.h>
 
 #define NOTHING "nothing was corrected"
 
+static void form_drop(struct engine *engine, struct correction_form *form) {
+    publisher_drop(engine, &form->publication);
+    buf_free(&form->item);
+}
+
 void correcting_left(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
-    publisher_drop(engine, &correcting->publication);
+    for (size_t i = 0; i < correcting->form_count; i++) form_drop(engine, &correcting->forms[i]);
+    free(correcting->forms);
     buf_free(&correcting->item);
     buf_free(&correcting->before);
     buf_free(&correcting->readers.values);
@@ -109,11 +118,9 @@ static const char *refusal_for(struct engine *engine, const struct publication *
     return verdict.allow ? NULL : verdict.reason;
 }
 
-/* Makes the readers of the corrected version the recipients. */
-static enum err readers_add(struct engine *engine, struct correcting *correcting, const struct holders *holders,
+/* Makes the holders of the corrected version the recipients, as far as they may have the correction. */
+static enum err readers_add(struct engine *engine, struct publication *publication, const struct holders *holders,
                             const struct item *item) {
-    struct publication *publication = &correcting->publication;
-    size_t pinned = 0;
     enum err err = recipients_add(engine, publication, 0, NULL);
     if (memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         exclusion_of(engine->store, holders->shown->seq, &publication->withheld);
@@ -122,23 +129,111 @@ static enum err readers_add(struct engine *engine, struct correcting *correcting
     publication->everybody = holders->everybody;
     publication->named = !publication->everybody;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
+        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        if (holders_agency(holders, id) && !refusal_for(engine, publication, id, item))
+            err = recipients_add(engine, publication, i, NULL);
+    }
+    recipients_close(engine, publication);
+    publication->open = true;
+    publication->recipients_changes = engine->recipients_changes;
+    return err == OK ? buf_result(&publication->withheld) : err;
+}
+
+/* Adds a form with the label and marks of `before`. ERR_NOT_FOUND: this node does not know its readers. */
+static enum err form_add(struct engine *engine, struct correcting *correcting, const struct sender *user,
+                         const struct item *before) {
+    struct correction_form *form = &correcting->forms[correcting->form_count++];
+    struct holders holders = {0};
+    struct item item;
+    holders_of(engine, held_versions(engine, before->id), before->modified_ms, before, &holders);
+    const bool own = holders.shown && memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    enum err err =
+        own || (holders.addressed && !holders.unknown) ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
+    item.tlp = before->tlp;
+    item.marks = before->marks;
+    form->publication.user = *user;
+    if (err == OK) err = item_encode(&form->item, &item);
+    if (err == OK) err = readers_add(engine, &form->publication, &holders, &item);
+    holders_free(&holders);
+    return err;
+}
+
+static bool same_form(const struct item *one, const struct item *other) {
+    return one->tlp == other->tlp && bytes_equal(one->marks, other->marks);
+}
+
+/* Is the stored item a further form of `current`, which the client may see and `current` has not made stricter? Copies it to `out`. */
+static bool is_further_form(struct engine *engine, struct client *client, uint64_t cursor, const struct item *current,
+                            struct buf *out) {
+    const struct correcting *correcting = correcting_of(client);
+    struct object_view view;
+    struct item item;
+    if (object_view_at(engine, &view, cursor) != OK || same_form(&view.item, current)) return false;
+    if (!restated_same(view.item.text, current->text, false) || successors_restricts(&view.item, current)) return false;
+    for (size_t i = 0; i < correcting->form_count; i++)
+        if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &view.item)) return false;
+    buf_clear(out);
+    buf_put(out, view.encoded);
+    const struct secrecy secrecy = object_secrecy(engine, &view);
+    return secrecy_shown(engine, &client->principal, &secrecy);
+}
+
+/* A form that cannot be corrected is left out, so its readers get a recall. */
+static void further_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current) {
+    struct correcting *correcting = correcting_of(client);
+    const struct held_versions held = held_versions(engine, current->id);
+    struct buf cursors = {0}, encoded = {0};
+    struct item before;
+    for (size_t i = 0; i < held.count; i++)
+        if (held.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &held.list[i]))
+            buf_put_u64(&cursors, held.list[i].cursor);
+    for (size_t at = 0; at < cursors.size && correcting->form_count + 1 < CORRECTION_FORMS_MAX; at += 8) {
+        struct correction_form *form = &correcting->forms[correcting->form_count];
+        struct item_verdict verdict = {.err = ERR_DENIED};
+        if (!is_further_form(engine, client, get_be64(cursors.data + at), current, &encoded)) continue;
+        if (item_decode(&before, bytes_of_buf(&encoded)) != OK) continue;
+        if (form_add(engine, correcting, user, &before) == OK)
+            items_lint(engine, &form->publication, bytes_of_buf(&form->item), 0, &verdict);
+        if (verdict.err == OK && !verdict.ends) continue;
+        form_drop(engine, form);
+        correcting->form_count--;
+    }
+    buf_free(&cursors);
+    buf_free(&encoded);
+}
+
+static bool gets_correction(const struct correcting *correcting, const uint8_t *agency_id) {
+    for (size_t i = 0; i < correcting->form_count; i++) {
+        const struct buf *ids = &correcting->forms[i].publication.agencies;
+        if (exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])ids->data, ids->size / AGENCY_ID_BYTES, agency_id)) return true;
+    }
+    return false;
+}
+
+/* Says of each holder of the corrected version what it gets, and decides whether that version is recalled. */
+static void readers_tell(struct engine *engine, struct correcting *correcting, const struct item *before) {
+    const struct correction_form *current = &correcting->forms[correcting->form_count - 1];
+    const struct held_versions held = held_versions(engine, before->id);
+    struct holders holders = {0};
+    struct item item;
+    size_t pinned = 0;
+    holders_of(engine, held, before->modified_ms, NULL, &holders);
+    correcting->recalls = earlier_elsewhere(engine, held, before->modified_ms) || holders.unknown;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
-        if (!holders_agency(holders, agency->id)) continue;
+        if (!holders_agency(&holders, agency->id)) continue;
+        const bool gets = gets_correction(correcting, agency->id), older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
+        const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item);
+        if (!gets && !note) note = "it has the object with another label or other marks";
+        if (!note) note = older ? "it may run an older release, which opens no matter and passes no correction on" : "";
+        correcting->recalls |= !gets || older;
+        document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", gets ? "correction" : "recall"),
+                     KEY("note", note));
         pinned++;
-        const char *why = refusal_for(engine, publication, agency->id, item);
-        const bool older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
-        correcting->recalls |= why || older;
-        document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", why ? "recall" : "correction"),
-                     KEY("note", why     ? why
-                                 : older ? "it may run an older release, which opens no matter and passes no correction on"
-                                         : ""));
-        if (!why) err = recipients_add(engine, publication, i, NULL);
     }
     /* A recall also reaches an agency that is no longer pinned. */
-    correcting->recalls |= holders->stranger || pinned < holders->agencies.size / 8;
-    if (err == OK) err = buf_result(&publication->withheld);
-    recipients_close(engine, publication);
-    return err;
+    correcting->recalls |= holders.stranger || pinned < holders.agencies.size / 8;
+    holders_free(&holders);
 }
 
 /* --- permissions follow the correction --- */
@@ -197,28 +292,42 @@ static enum err finish(struct engine *engine, struct client *client) {
                          err_text(err));
 }
 
-/* Adds the corrected object to a block. ERR_BUSY: call again later. */
-static enum err item_publish(struct engine *engine, struct client *client) {
-    struct correcting *correcting = correcting_of(client);
-    struct publication *publication = &correcting->publication;
+/* Adds one form to a block. ERR_BUSY: call again later. */
+static enum err form_publish(struct engine *engine, struct client *client, struct correction_form *form) {
+    struct publication *publication = &form->publication;
     struct item_verdict verdict;
-    enum err err = items_publish(engine, publication, bytes_of_buf(&correcting->item), 0, &verdict);
+    enum err err = items_publish(engine, publication, bytes_of_buf(&form->item), 0, &verdict);
     if (err != OK) return err;
     if (verdict.err != OK) return server_refuse(client, ERR_DENIED, "%s [%s]; " NOTHING, verdict.reason, verdict.rule);
-    correcting->accepted = true;
+    form->accepted = true;
     /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. */
-    for (size_t i = 0; correcting->recalls && i <= CARRIAGE_DIRECT; i++)
+    for (size_t i = 0; correcting_of(client)->recalls && i <= CARRIAGE_DIRECT; i++)
         if (publication->builders[i].effects.size > 0) publication->builders[i].effects.data[0] = EFFECT_ENDS_ALL;
     return OK;
 }
 
+/* No form is sealed before all are accepted. */
+static enum err forms_publish(struct engine *engine, struct client *client) {
+    const struct correcting *correcting = correcting_of(client);
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < correcting->form_count; i++)
+        if (!correcting->forms[i].accepted) err = form_publish(engine, client, &correcting->forms[i]);
+    const bool fresh = correcting->forms->publication.last_seq == 0;
+    for (size_t i = 0; err == OK && i < correcting->form_count; i++)
+        err = publisher_flush(engine, &correcting->forms[i].publication);
+    /* Stored alone, the first form would end the wrong version for leaving out the readers of the others. */
+    if (fresh && correcting->forms->publication.last_seq != 0) publisher_join(engine, correcting->forms->publication.last_seq);
+    return err;
+}
+
 static enum err go_on(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
-    struct publication *publication = &correcting->publication;
+    const struct publication *first = &correcting->forms->publication;
+    const struct publication *publication = &correcting->forms[correcting->form_count - 1].publication;
     const bool moved = publication->last_seq == 0 && publication->recipients_changes != engine->recipients_changes;
-    enum err err = moved ? server_refuse(client, ERR_CLOSED, "the partners have just changed; " NOTHING ": try again") : OK;
-    if (err == OK && !correcting->accepted) err = item_publish(engine, client);
-    if (err == OK) err = publisher_flush(engine, publication);
+    enum err err = moved ? server_refuse(client, ERR_CLOSED, "the partners have just changed; %s: try again",
+                                         first->last_seq == 0 ? NOTHING : "only some readers got the correction")
+                         : forms_publish(engine, client);
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
     if (why) err = server_refuse(client, ERR_DENIED, "%s; " NOTHING, why);
@@ -231,11 +340,10 @@ static enum err go_on(struct engine *engine, struct client *client) {
     return err;
 }
 
-/* Copies the newest version of the agency's object into `out`, and finds its readers. */
+/* Copies the newest version of the agency's object into `out`. `node` gets the first digits of the node that published it. */
 static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item,
-                            struct holders *holders) {
+                            char node[static 9]) {
     struct object_view view;
-    char hex[9];
     bool found = object_view_newest(engine, &view, id, engine->agency_id) == OK && !statement_is(view.item.type);
     const struct secrecy secrecy = found ? object_secrecy(engine, &view) : secrecy_unknown();
     if (!found || !secrecy_shown(engine, &client->principal, &secrecy))
@@ -244,19 +352,9 @@ static enum err before_find(struct engine *engine, struct client *client, struct
                              "--about ID` asks a partner to");
     if (lifetime_over(&view.item, engine_wall_ms(engine)))
         return server_refuse(client, ERR_NOT_FOUND, "the object has expired, and every recipient removes it; " NOTHING);
-    hex_encode(hex, bytes_of(view.head.node_id, 4));
+    hex_encode(node, bytes_of(view.head.node_id, 4));
     buf_put(out, view.encoded);
-    enum err err = out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
-    if (err != OK) return err;
-    const struct held_versions held = held_versions(engine, id);
-    holders_of(engine, held, item->modified_ms, item, holders);
-    correcting_of(client)->recalls = earlier_elsewhere(engine, held, item->modified_ms);
-    const bool own = holders->shown && memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0;
-    if (own || (holders->addressed && !holders->unknown)) return OK;
-    return server_refuse(client, ERR_DENIED,
-                         "this agency's node %s published the object, and has not told this node the recipients: correct it there. "
-                         "If that node is lost, recall the object and publish the right one",
-                         hex);
+    return out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
 }
 
 /* Sets the client as the sender of the correction, with its own labels and groups: whoever may see the object may replace it. */
@@ -275,32 +373,43 @@ static enum err sender_set(struct client *client, struct sender *sender, struct 
     return OK;
 }
 
+static enum err forms_make(struct engine *engine, struct client *client, const struct sender *user, const struct item *before,
+                           const char *node) {
+    struct correcting *correcting = correcting_of(client);
+    correcting->forms = calloc(CORRECTION_FORMS_MAX, sizeof *correcting->forms);
+    if (!correcting->forms) return ERR_MEMORY;
+    further_forms_add(engine, client, user, before);
+    const enum err err = form_add(engine, correcting, user, before);
+    if (err == OK) readers_tell(engine, correcting, before);
+    if (err != ERR_NOT_FOUND) return err;
+    return server_refuse(client, ERR_DENIED,
+                         "this agency's node %s published the object, and has not told this node the recipients: correct it there. "
+                         "If that node is lost, recall the object and publish the right one",
+                         node);
+}
+
 enum err correction_ask_make(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_correct *ask = frame->record;
     struct correcting *correcting = correcting_of(client);
-    struct publication *publication = &correcting->publication;
+    struct sender user = {0};
     struct buf encoded = {0};
-    struct holders holders = {0};
+    char node[9];
     struct item before;
     const char *why = NULL;
     room_look(engine);
     if (!publisher_open(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
         return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
     engine_settle(engine);
-    enum err err = before_find(engine, client, ask->id, &encoded, &before, &holders);
-    if (err == OK) err = sender_set(client, &publication->user, ask->own_source);
+    enum err err = before_find(engine, client, ask->id, &encoded, &before, node);
+    if (err == OK) err = sender_set(client, &user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, before.text);
-    if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->item));
-    if (err == OK) err = readers_add(engine, correcting, &holders, &before);
-    holders_free(&holders);
+    if (err == OK) err = forms_make(engine, client, &user, &before, node);
     buf_free(&encoded);
     if (err != OK) {
         correcting_left(engine, client);
         return err;
     }
-    publication->open = true;
-    publication->recipients_changes = engine->recipients_changes;
     server_later(client, frame->tag, go_on);
     return go_on(engine, client);
 }

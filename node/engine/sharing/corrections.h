@@ -40,14 +40,24 @@ struct corrections {
 };
 MODULE_STATE(corrections);
 
+#define CORRECTION_FORMS_MAX 4
+
+/* A version may have gone to different readers with different marks, such as to a group and to one more agency. Each of these forms
+   is corrected for its own readers. */
+struct correction_form {
+    struct publication publication;
+    struct buf item; /* the corrected object, encoded */
+    bool accepted;
+};
+
 /* A client's correction, until it is on disk. */
 struct correcting {
-    struct publication publication;
-    struct buf item;   /* the corrected object, encoded */
+    struct correction_form *forms; /* the current form is the last */
+    size_t form_count;
+    struct buf item;   /* the corrected object in the current form, encoded */
     struct buf before; /* the text of the version that is corrected */
     struct document_rows readers;
     bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
-    bool accepted;
 };
 CLIENT_STATE(correcting);
 
