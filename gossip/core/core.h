@@ -99,6 +99,7 @@ struct gossip {
     uint64_t own_first_ms;   /* when the first one did */
     uint64_t own_answer_ms;  /* when the last one did */
     uint64_t own_claim_max;  /* no peer ever said more of our own log */
+    uint64_t own_reached;    /* as in the options */
     bool own_known;          /* enough of them, or nobody was there to ask: from now on we know best */
     struct own_pending *pending;
     size_t pending_count, pending_capacity;

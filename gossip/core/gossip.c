@@ -23,6 +23,7 @@ enum err gossip_open(struct gossip **out, const struct gossip_options *options) 
     gossip->payload_quota_bytes = options->payload_quota_bytes;
     gossip->limits = options->limits;
     gossip->confirmed_only = options->confirmed_only;
+    gossip->own_reached = options->own_reached;
     if (options->features) features_write(gossip->instance, options->features, 0);
     random_init_seed(&gossip->random, options->seed);
     *out = gossip;

@@ -18,7 +18,8 @@ struct gossip_options {
     uint32_t features; /* announced to peers (gossip/records/features.h); 0: as the released version, which announced none */
     uint64_t payload_quota_bytes; /* held for each foreign agency at most; 0: no bound */
     struct allowance_limits limits;
-    bool confirmed_only; /* nothing is sealed to a partner's node that no card of an operator names */
+    bool confirmed_only;  /* nothing is sealed to a partner's node that no card of an operator names */
+    uint64_t own_reached; /* the own log is known to have had so many entries: nothing is signed while it has fewer */
     uint8_t seed[RANDOM_SEED_BYTES];
     struct agencies *agencies; /* chains shared with other cores of this process, which it must outlive; null: none */
 };

@@ -1,4 +1,4 @@
-#define _GNU_SOURCE /* copy_file_range */
+#define _GNU_SOURCE /* renameat2 */
 #include "node/base/folder.h"
 
 #include "node/base/dir.h"
@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -41,12 +42,30 @@ enum err folder_file_copy(const char *from, const char *to, mode_t mode) {
     return err;
 }
 
-static enum err folder_sync(const char *path) {
+enum err folder_sync(const char *path) {
     int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) return dir_err_of(errno);
     enum err err = fsync(fd) == 0 ? OK : dir_err_of(errno);
     close(fd);
     return err;
+}
+
+enum err folder_sync_above(const char *path) {
+    char above[DIR_PATH_MAX];
+    const enum err err = dir_path(above, path, "..");
+    return err == OK ? folder_sync(above) : err;
+}
+
+enum err folder_exchange(const char *one, const char *other) {
+    char between[DIR_PATH_MAX + 8];
+    if (renameat2(AT_FDCWD, one, AT_FDCWD, other, RENAME_EXCHANGE) == 0) return OK;
+    if (errno != EINVAL && errno != ENOSYS) return dir_err_of(errno);
+    snprintf(between, sizeof between, "%s.new", other);
+    if (rename(other, between) != 0) return dir_err_of(errno);
+    if (rename(one, other) != 0) return dir_err_of(errno);
+    if (rename(between, one) == 0) return OK;
+    const enum err err = dir_err_of(errno);
+    return rename(other, one) == 0 ? err : ERR_IO;
 }
 
 /* The next name in a folder, "." and ".." left out; null at the end. */

@@ -15,6 +15,12 @@ enum err folder_file_copy(const char *from, const char *to, mode_t mode) MUST_US
    ERR_LIMIT: deeper than FOLDER_DEPTH_MAX; other errors as above. After a failure, the files already copied remain. */
 enum err folder_copy(const char *from, const char *to) MUST_USE;
 
+enum err folder_sync(const char *path) MUST_USE;
+enum err folder_sync_above(const char *path) MUST_USE; /* so that the name `path` survives a power cut */
+
+/* The two folders change places; in one step, if the file system can. Not synced. */
+enum err folder_exchange(const char *one, const char *other) MUST_USE;
+
 /* Removes a folder and all that is in it. OK when there is none. */
 enum err folder_remove(const char *path) MUST_USE;
 

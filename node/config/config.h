@@ -15,6 +15,7 @@ struct config {
     uint64_t payload_quota_bytes;          /* per foreign agency, default 1 GiB */
     uint64_t allowance_disk_bytes;         /* per foreign agency, all stored data; default 16 GiB */
     uint64_t allowance_entry_bytes;        /* per foreign agency and day; default 64 MiB */
+    uint64_t scrub_every_ms;               /* default 7 days */
     uint64_t allowance_time_ms;            /* processor time per foreign agency and day; default 15 minutes */
     uint64_t cache_bytes;                  /* of the store, default 64 MiB */
     bool sync;                             /* fsync before acknowledging, default true */

@@ -19,6 +19,8 @@ REQUEST(89, ASK_VERIFY, "verify", TABLE(ask_name), BY_LOGIN, 0, consistency_ask)
 REQUEST(127, ASK_FIGURES, "figures", TABLE(ask_nothing), BY_LOGIN | BY_WEB, 0, metrics_tell)
 /* Copies the store to DIR/backup/store. Reply: empty, once the copy is complete. The client has to remove the copy. */
 REQUEST(129, ASK_BACKUP, "backup", TABLE(ask_nothing), BY_LOGIN, CHANGES, backup_ask)
+/* Reads all files of the node now (node/engine/admin/scrub.h). Reply: a document, when that is done. */
+REQUEST(160, ASK_SCRUB, "scrub", TABLE(ask_nothing), BY_LOGIN, 0, scrub_ask)
 /* The quarantine. A console user is told only of entries that hold an object within the user's label and groups. */
 VERBS(125, ASK_QUARANTINE)
 /* Reply: a document for each entry after `number`, then a told_quarantine. */

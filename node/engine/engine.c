@@ -81,7 +81,8 @@ static void on_store(struct engine *engine) {
     if (err == OK || err == ERR_NOT_FOUND || engine->stopping) return;
     log_event(LOG_STORE_FAILED, LOG_FIELDS(LOG_TEXT("why", err_text(err))), "a write to the store failed: %s",
               err == ERR_FULL ? "the disk is full" : store_why(engine->store));
-    engine_fail(engine, "the store failed (%s): %s", err_text(err), store_why(engine->store));
+    engine_fail(engine, "the store failed (%s): %s%s", err_text(err), store_why(engine->store),
+                err == ERR_CORRUPT ? ". Run `comity rebuild`" : "");
 }
 
 /* --- the loop --- */

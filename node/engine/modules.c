@@ -5,6 +5,7 @@
 #include "node/engine/admin/allowances.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/admin/root_keys.h"
+#include "node/engine/admin/scrub.h"
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/meetings.h"
 #include "node/engine/hits/answerer.h"
@@ -324,6 +325,13 @@ static const struct module list[] = {
     {.name = "retention", .load = retention_load},
     {.name = "reader", STATE(reader), .prepare = reader_init, .free = reader_free, .epoch_known = reader_released},
     {.name = "node", .matters = node_matters},
+    {.name = "scrub",
+     STATE(scrub),
+     .load = scrub_load,
+     .free = scrub_free,
+     .work = scrub_work,
+     .matters = scrub_matters,
+     CLIENT(scrub_asking)},
     {.name = "root keys", STATE(root_keys), .matters = root_keys_matters},
     {.name = "allowances", STATE(allowances), .load = allowances_load, .work = allowances_work, .matters = allowances_matters},
     {.name = "alerts", .arrived = alert_arrived, .withdrawn = alert_withdrawn, .matters = alert_matters},

@@ -24,6 +24,7 @@
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/tombstones.h"
+#include "node/store/health.h"
 #include "node/store/keys.h"
 #include "node/engine/sharing/suspensions.h"
 
@@ -151,6 +152,7 @@ static enum err core_open(struct engine *engine, const struct card *own) {
                                                .work_us = engine->settings.allowance_time_ms * 1000};
     options.confirmed_only = engine->policy.confirm_nodes;
     memcpy(options.node_id, engine->node_id, NODE_ID_BYTES);
+    options.own_reached = store_own_log(engine->store, engine->node_id);
     options.features = FEATURES_HERE;
     random_bytes(&engine->random, options.seed, sizeof options.seed);
     enum err err = gossip_open(&engine->gossip, &options);
@@ -185,6 +187,19 @@ static enum err store_key_get(struct engine *engine, uint8_t out[static 32]) {
     return OK;
 }
 
+/* Ends `why` with what to do. An open store knows the file at fault, which tells more than the step that failed. */
+static void repair_advise(struct store *store, char why[static 256]) {
+    struct damage known = {0};
+    struct buf text = {0};
+    if (store) store_damage(store, &known);
+    buf_put_text(&text, known.count > 0 ? "stored data is damaged: " : why);
+    damage_text(&text, &known, 2);
+    if (!text.failed)
+        snprintf(why, 256, "%.*s. Check the disk, and run `comity rebuild`", (int)(text.size < 210 ? text.size : 210),
+                 (const char *)text.data);
+    buf_free(&text);
+}
+
 enum err upkeep_open(struct engine *engine, char why[static 256]) {
     struct card_file own = {0};
     struct store_options options = {.cache_bytes = engine->settings.cache_bytes,
@@ -192,6 +207,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
                                     .upgrade = true,
                                     .now_ms = engine_wall_ms(engine)};
     char path[DIR_PATH_MAX];
+    bool opened = false;
     enum err err = dir_path(path, engine->settings.dir, DIR_CARD);
     snprintf(why, 256, "this agency's card cannot be read");
     if (err == OK) err = card_file_read(&own, path);
@@ -206,7 +222,13 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     options.path = path;
     if (err == OK) err = store_open(&engine->store, &options, why, 256);
     explicit_bzero(options.store_key, sizeof options.store_key);
+    if (err == OK && store_rolled_back(engine->store)) {
+        snprintf(why, 256, "the store lacks changes that it had acknowledged: its write-ahead log is cut or missing");
+        err = ERR_CORRUPT;
+    }
+    if (err == ERR_CORRUPT || err == ERR_IO) repair_advise(NULL, why);
     if (err != OK) goto out;
+    opened = true;
     snprintf(why, 256, "this agency's card names no node with the key of this directory");
     if (!agency_node_find(&own.card.agency, engine->node_id)) err = ERR_NOT_FOUND;
     if (err != OK) goto out;
@@ -220,6 +242,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     if (err == OK) recovery_opened(engine);
     if (err == OK) err = modules_load(engine);
 out:
+    if (opened && (err == ERR_CORRUPT || err == ERR_IO)) repair_advise(engine->store, why);
     card_file_free(&own);
     return err;
 }

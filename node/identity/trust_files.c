@@ -105,6 +105,20 @@ enum err trust_files_each(const char *dir, trust_visit *visit, void *context) {
     return err;
 }
 
+void trust_files_damaged(struct buf *out, const char *dir, trust_passed *passed, void *context) {
+    struct names names;
+    const enum err listed = names_read(&names, dir);
+    for (size_t i = 0; listed == OK && i < names.count; i++) {
+        struct card_file file;
+        if (passed && passed(context, names.list[i])) continue;
+        const enum err err = trust_file_read(&file, dir, names.list[i]);
+        if (err != OK && err != ERR_NOT_FOUND && err != ERR_MEMORY)
+            buf_put_format(out, "%s" DIR_TRUST "/%s" SUFFIX, out->size > 0 ? ", " : "", names.list[i]);
+        card_file_free(&file);
+    }
+    free(names.list);
+}
+
 void trust_names(const char *dir, struct buf *out) {
     struct names names;
     enum err err = names_read(&names, dir);

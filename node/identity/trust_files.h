@@ -31,6 +31,11 @@ enum err trust_file_read(struct card_file *out, const char *dir, const char *nam
 typedef bool trust_visit(void *context, const char *name, enum err error, const struct card_file *file);
 enum err trust_files_each(const char *dir, trust_visit *visit, void *context) MUST_USE;
 
+/* Appends the files of the pinned cards that cannot be used to `out`, each after ", " unless that is empty. Reading a card takes
+   time, so those for which `passed` is true are not read; it may be null. */
+typedef bool trust_passed(void *context, const char *name);
+void trust_files_damaged(struct buf *out, const char *dir, trust_passed *passed, void *context);
+
 /* The names alone, joined by ", "; "none" when there are none. */
 void trust_names(const char *dir, struct buf *out);
 bool trust_name_known(const char *dir, const char *name);

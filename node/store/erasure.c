@@ -1,5 +1,7 @@
 #include "node/store/erasure.h"
 
+#include "node/store/compaction.h"
+
 #include <string.h>
 
 #define GAP_BYTES   (24ull * 1024 * 1024) /* places with less between them are rewritten together: each costs about so much alone */
@@ -70,23 +72,6 @@ bool erasure_empty(const struct erasure *erasure) {
     return true;
 }
 
-static enum err family_flush(struct rocks *rocks, enum rocks_family family, char *why) {
-    char *error = NULL;
-    rocksdb_flushoptions_t *flush = rocksdb_flushoptions_create();
-    rocksdb_flushoptions_set_wait(flush, 1);
-    rocksdb_flush_cf(rocks->db, flush, rocks->families[family], &error);
-    rocksdb_flushoptions_destroy(flush);
-    return rocks_err(error, why);
-}
-
-/* The list of files was last written before the last of them were dropped, with their first and last keys: one more change, and it is
-   written again without them. */
-static enum err list_renew(struct rocks *rocks, char *why) {
-    char *error = NULL;
-    rocksdb_put_cf(rocks->db, rocks->write, rocks->families[ROCKS_DEFAULT], "round", 5, "", 0, &error);
-    return error != NULL ? rocks_err(error, why) : family_flush(rocks, ROCKS_DEFAULT, why);
-}
-
 /* Flushes and compactions that failed since the store was opened. False: RocksDB does not tell. */
 static bool failures_count(struct rocks *rocks, uint64_t *count) {
     return rocksdb_property_int(rocks->db, "rocksdb.background-errors", count) == 0;
@@ -109,18 +94,7 @@ static uint64_t bytes_between(struct rocks *rocks, enum rocks_family family, str
     return rocks_err(error, NULL) == OK ? bytes : 0;
 }
 
-/* Null bounds: the whole family. The C call drops the error, and a lack of room does not stop the store at its next write either:
-   only the count tells. */
-static void between_compact(struct rocks *rocks, enum rocks_family family, struct bytes low, struct bytes high) {
-    rocksdb_compactoptions_t *compact = rocksdb_compactoptions_create();
-    rocksdb_compactoptions_set_exclusive_manual_compaction(compact, 0);
-    rocksdb_compactoptions_set_bottommost_level_compaction(compact, 3); /* also what lies at the last level already */
-    rocksdb_compact_range_cf_opt(rocks->db, rocks->families[family], compact, (const char *)low.data, low.size,
-                                 (const char *)high.data, high.size);
-    rocksdb_compactoptions_destroy(compact);
-}
-
-static void places_compact(struct rocks *rocks, enum rocks_family family, const struct erasure_range *range) {
+static bool places_compact(struct rocks *rocks, enum rocks_family family, const struct erasure_range *range) {
     const char *prefix = place_prefix(family);
     const uint64_t margin = family == ROCKS_INDEX ? INDEX_MARGIN : 0;
     uint8_t low[BOUND_BYTES], high[BOUND_BYTES];
@@ -131,9 +105,10 @@ static void places_compact(struct rocks *rocks, enum rocks_family family, const 
         if (last + 1 < range->place_count &&
             bytes_between(rocks, family, end, bound_of(low, prefix, range->places[last + 1], false)) < GAP_BYTES)
             continue;
-        between_compact(rocks, family, bound_of(low, prefix, from, false), end);
+        if (!compaction_range(rocks, family, bound_of(low, prefix, from, false), end)) return false;
         first = last + 1;
     }
+    return true;
 }
 
 static bool index_whole(struct rocks *rocks, enum rocks_family family, const struct erasure_range *range) {
@@ -146,6 +121,7 @@ static bool index_whole(struct rocks *rocks, enum rocks_family family, const str
 /* Compacts the ranges. False: some of it failed, and old bytes may still stand in files. */
 static bool ranges_compact(struct rocks *rocks, const struct erasure *erasure) {
     uint64_t failed_before, failed_after;
+    bool sound = true;
     if (!failures_count(rocks, &failed_before)) return false;
     /* ROCKS_DEFAULT comes last. Its files often only move, and where a full disk fails a move, RocksDB takes no more writes; after
        a failed rewrite it does. */
@@ -153,13 +129,14 @@ static bool ranges_compact(struct rocks *rocks, const struct erasure *erasure) {
         const enum rocks_family family = (enum rocks_family)(turn % ROCKS_FAMILY_COUNT);
         const struct erasure_range *range = &erasure->ranges[family];
         if (index_whole(rocks, family, range))
-            between_compact(rocks, family, bytes_of(NULL, 0), bytes_of(NULL, 0));
+            sound &= compaction_range(rocks, family, bytes_of(NULL, 0), bytes_of(NULL, 0));
         else if (range->whole)
-            between_compact(rocks, family, bytes_of(range->low, range->low_bytes), bytes_of(range->high, range->high_bytes));
+            sound &=
+                compaction_range(rocks, family, bytes_of(range->low, range->low_bytes), bytes_of(range->high, range->high_bytes));
         else
-            places_compact(rocks, family, range);
+            sound &= places_compact(rocks, family, range);
     }
-    return failures_count(rocks, &failed_after) && failed_after == failed_before;
+    return sound && failures_count(rocks, &failed_after) && failed_after == failed_before;
 }
 
 /* Files are written anew before the old ones go. A compaction that finds no room stops RocksDB's flushes, often until the store is opened
@@ -180,12 +157,12 @@ enum err erasure_run(struct rocks *rocks, const struct erasure *erasure, uint64_
                      char why[static ROCKS_WHY_BYTES]) {
     *whole = false;
     if (!room_enough(rocks, erasure, free_bytes)) return OK;
-    for (int family = 0; family < ROCKS_FAMILY_COUNT; family++) {
-        enum err result = family_flush(rocks, (enum rocks_family)family, why);
-        if (result != OK) return result;
-    }
-    if (!ranges_compact(rocks, erasure)) return OK;
-    enum err result = list_renew(rocks, why);
+    compaction_before_flush(rocks);
+    enum err result = rocks_flush(rocks, why);
+    if (result != OK || !ranges_compact(rocks, erasure)) return result;
+    compaction_tidy(rocks);
+    /* The list of files was last written before the last of them were dropped, with their first and last keys. */
+    result = rocks_list_renew(rocks, why);
     *whole = result == OK;
     return result;
 }

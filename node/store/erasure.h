@@ -34,7 +34,7 @@ bool erasure_empty(const struct erasure *erasure);
 
 /* Rewrites what overlaps the ranges, on the calling thread: flushes every family, so that the write-ahead log is cut, and compacts the
    ranges down to the last level. Old files go when nobody reads them any more. `free_bytes`: of the disk. OK with *whole false: there is, or
-   was, no room for it. Old bytes may still stand in files, and the same ranges have to be run again. */
+   was, no room for it, or a file is damaged. Old bytes may still stand in files, and the same ranges have to be run again. */
 enum err erasure_run(struct rocks *rocks, const struct erasure *erasure, uint64_t free_bytes, bool *whole,
                      char why[static ROCKS_WHY_BYTES]) MUST_USE;
 

@@ -216,7 +216,7 @@ static enum err find_in_files(struct index *index, uint64_t hash, uint64_t *curs
     rocksdb_iter_get_error(iterator, &error);
     if (error == NULL) return OK;
     rocks_walk_drop(&index->walk);
-    return rocks_err(error, NULL);
+    return rocks_read_err(index->rocks, ROCKS_INDEX, error);
 }
 
 static bool stands_in(const uint64_t *sorted, size_t count, uint64_t cursor) {

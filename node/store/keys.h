@@ -45,6 +45,8 @@
 #define META_LEDGER_DETAILS    "secret/ledger/"
 /* followed by a row number; stores this node's signature over the ledger up to that row */
 #define META_LEDGER_END        "ledger-end/"
+/* after a repair that could not save all rows of the ledger: the number and hash of the last row that it had */
+#define META_LEDGER_REACHED    "store/ledger-reached"
 
 /* --- This node (node/engine/, runtime/, admin/, matters/, nodes/) --- */
 #define META_OWN_NODE          "own-node"                 /* the id of the node that last used this store */

@@ -144,6 +144,7 @@ static enum err numbered_read(struct manifest *out, const char *folder, uint64_t
     while (err == OK && record_log_next(&log, &record))
         if (understood == OK) understood = edit_apply(out, record);
     out->bytes = log.at;
+    out->missing = err == ERR_NOT_FOUND;
     const bool behind = number < mark->manifest || (number == mark->manifest && out->bytes < mark->manifest_bytes);
     if (err == ERR_NOT_FOUND || (err == OK && (log.end != LOG_WHOLE || log.at == 0 || behind))) err = ERR_CORRUPT;
     record_log_free(&log);
@@ -188,6 +189,7 @@ enum err manifest_read(struct manifest *out, const char *folder, const struct wa
         if (named == OK && i > 0 && number == before) return err;
         manifest_free(out);
         snprintf(out->name, sizeof out->name, MANIFEST_CURRENT);
+        out->missing = named == ERR_NOT_FOUND;
         if (named != OK) return named == ERR_NOT_FOUND ? remains_find(folder, mark) : named;
         err = numbered_read(out, folder, number, mark, false);
         if (err != ERR_CORRUPT) return err;

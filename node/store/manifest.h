@@ -30,6 +30,7 @@ struct manifest_table {
 
 struct manifest {
     char name[FILE_NAME_BYTES]; /* of the MANIFEST; after an error, of the file at fault */
+    bool missing;               /* that file */
     uint64_t number, bytes;
     uint64_t sequence; /* of the last change that is in a table */
     struct manifest_family {

@@ -136,7 +136,7 @@ static enum err unseal(struct pages *pages, const struct page_head *head, struct
     const uint8_t *secret;
     if (value.size < PAGES_OVERHEAD_BYTES) return ERR_CORRUPT;
     enum err error = buckets_key(pages->buckets, head->bucket, &secret);
-    if (error != OK) return error == ERR_NOT_FOUND ? ERR_CORRUPT : error;
+    if (error != OK) return error == ERR_NOT_FOUND ? rocks_record_checked(pages->rocks, ROCKS_PAGES, ERR_CORRUPT) : error;
     uint8_t ad[AD_BYTES];
     memcpy(ad, key.data, PAGES_KEY_BYTES);
     memcpy(ad + PAGES_KEY_BYTES, value.data, PAGES_HEAD_BYTES);
@@ -147,7 +147,7 @@ static enum err unseal(struct pages *pages, const struct page_head *head, struct
     if (packed == NULL) return ERR_MEMORY;
     if (crypto_aead_xchacha20poly1305_ietf_decrypt(packed, NULL, NULL, nonce + 24, value.size - PAGES_HEAD_BYTES - 24, ad,
                                                    sizeof ad, nonce, secret) != 0)
-        return ERR_CORRUPT;
+        return rocks_record_checked(pages->rocks, ROCKS_PAGES, ERR_CORRUPT);
     error = block_frame_unpack(pages->codec, plain, bytes_of(packed, packed_bytes), head->plain_bytes);
     return error == OK || error == ERR_MEMORY ? error : ERR_CORRUPT;
 }
@@ -197,13 +197,14 @@ static enum err head_here(struct pages *pages, rocksdb_iterator_t *iterator, str
         size_t key_bytes, value_bytes;
         const char *key = rocksdb_iter_key(iterator, &key_bytes);
         const char *value = rocksdb_iter_value(iterator, &value_bytes);
-        return head_read(head, bytes_of(key, key_bytes), bytes_of(value, value_bytes));
+        return rocks_record_checked(pages->rocks, ROCKS_PAGES,
+                                    head_read(head, bytes_of(key, key_bytes), bytes_of(value, value_bytes)));
     }
     char *error = NULL;
     rocksdb_iter_get_error(iterator, &error);
     if (error == NULL) return ERR_NOT_FOUND;
     rocks_walk_drop(&pages->walk);
-    return rocks_err(error, NULL);
+    return rocks_read_err(pages->rocks, ROCKS_PAGES, error);
 }
 
 enum err pages_from(struct pages *pages, uint64_t cursor, struct page *out) {

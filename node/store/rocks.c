@@ -141,11 +141,14 @@ static void release(struct rocks *rocks) {
     if (rocks->read_prefix != NULL) rocksdb_readoptions_destroy(rocks->read_prefix);
     if (rocks->write != NULL) rocksdb_writeoptions_destroy(rocks->write);
     if (rocks->cache != NULL) rocksdb_cache_destroy(rocks->cache);
+    free(rocks->path);
     memset(rocks, 0, sizeof *rocks);
 }
 
 enum err rocks_open(struct rocks *rocks, const char *path, uint64_t cache_bytes, bool torn_log, char why[static ROCKS_WHY_BYTES]) {
-    memset(rocks, 0, sizeof *rocks);
+    *rocks =
+        (struct rocks){.path = strdup(path), .damage_lock = PTHREAD_MUTEX_INITIALIZER, .merging_lock = PTHREAD_MUTEX_INITIALIZER};
+    if (rocks->path == NULL) return ERR_MEMORY;
     rocks->cache = rocksdb_cache_create_lru(cache_bytes);
     rocks->options = database_options_of(torn_log);
     rocks->read = rocksdb_readoptions_create();
@@ -222,6 +225,102 @@ enum err rocks_err(char *error, char *why) {
     return result;
 }
 
+/* --- damage --- */
+
+void rocks_damaged(struct rocks *rocks, enum rocks_family family, const char *name, enum damage_kind kind) {
+    pthread_mutex_lock(&rocks->damage_lock);
+    damage_add(&rocks->damage, family, name, kind);
+    pthread_mutex_unlock(&rocks->damage_lock);
+}
+
+enum err rocks_read_err(struct rocks *rocks, enum rocks_family family, char *error) {
+    char name[FILE_NAME_BYTES] = "";
+    if (error == NULL) return OK;
+    for (const char *slash = strchr(error, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        const size_t digits = strspn(slash + 1, "0123456789");
+        const char *suffix = slash + 1 + digits;
+        const size_t more = strncmp(suffix, ".sst", 4) == 0 ? 4 : strncmp(suffix, ".blob", 5) == 0 ? 5 : 0;
+        if (digits > 0 && more > 0) snprintf(name, sizeof name, "%.*s", (int)(digits + more), slash + 1);
+    }
+    const bool missing = says(error, "No such file");
+    const enum err result = rocks_err(error, NULL);
+    rocks_damaged(rocks, family, name, missing ? DAMAGE_MISSING : damage_kind_of(result));
+    return result;
+}
+
+enum err rocks_record_checked(struct rocks *rocks, enum rocks_family family, enum err checked) {
+    if (checked == ERR_CORRUPT) rocks_damaged(rocks, family, "", DAMAGE_RECORD);
+    return checked;
+}
+
+void rocks_damage(struct rocks *rocks, struct damage *out) {
+    pthread_mutex_lock(&rocks->damage_lock);
+    *out = rocks->damage;
+    pthread_mutex_unlock(&rocks->damage_lock);
+}
+
+uint64_t rocks_read_errors(struct rocks *rocks) {
+    pthread_mutex_lock(&rocks->damage_lock);
+    const uint64_t errors = rocks->damage.errors;
+    pthread_mutex_unlock(&rocks->damage_lock);
+    return errors;
+}
+
+void rocks_damage_set(struct rocks *rocks, const struct damage *damage) {
+    pthread_mutex_lock(&rocks->damage_lock);
+    rocks->damage = *damage;
+    pthread_mutex_unlock(&rocks->damage_lock);
+    rocks_merging_update(rocks);
+}
+
+void rocks_merging_update(struct rocks *rocks) {
+    static const char *const name = "disable_auto_compactions";
+    struct damage known;
+    pthread_mutex_lock(&rocks->merging_lock);
+    rocks_damage(rocks, &known);
+    for (enum rocks_family family = 0; family < ROCKS_FAMILY_COUNT; family++) {
+        const bool unmerged = rocks->cramped || damage_in(&known, family);
+        const char *value = unmerged ? "true" : "false";
+        char *error = NULL;
+        if (unmerged == rocks->unmerged[family] || rocks->families[family] == NULL) continue;
+        rocksdb_set_options_cf(rocks->db, rocks->families[family], 1, &name, &value, &error);
+        (void)rocks_err(error, NULL); /* the option is in force even if RocksDB cannot write it down */
+        rocks->unmerged[family] = unmerged;
+    }
+    pthread_mutex_unlock(&rocks->merging_lock);
+}
+
+void rocks_cramped(struct rocks *rocks, bool cramped) {
+    pthread_mutex_lock(&rocks->merging_lock);
+    rocks->cramped = cramped;
+    pthread_mutex_unlock(&rocks->merging_lock);
+    rocks_merging_update(rocks);
+}
+
+/* --- families --- */
+
+static enum err family_flush(struct rocks *rocks, enum rocks_family family, char *why) {
+    char *error = NULL;
+    rocksdb_flushoptions_t *flush = rocksdb_flushoptions_create();
+    rocksdb_flushoptions_set_wait(flush, 1);
+    rocksdb_flush_cf(rocks->db, flush, rocks->families[family], &error);
+    rocksdb_flushoptions_destroy(flush);
+    return rocks_err(error, why);
+}
+
+enum err rocks_flush(struct rocks *rocks, char *why) {
+    enum err result = OK;
+    for (enum rocks_family family = 0; result == OK && family < ROCKS_FAMILY_COUNT; family++)
+        result = family_flush(rocks, family, why);
+    return result;
+}
+
+enum err rocks_list_renew(struct rocks *rocks, char *why) {
+    char *error = NULL;
+    rocksdb_put_cf(rocks->db, rocks->write, rocks->families[ROCKS_DEFAULT], "round", 5, "", 0, &error);
+    return error != NULL ? rocks_err(error, why) : family_flush(rocks, ROCKS_DEFAULT, why);
+}
+
 enum err rocks_family_clear(struct rocks *rocks, enum rocks_family family, char *why) {
     char *error = NULL;
     rocksdb_drop_column_family(rocks->db, rocks->families[family], &error);
@@ -229,6 +328,7 @@ enum err rocks_family_clear(struct rocks *rocks, enum rocks_family family, char 
     rocksdb_column_family_handle_destroy(rocks->families[family]);
     rocks->families[family] = rocksdb_create_column_family(rocks->db, rocks->family_options[family], families[family].name, &error);
     if (error != NULL) rocks->families[family] = NULL;
+    rocks->unmerged[family] = false;
     return rocks_err(error, why);
 }
 
@@ -236,7 +336,7 @@ enum err rocks_get(struct rocks *rocks, enum rocks_family family, struct bytes k
                    struct bytes *value) {
     char *error = NULL;
     *slice = rocksdb_get_pinned_cf(rocks->db, rocks->read, rocks->families[family], (const char *)key.data, key.size, &error);
-    if (error != NULL) return rocks_err(error, NULL);
+    if (error != NULL) return rocks_read_err(rocks, family, error);
     if (*slice == NULL) return ERR_NOT_FOUND;
     size_t size;
     const char *data = rocksdb_pinnableslice_value(*slice, &size);
@@ -278,6 +378,8 @@ void rocks_range_begin(struct rocks_range *range, struct rocks *rocks, enum rock
     range->iterator = rocksdb_create_iterator_cf(rocks->db, range->options, rocks->families[family]);
     rocksdb_iter_seek(range->iterator, (const char *)from.data, from.size);
     range->started = false;
+    range->rocks = rocks;
+    range->family = family;
 }
 
 bool rocks_range_next(struct rocks_range *range, struct bytes *key, struct bytes *value) {
@@ -297,5 +399,5 @@ enum err rocks_range_end(struct rocks_range *range) {
     rocksdb_iter_get_error(range->iterator, &error);
     rocksdb_iter_destroy(range->iterator);
     rocksdb_readoptions_destroy(range->options);
-    return rocks_err(error, NULL);
+    return rocks_read_err(range->rocks, range->family, error);
 }

@@ -3,31 +3,17 @@
 #ifndef NODE_ROCKS_H
 #define NODE_ROCKS_H
 
-#include "crypto/bytes.h"
+#include "node/store/damage.h"
 
+#include <pthread.h>
 #include <rocksdb/c.h>
 
 #define ROCKS_SUMMARY_PREFIX "summary:" /* of the keys of store_summary.c */
 
-enum rocks_family {
-    ROCKS_DEFAULT, /* what is derived from pages (store_summary.c), and one empty record, of the rounds of erasure */
-    ROCKS_META,
-    ROCKS_ENTRIES,
-    ROCKS_PAYLOADS,
-    ROCKS_PLACES, /* sizes of payloads, so that a walk reads no payload, and the keys they are locked with */
-    ROCKS_PAGES,
-    ROCKS_INDEX,
-    ROCKS_BLOCKS, /* where a block's pages stand */
-    ROCKS_DUE,    /* due records, ordered by time */
-    ROCKS_FAMILY_COUNT
-};
-
-const char *rocks_family_name(enum rocks_family family);
-enum rocks_family rocks_family_named(struct bytes name); /* ROCKS_FAMILY_COUNT: none */
-
 /* Visible to the store's files only. The handles may be used by several threads at once. */
 struct rocks {
     rocksdb_t *db;
+    char *path;
     rocksdb_options_t *options;
     rocksdb_options_t *family_options[ROCKS_FAMILY_COUNT];
     rocksdb_column_family_handle_t *families[ROCKS_FAMILY_COUNT];
@@ -36,6 +22,11 @@ struct rocks {
     rocksdb_readoptions_t *read_prefix; /* an iterator ends where the prefix of its seek ends: for the index */
     rocksdb_readoptions_t *read_once;   /* leaves the cache to others: for pages, which are kept opened elsewhere */
     rocksdb_writeoptions_t *write;      /* no sync: the committer syncs for many */
+    pthread_mutex_t damage_lock;
+    struct damage damage;
+    pthread_mutex_t merging_lock;      /* of the next two */
+    bool cramped;                      /* the disk is nearly full */
+    bool unmerged[ROCKS_FAMILY_COUNT]; /* RocksDB does not merge the family's tables by itself */
 };
 
 #define ROCKS_WHY_BYTES 256
@@ -53,6 +44,24 @@ void rocks_close(struct rocks *rocks);
 
 /* Converts a RocksDB error to an enum err. Copies its text to `why` (ROCKS_WHY_BYTES, may be null) and frees it. Null yields OK. */
 enum err rocks_err(char *error, char *why);
+
+/* The same for the error of a read, which is recorded with the file that it names. */
+enum err rocks_read_err(struct rocks *rocks, enum rocks_family family, char *error);
+/* For a record that RocksDB gave: returns `checked`, the result of the store's own check, and records it if it is ERR_CORRUPT. */
+enum err rocks_record_checked(struct rocks *rocks, enum rocks_family family, enum err checked);
+void rocks_damaged(struct rocks *rocks, enum rocks_family family, const char *name, enum damage_kind kind);
+void rocks_damage(struct rocks *rocks, struct damage *out);
+uint64_t rocks_read_errors(struct rocks *rocks);
+void rocks_damage_set(struct rocks *rocks, const struct damage *damage);
+
+/* RocksDB merges a family's tables by itself, unless it has damage or the disk is nearly full. */
+void rocks_merging_update(struct rocks *rocks);
+void rocks_cramped(struct rocks *rocks, bool cramped);
+
+/* Writes what is in memory to tables, so that the write-ahead log is cut. */
+enum err rocks_flush(struct rocks *rocks, char *why) MUST_USE;
+/* Makes one more change, for which the MANIFEST is written anew. */
+enum err rocks_list_renew(struct rocks *rocks, char *why) MUST_USE;
 
 /* Empties a family by making it anew; nobody may hold an iterator on it. */
 enum err rocks_family_clear(struct rocks *rocks, enum rocks_family family, char *why) MUST_USE;
@@ -75,6 +84,8 @@ void rocks_walk_drop(struct rocks_walk *walk);
    how it went. */
 #define ROCKS_PREFIX_BYTES 128
 struct rocks_range {
+    struct rocks *rocks;
+    enum rocks_family family;
     rocksdb_iterator_t *iterator;
     rocksdb_readoptions_t *options;
     uint8_t upper[ROCKS_PREFIX_BYTES];

@@ -25,10 +25,9 @@
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
-#define FORMAT         4
-#define FORMAT_OLDEST  2
-#define IDENTITY_BYTES (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
-#define COUNTS_BYTES   48
+#define FORMAT        4
+#define FORMAT_OLDEST 2
+#define COUNTS_BYTES  48
 
 /* Makes the directory when it is missing, and its name durable. */
 static enum err directory_make(const char *path, char *why) {
@@ -74,7 +73,9 @@ static enum err list_check(struct store *store, char *why) {
     manifest_free(&list);
     if (error == OK || error == ERR_NOT_FOUND || error == ERR_VERSION) return OK;
     snprintf(why, ROCKS_WHY_BYTES, "its file %s %s", list.name,
-             error == ERR_CORRUPT ? "is missing, cut or changed" : "cannot be read");
+             list.missing           ? "is missing"
+             : error == ERR_CORRUPT ? "is cut or changed"
+                                    : "cannot be read");
     return error == ERR_CORRUPT || error == ERR_MEMORY ? error : ERR_IO;
 }
 
@@ -90,17 +91,13 @@ static void watermark_open(struct store *store) {
     (void)watermark_write(&store->mark, store->lock_fd);
 }
 
-bool store_rolled_back(const struct store *store) { return store->rolled_back; }
-
-enum err store_totals_put(struct store *store, rocksdb_writebatch_t *batch) {
+void store_totals_put(const struct rocks *rocks, const struct store_totals *totals, rocksdb_writebatch_t *batch) {
     uint8_t record[COUNTS_BYTES];
-    const struct store_totals *totals = &store->totals;
     const uint64_t values[] = {totals->cursor_next, totals->items,         totals->pages,
                                totals->payloads,    totals->payload_bytes, totals->entries};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++) put_be64(record + 8 * i, values[i]);
-    rocksdb_writebatch_put_cf(batch, store->rocks.families[ROCKS_META], META_COUNTS, sizeof META_COUNTS - 1, (const char *)record,
+    rocksdb_writebatch_put_cf(batch, rocks->families[ROCKS_META], META_COUNTS, sizeof META_COUNTS - 1, (const char *)record,
                               sizeof record);
-    return OK;
 }
 
 /* The counts, checked against the last page: a cursor must never be given twice. */
@@ -126,16 +123,23 @@ static enum err totals_read(struct store *store) {
 static bool family_empty(struct store *store, enum rocks_family family) {
     rocksdb_iterator_t *iterator = rocksdb_create_iterator_cf(store->rocks.db, store->rocks.read, store->rocks.families[family]);
     rocksdb_iter_seek_to_first(iterator);
-    bool empty = !rocksdb_iter_valid(iterator);
+    char *error = NULL;
+    rocksdb_iter_get_error(iterator, &error);
+    bool empty = rocks_read_err(&store->rocks, family, error) == OK && !rocksdb_iter_valid(iterator);
     rocksdb_iter_destroy(iterator);
     return empty;
 }
 
-static enum err identity_write(struct store *store, char *why) {
-    uint8_t record[IDENTITY_BYTES];
+void store_identity_put(uint8_t record[static STORE_IDENTITY_BYTES], const uint8_t instance[static 16],
+                        const struct keyring *vault) {
     record[0] = FORMAT;
-    memcpy(record + 1, store->instance, sizeof store->instance);
-    memcpy(record + 17, store->vault->check, KEYRING_CHECK_BYTES);
+    memcpy(record + 1, instance, 16);
+    memcpy(record + 17, vault->check, KEYRING_CHECK_BYTES);
+}
+
+static enum err identity_write(struct store *store, char *why) {
+    uint8_t record[STORE_IDENTITY_BYTES];
+    store_identity_put(record, store->instance, store->vault);
     char *error = NULL;
     rocksdb_put_cf(store->rocks.db, store->rocks.write, store->rocks.families[ROCKS_META], META_IDENTITY, sizeof META_IDENTITY - 1,
                    (const char *)record, sizeof record, &error);
@@ -159,6 +163,13 @@ static bool identity_is_newer(struct bytes record, char *why) {
     return true;
 }
 
+enum err store_identity_check(const uint8_t record[static STORE_IDENTITY_BYTES], const struct keyring *vault, char *why) {
+    if (identity_is_newer(bytes_of(record, STORE_IDENTITY_BYTES), why)) return ERR_VERSION;
+    if (memcmp(record + 17, vault->check, KEYRING_CHECK_BYTES) == 0) return OK;
+    snprintf(why, ROCKS_WHY_BYTES, "the store was made with another store key");
+    return ERR_KEY;
+}
+
 bool store_is_newer(const char *path, char why[static 256]) {
     struct buf record = {0};
     bool newer = rocks_peek(path, bytes_of_text(META_IDENTITY), &record) == OK && identity_is_newer(bytes_of_buf(&record), why);
@@ -178,7 +189,7 @@ static enum err identity_open(struct store *store, const struct store_options *o
         return ERR_CORRUPT;
     }
     if (error != OK) return error;
-    uint8_t record[IDENTITY_BYTES];
+    uint8_t record[STORE_IDENTITY_BYTES];
     const bool newer = identity_is_newer(value, why);
     bool whole = value.size == sizeof record;
     if (whole) memcpy(record, value.data, sizeof record);
@@ -188,10 +199,8 @@ static enum err identity_open(struct store *store, const struct store_options *o
     memcpy(store->instance, record + 1, sizeof store->instance);
     store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
     if (store->vault == NULL) return ERR_MEMORY;
-    if (memcmp(record + 17, store->vault->check, KEYRING_CHECK_BYTES) == 0)
-        return options->upgrade && record[0] < FORMAT ? identity_write(store, why) : OK;
-    snprintf(why, ROCKS_WHY_BYTES, "the store was made with another store key");
-    return ERR_KEY;
+    error = store_identity_check(record, store->vault, why);
+    return error == OK && options->upgrade && record[0] < FORMAT ? identity_write(store, why) : error;
 }
 
 static enum err parts_open(struct store *store, const struct store_options *options) {
@@ -245,6 +254,10 @@ enum err store_open(struct store **out, const struct store_options *options, cha
         *out = store;
         return OK;
     }
+    struct buf files = {0};
+    if (said[0] == '\0') damage_text(&files, &store->rocks.damage, 2);
+    if (files.size > 0) snprintf(said, sizeof said, "%.*s", (int)files.size, (const char *)files.data);
+    buf_free(&files);
     if (why_bytes > 0) snprintf(why, why_bytes, "%s%s%s", err_text(error), said[0] != '\0' ? ": " : "", said);
     store_close(store);
     return error;
@@ -319,15 +332,7 @@ bool store_disk(const struct store *store, uint64_t *free_bytes, uint64_t *size_
     return true;
 }
 
-void store_growth(struct store *store, bool growth) {
-    static const char *const name = "disable_auto_compactions";
-    const char *value = growth ? "false" : "true";
-    for (size_t i = 0; i < ROCKS_FAMILY_COUNT; i++) {
-        char *error = NULL;
-        rocksdb_set_options_cf(store->rocks.db, store->rocks.families[i], 1, &name, &value, &error);
-        (void)rocks_err(error, NULL); /* then they are merged: it only costs room */
-    }
-}
+void store_growth(struct store *store, bool growth) { rocks_cramped(&store->rocks, !growth); }
 
 struct referring {
     const struct store *store;

@@ -15,6 +15,7 @@ enum err store_copy(struct store *store, const char *path, char *why, size_t why
     if (error == NULL) rocksdb_checkpoint_create(checkpoint, path, UINT64_MAX, &error);
     if (checkpoint != NULL) rocksdb_checkpoint_object_destroy(checkpoint);
     enum err err = rocks_err(error, text);
+    if (err == OK && (err = watermark_put(&store->mark, path)) != OK) snprintf(text, sizeof text, "%s", err_text(err));
     if (err != OK) snprintf(why, why_bytes, "%s", text);
     return err;
 }

@@ -10,8 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BLOCK_ROW_BYTES 12 /* first cursor 8, items 4 */
-
 static void put(struct store_batch *batch, enum rocks_family family, struct bytes key, struct bytes value) {
     rocksdb_writebatch_put_cf(batch->commit.batch, batch->store->rocks.families[family], (const char *)key.data, key.size,
                               (const char *)value.data, value.size);
@@ -27,7 +25,7 @@ static void drop(struct store_batch *batch, enum rocks_family family, struct byt
 
 void store_batch_block(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t cursor,
                        uint32_t items) {
-    uint8_t raw[STORE_RECORD_KEY_BYTES], row[BLOCK_ROW_BYTES];
+    uint8_t raw[STORE_RECORD_KEY_BYTES], row[STORE_BLOCK_ROW_BYTES];
     put_be64(row, cursor);
     put_be32(row + 8, items);
     put(batch, ROCKS_BLOCKS, store_record_key(raw, node_id, seq), bytes_of(row, sizeof row));
@@ -45,7 +43,7 @@ bool store_block(struct store *store, const uint8_t node_id[static NODE_ID_BYTES
     struct bytes value;
     const enum err error = rocks_get(&store->rocks, ROCKS_BLOCKS, store_record_key(raw, node_id, seq), &slice, &value);
     if (store_read_note(store, error) != OK) return false;
-    bool whole = value.size == BLOCK_ROW_BYTES;
+    bool whole = value.size == STORE_BLOCK_ROW_BYTES;
     if (whole) *cursor = get_be64(value.data), *items = get_be32(value.data + 8);
     rocksdb_pinnableslice_destroy(slice);
     return whole;
@@ -159,6 +157,7 @@ uint64_t store_erase(struct store *store) {
     index_rest(store->index);
     uint64_t free_bytes, size_bytes;
     if (!store_disk(store, &free_bytes, &size_bytes)) free_bytes = UINT64_MAX; /* it is tried */
+    if (store_has_aside(store)) free_bytes = 0; /* no rewriting reaches those files, so the round ends unfinished at once */
     eraser_start(store->eraser, &store->erasure, free_bytes);
     store->erase_unfinished = false;
     return ++store->erase_rounds;

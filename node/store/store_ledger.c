@@ -113,6 +113,18 @@ void store_batch_disclosure_head(struct store_batch *batch, const struct disclos
 
 /* --- reading --- */
 
+/* Rows that were lost to damage stay missing: their numbers are not given again. */
+static enum err reached_read(struct store *store) {
+    struct buf end = {0};
+    const enum err error = store_meta(store, META_LEDGER_REACHED, &end);
+    if (error == OK && end.size == 8 + HASH_BYTES && get_be64(end.data) > store->chain.number) {
+        store->chain.number = get_be64(end.data);
+        memcpy(store->chain.hash, end.data + 8, HASH_BYTES);
+    }
+    buf_free(&end);
+    return error == ERR_NOT_FOUND ? OK : error;
+}
+
 /* The chain continues after the last row as stored. Any tampering with that row shows when the ledger is verified. */
 enum err store_ledger_open(struct store *store) {
     rocksdb_iterator_t *iterator =
@@ -132,7 +144,8 @@ enum err store_ledger_open(struct store *store) {
     }
     rocksdb_iter_get_error(iterator, &said);
     rocksdb_iter_destroy(iterator);
-    return rocks_err(said, NULL);
+    const enum err error = rocks_read_err(&store->rocks, ROCKS_META, said);
+    return error != OK ? error : reached_read(store);
 }
 
 uint64_t store_disclosure_last(const struct store *store, uint8_t hash[static HASH_BYTES]) {

@@ -12,11 +12,13 @@
 #include "node/store/read_failures.h"
 #include "node/store/store.h"
 
-#define STORE_RECORD_KEY_BYTES 24 /* node id, seq: of entries, payloads and places */
-#define STORE_PLACE_BYTES      36 /* payload size 4, the key that it is locked with 32 */
-#define STORE_DUE_KEY_BYTES    33 /* time 8, kind 1, node 16, number 8 */
-#define STORE_TERM_BYTES       16 /* keyed hash, cursor */
-#define STORE_ENTRY_VERIFIED   1  /* flag in front of an entry's bytes */
+#define STORE_RECORD_KEY_BYTES 24                             /* node id, seq: of entries, payloads and places */
+#define STORE_PLACE_BYTES      36                             /* payload size 4, the key that it is locked with 32 */
+#define STORE_DUE_KEY_BYTES    33                             /* time 8, kind 1, node 16, number 8 */
+#define STORE_BLOCK_ROW_BYTES  12                             /* first cursor 8, items 4 */
+#define STORE_IDENTITY_BYTES   (1 + 16 + KEYRING_CHECK_BYTES) /* format, instance, check */
+#define STORE_TERM_BYTES       16                             /* keyed hash, cursor */
+#define STORE_ENTRY_VERIFIED   1                              /* flag in front of an entry's bytes */
 
 /* The record "store/counts" in meta: the totals after the commit that writes it and all earlier commits. */
 struct store_totals {
@@ -143,7 +145,11 @@ enum err store_ledger_open(struct store *store) MUST_USE; /* where does the chai
 void store_ledger_commit(struct store_batch *batch);      /* waiting rows get their numbers and go into the batch */
 void store_ledger_batch_free(struct store_batch *batch);
 
-enum err store_totals_put(struct store *store, rocksdb_writebatch_t *batch);
+void store_totals_put(const struct rocks *rocks, const struct store_totals *totals, rocksdb_writebatch_t *batch);
+void store_identity_put(uint8_t record[static STORE_IDENTITY_BYTES], const uint8_t instance[static 16],
+                        const struct keyring *vault);
+/* ERR_VERSION, ERR_KEY: the store is not this program's, or not this key's. */
+enum err store_identity_check(const uint8_t record[static STORE_IDENTITY_BYTES], const struct keyring *vault, char *why) MUST_USE;
 /* Puts the terms of all pages from `cursor` on into the index. */
 enum err store_index_replay(struct store *store, uint64_t cursor, store_progress *progress, void *context) MUST_USE;
 

@@ -14,12 +14,14 @@ void store_payload_lock(uint8_t *out, struct bytes payload, const uint8_t key[st
 }
 
 /* The value without its tag; ERR_CORRUPT when the tag is not that of this place and value. */
-static enum err untag(const struct store *store, enum rocks_family family, struct bytes key, struct bytes *value) {
-    if (value->size < KEYRING_TAG_BYTES) return ERR_CORRUPT;
+static enum err untag(struct store *store, enum rocks_family family, struct bytes key, struct bytes *value) {
+    if (value->size < KEYRING_TAG_BYTES) return rocks_record_checked(&store->rocks, family, ERR_CORRUPT);
     struct bytes body = bytes_of(value->data, value->size - KEYRING_TAG_BYTES);
     struct bytes tag = bytes_of(value->data + body.size, KEYRING_TAG_BYTES);
     *value = body;
-    return keyring_tag_matches(store->vault, tag, (uint8_t)family, key, body) ? OK : ERR_CORRUPT;
+    return keyring_tag_matches(store->vault, tag, (uint8_t)family, key, body)
+               ? OK
+               : rocks_record_checked(&store->rocks, family, ERR_CORRUPT);
 }
 
 static enum err record_get(struct store *store, enum rocks_family family, struct bytes key, rocksdb_pinnableslice_t **slice,
@@ -89,7 +91,7 @@ enum err store_log_end(struct store *store, const uint8_t node_id[static NODE_ID
     if (found) *seq = get_be64((const uint8_t *)key + NODE_ID_BYTES);
     rocksdb_iter_get_error(iterator, &said);
     rocksdb_iter_destroy(iterator);
-    enum err err = rocks_err(said, NULL);
+    enum err err = rocks_read_err(&store->rocks, ROCKS_ENTRIES, said);
     return err != OK || found ? err : ERR_NOT_FOUND;
 }
 
@@ -124,7 +126,7 @@ enum err store_logs(struct store *store, store_visit_log *visit, void *context) 
     char *said = NULL;
     rocksdb_iter_get_error(iterator, &said);
     rocksdb_iter_destroy(iterator);
-    enum err read = rocks_err(said, NULL);
+    enum err read = rocks_read_err(&store->rocks, ROCKS_ENTRIES, said);
     return error != OK ? error : read;
 }
 
@@ -191,8 +193,8 @@ static bool is_secret(struct bytes key) {
     return key.size >= size && memcmp(key.data, META_SEALED, size) == 0;
 }
 
-static enum err meta_open(const struct store *store, struct bytes key, struct bytes value, struct buf *out) {
-    if (is_secret(key)) return keyring_unseal(store->vault, out, key, value);
+static enum err meta_open(struct store *store, struct bytes key, struct bytes value, struct buf *out) {
+    if (is_secret(key)) return rocks_record_checked(&store->rocks, ROCKS_META, keyring_unseal(store->vault, out, key, value));
     buf_put(out, value);
     return buf_result(out);
 }

@@ -213,8 +213,7 @@ void store_commit(struct store *store, struct store_batch *batch, uint64_t ticke
     store_ledger_commit(batch);
     batch->chain = store->chain;
     store_usage_commit(batch);
-    enum err error = store_totals_put(store, batch->commit.batch);
-    if (error != OK) store_batch_failed(batch, error);
+    store_totals_put(&store->rocks, totals, batch->commit.batch);
     batch->ticket = ticket;
     committer_add(store->committer, &batch->commit);
 }

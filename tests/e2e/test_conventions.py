@@ -36,7 +36,7 @@ FIND = [["status"], ["peers"], ["check-config"], ["version"], ["card"], ["trust"
         ["group", "list"], ["agreement", "list"], ["permission", "list"], ["request", "list"], ["alert", "list"], ["matter"], ["policy", "show"], ["ledger", "show"],
         ["ledger", "verify"], ["search", "evil.example"], ["why", HELD, "local"], ["feed"], ["export", "list"]]
 # Without a node that runs: 4 from those that ask one; the others work on files, and refuse with 3 where no node is.
-ASK = [["publish", "FILE", "--to-all"], ["search", "x"], ["get", OBJECT], ["feed"], ["status"], ["reload"], ["peers"], ["verify", "--with", "x"], ["export", "list"],
+ASK = [["publish", "FILE", "--to-all"], ["search", "x"], ["get", OBJECT], ["feed"], ["status"], ["reload"], ["peers"], ["scrub"], ["verify", "--with", "x"], ["export", "list"],
        ["recall", OBJECT, "--reason", "x"], ["why", OBJECT, "local"], ["lint", "FILE", "--to-all"], ["group", "list"], ["agreement", "list"],
        ["permission", "list"], ["share", OBJECT, "--to", "x"], ["sighting", OBJECT, "--seen"], ["request", "list"], ["alert", "list"], ["matter"],
        ["evidence", "export", OBJECT]]

@@ -81,7 +81,10 @@ static void engine_start(struct world_node *node, struct bytes settings, int key
     if (code == 0) code = engine_open(node->engine, why);
     if (code == 0) store_wait(node->engine->store); /* finish this node's writes, so that another node's crash cannot affect them */
     leave(node);
-    if (code != 0 && !node->crashed) fail_msg("the engine of %s does not start: %s", node->name, why);
+    if (code == 0 || node->crashed) return;
+    if (!node->may_refuse) fail_msg("the engine of %s does not start: %s", node->name, why);
+    (void)snprintf(node->refusal, sizeof node->refusal, "%s", why);
+    node_end(node);
 }
 
 void world_start(struct world *world, size_t index) {

@@ -187,10 +187,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: one sync to the disk in a hundred takes longer than a second"
       - alert: ComityStoreDamaged
-        expr: comity_events_total{event="store.damaged"} > 0 or comity_store_pages_damaged > 0
+        expr: comity_files_damaged > 0 or comity_events_total{event="store.damaged"} > 0 or comity_store_pages_damaged > 0
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }}: something stored cannot be read"
+      - alert: ComityReadErrors
+        expr: increase(comity_store_read_errors_total[1h]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: reads of the store have failed; check the disk"
+      - alert: ComityBackupOld
+        expr: time() - comity_backup_timestamp_seconds > 2 * 86400
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: no verified backup in the last two days"
       - alert: ComityUnreadable
         expr: comity_payloads_damaged > 0
         labels: {severity: ticket}

@@ -98,3 +98,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations: {summary: "a: 2 decisions wait about what may block: `comity held`"}
+  - interval: 5m
+    input_series:
+      - {series: 'comity_backup_timestamp_seconds{instance="nightly"}', values: "0x15"}
+      - {series: 'comity_backup_timestamp_seconds{instance="forgotten"}', values: "-200000x15"}
+      - {series: 'comity_files_damaged{instance="forgotten"}', values: "0 1x14"}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ComityStoreDamaged
+        exp_alerts:
+          - exp_labels: {severity: page, instance: forgotten}
+            exp_annotations: {summary: "forgotten: something stored cannot be read"}
+      - eval_time: 70m
+        alertname: ComityBackupOld
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: forgotten}
+            exp_annotations: {summary: "forgotten: no verified backup in the last two days"}

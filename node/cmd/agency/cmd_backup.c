@@ -2,6 +2,7 @@
 #include "node/engine/admin/backup.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/base/clock.h"
 #include "node/base/folder.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -25,6 +26,7 @@ struct backing {
     char target[DIR_PATH_MAX];
     int folder_fd, lock;
     bool running;
+    uint64_t begun_ms;
 };
 
 static enum outcome failed(const struct backing *backing, const char *what, enum err err) {
@@ -89,11 +91,39 @@ static enum outcome all_copy(struct backing *backing) {
     if (err == OK) err = dir_path(to, backing->part, DIR_TRUST);
     if (err == OK) err = folder_copy(from, to);
     if (err == OK) err = backup_files_copy(dir, backing->part, false, &name);
-    if (err == OK) err = dir_create(backing->part, BACKUP_MARK, bytes_of_text(BACKUP_TEXT), 0600);
-    if (err == OK && rename(backing->part, backing->path) != 0) err = dir_err_of(errno);
     if (err == OK) return OUTCOME_SUCCESS;
     if (folder_remove(backing->part) != OK) name = backing->part;
     return failed(backing, name, err);
+}
+
+/* Only a copy that was read back whole gets the backup's name. */
+static enum outcome copy_name(struct backing *backing) {
+    const struct invocation *invocation = backing->invocation;
+    struct buf damaged = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    enum err err = backup_verify(backing->part, invocation->dir, &damaged);
+    if (err == OK) err = dir_create(backing->part, BACKUP_MARK, bytes_of_text(BACKUP_TEXT), 0600);
+    if (err == OK && rename(backing->part, backing->path) != 0) err = dir_err_of(errno);
+    if (damaged.size > 0)
+        outcome =
+            command_fail(invocation, OUTCOME_INTERNAL,
+                         "the copy is damaged: %.*s; no backup was written to %s. Keep the older backups. `comity scrub` tells "
+                         "whether the node's own files are damaged, and `comity rebuild` repairs its store",
+                         (int)damaged.size, (const char *)damaged.data, backing->path);
+    else if (err != OK)
+        outcome = failed(backing, backing->part, err);
+    buf_free(&damaged);
+    if (err != OK) return folder_remove(backing->part) == OK ? outcome : failed(backing, backing->part, err);
+    err = folder_sync_above(backing->path);
+    /* A folder that may only be written to cannot be opened for a sync. */
+    if (err == ERR_DENIED) sync();
+    if (err != OK && err != ERR_DENIED)
+        return command_fail(invocation, command_outcome(err), "%s may not survive a power cut: syncing the folder above it: %s",
+                            backing->path, err_text(err));
+    err = backup_last_write(invocation->dir, backing->begun_ms);
+    if (err != OK)
+        command_fail(invocation, OUTCOME_SUCCESS, "warning: the metrics will not tell of this backup: %s", err_text(err));
+    return OUTCOME_SUCCESS;
 }
 
 static void release(struct backing *backing) {
@@ -120,13 +150,15 @@ static void told(const struct backing *backing) {
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    struct backing backing = {.invocation = invocation, .path = invocation->arguments[0], .folder_fd = -1, .lock = -1};
+    struct backing backing = {
+        .invocation = invocation, .path = invocation->arguments[0], .folder_fd = -1, .lock = -1, .begun_ms = clock_wall_ms()};
     struct config config;
     enum outcome outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS) outcome = paths_make(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = folder_take(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = store_hold(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = all_copy(&backing);
+    if (outcome == OUTCOME_SUCCESS) outcome = copy_name(&backing);
     release(&backing);
     if (outcome == OUTCOME_SUCCESS) told(&backing);
     return outcome;
@@ -136,8 +168,9 @@ const struct command cmd_backup = {
     .name = "backup",
     .synopsis = "PATH",
     .summary = "copy this node, running or not, to the folder PATH, which must not exist",
-    .details = "The backup contains the node's keys (sealed as they are now), store, pins, policy, tokens and configuration. PATH\n"
-               "appears only when the backup is complete. `comity restore` creates a node from it.",
+    .details =
+        "The backup contains the node's keys (sealed as they are now), store, pins, policy, tokens and configuration. PATH\n"
+        "appears only when the backup is complete and was read back without damage. `comity restore` creates a node from it.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

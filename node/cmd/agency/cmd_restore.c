@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
+#include "node/engine/admin/own_files.h"
 #include "node/engine/ingest/successors.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/dir.h"
@@ -17,12 +18,26 @@
 #include <string.h>
 #include <unistd.h>
 
+static enum outcome files_sound(const struct invocation *invocation, const char *path) {
+    struct checked checked = {0};
+    struct buf names = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    if (!command_has(invocation, "damaged")) own_files_check(&names, path, &checked, NULL, NULL);
+    if (names.size > 0)
+        outcome =
+            command_fail(invocation, OUTCOME_REFUSED,
+                         "files of %s are damaged or cannot be read: %.*s. Use another backup, or put sound copies in their place",
+                         path, (int)names.size, (const char *)names.data);
+    buf_free(&names);
+    return outcome;
+}
+
 static enum outcome whole(const struct invocation *invocation, const char *path) {
     char store[DIR_PATH_MAX], why[256];
     enum err err = backup_check(path);
     if (err == OK && dir_path(store, path, DIR_STORE) == OK && store_is_newer(store, why))
         return command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, why);
-    if (err == OK) return OUTCOME_SUCCESS;
+    if (err == OK) return files_sound(invocation, path);
     if (err == ERR_NOT_FOUND)
         return command_fail(invocation, dir_state(path) == DIR_MISSING ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED,
                             "%s contains no complete backup: `comity backup PATH` creates one", path);
@@ -80,19 +95,41 @@ static void heir_put(struct buf *out, const struct keyfile *old, const struct ad
     successors_mark_put(out, &heir);
 }
 
+/* The copy is what counts, so that is verified. After a failure the directory is empty again. */
+static enum outcome store_bring(const struct invocation *invocation, const char *path) {
+    char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
+    struct buf damaged = {0};
+    enum outcome outcome = OUTCOME_SUCCESS;
+    enum err err = dir_path(to, invocation->dir, DIR_STORE);
+    if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", invocation->dir, err_text(err));
+    err = dir_path(from, path, DIR_STORE);
+    if (err == OK) err = folder_copy(from, to);
+    if (err == ERR_NOT_FOUND) return OUTCOME_SUCCESS; /* the node had never run */
+    if (err == OK) err = backup_verify(invocation->dir, NULL, &damaged);
+    const bool wanted = damaged.size > 0 && command_has(invocation, "damaged");
+    if (damaged.size > 0)
+        outcome =
+            command_fail(invocation, wanted ? OUTCOME_SUCCESS : OUTCOME_INTERNAL, "%sthe store of %s is damaged: %.*s. %s",
+                         wanted ? "warning: " : "", path, (int)damaged.size, (const char *)damaged.data,
+                         wanted ? "Run `comity rebuild` before you start the node"
+                                : "Nothing was restored. Use another backup, or give --damaged and then run `comity rebuild`");
+    else if (err != OK)
+        outcome = command_fail(invocation, command_outcome(err), "copying %s to %s: %s", from, invocation->dir, err_text(err));
+    buf_free(&damaged);
+    if (outcome != OUTCOME_SUCCESS && folder_remove(to) != OK) command_fail(invocation, outcome, "%s is left: remove it", to);
+    return outcome;
+}
+
 /* The configuration comes last (adding_write): before, the directory holds no node. */
 static enum outcome files_bring(const struct invocation *invocation, struct adding *adding, const struct keyfile *old,
                                 const char *path) {
-    char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
-    const char *name = DIR_STORE;
+    const enum outcome outcome = store_bring(invocation, path);
+    const char *name = "";
     struct buf mark = {0};
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     buf_put_text(&mark, BACKUP_TEXT);
     heir_put(&mark, old, adding);
-    enum err err = dir_path(from, path, DIR_STORE);
-    if (err == OK) err = dir_path(to, invocation->dir, DIR_STORE);
-    if (err == OK) err = folder_copy(from, to);
-    if (err == ERR_NOT_FOUND) err = OK; /* the node had never run */
-    if (err == OK) err = backup_files_copy(path, invocation->dir, true, &name);
+    enum err err = backup_files_copy(path, invocation->dir, true, &name);
     if (err == OK && !command_has(invocation, "offline"))
         name = DIR_RESTORED, err = dir_create(invocation->dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);
     buf_free(&mark);
@@ -189,13 +226,14 @@ static const struct command_option options[] = {
     {"key", "FILE", "the root key file to sign with (default: the one in the backup); without a charter, an ops key will do"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
+    {"damaged", NULL, "restore even if the backup is damaged; `comity rebuild` then repairs what it can"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     {0},
 };
 
 const struct command cmd_restore = {
     .name = "restore",
-    .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--listen ...] [--offline]",
+    .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--listen ...] [--offline] [--damaged]",
     .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =
         "The old log is never continued: the node gets a new key and log, certified by this agency's root key. The node\n"

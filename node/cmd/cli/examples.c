@@ -104,7 +104,8 @@ static const struct example examples[] = {
     {"Show the root keys, and how many must sign", "root show"},
     {"Copy the running node into a new folder", "backup backup-monday"},
     {"Make a node from a backup, in an empty directory", "restore backup-monday --dir restored --key root.key"},
-    {"Make the index again, while the node is stopped", "rebuild"},
+    {"Check all files of the running node now", "scrub"},
+    {"Make the index again and repair damage, while the node is stopped", "rebuild"},
     {"Show the contents of a card, a key file or a message", "decode police.example.card"},
     {0},
 };

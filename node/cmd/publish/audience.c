@@ -67,6 +67,25 @@ static enum err audience_take(void *context, const struct frame *frame) {
     return frame->type == FRAME_ANSWER_AUDIENCE ? buf_result(context) : ERR_FORMAT;
 }
 
+static bool addressed(void *context, const char *name) {
+    struct audience_rows rows = audience_rows_of(bytes_of_buf(context));
+    struct audience_row row;
+    while (audience_rows_next(&rows, &row))
+        if (bytes_equal_text(row.name, name)) return true;
+    return false;
+}
+
+/* The node does not know a partner whose card it cannot read. */
+static void left_out_tell(const struct invocation *invocation, struct buf *audience) {
+    struct buf cards = {0};
+    trust_files_damaged(&cards, invocation->dir, addressed, audience);
+    if (cards.size > 0)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "warning: --to-all leaves out the partners whose cards are damaged: %.*s. Pin them again, and publish to them",
+                     (int)cards.size, (const char *)cards.data);
+    buf_free(&cards);
+}
+
 enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) {
     struct buf names = {0};
     enum outcome outcome = request->to ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
@@ -77,6 +96,7 @@ enum outcome audience_open(struct client *client, const struct audience_request 
     const struct link_question question = {
         .type = request->lint ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH, .schema = ask_publish_schema(), .record = &ask};
     if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(client, &question, audience_take, audience, NULL);
+    if (outcome == OUTCOME_SUCCESS && request->to_all) left_out_tell(client->invocation, audience);
     buf_free(&names);
     /* An unknown recipient is a refusal, not a search that found nothing. */
     return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;

@@ -4,12 +4,16 @@
 #include "node/access/user_rights.h"
 #include "node/neverblock/collect.h"
 #include "node/base/folder.h"
+#include "node/engine/admin/own_files.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/markings/answers_file.h"
 #include "node/identity/agency_secret.h"
 #include "node/sso/rules/sso_file.h"
+#include "node/store/inspection.h"
 
 #include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -38,6 +42,33 @@ enum err backup_files_copy(const char *from, const char *to, bool restoring, con
     if (err == OK) err = dir_path(target, to, *name);
     if (err != OK) return err;
     return access(source, F_OK) != 0 && errno == ENOENT ? OK : folder_copy(source, target);
+}
+
+enum err backup_verify(const char *path, const char *dir, struct buf *damaged) {
+    char store[DIR_PATH_MAX];
+    struct damage found = {0};
+    struct checked checked;
+    enum err err = dir_path(store, path, DIR_STORE);
+    if (err == OK) err = inspection_all(store, &found);
+    damage_text(damaged, &found, 4);
+    if (dir) checked_read(&checked, dir);
+    if (dir) own_files_check(damaged, path, &checked, NULL, NULL);
+    return damaged->size > 0 ? ERR_CORRUPT : err;
+}
+
+enum err backup_last_write(const char *dir, uint64_t time_ms) {
+    char text[24];
+    snprintf(text, sizeof text, "%llu\n", (unsigned long long)time_ms);
+    return dir_write(dir, BACKUP_LAST_FILE, bytes_of_text(text), 0644);
+}
+
+uint64_t backup_last_ms(const char *dir) {
+    struct buf text = {0};
+    const enum err err = dir_read(&text, dir, BACKUP_LAST_FILE, 24);
+    buf_put_u8(&text, 0);
+    const uint64_t time_ms = err == OK && !text.failed ? strtoull((const char *)text.data, NULL, 10) : 0;
+    buf_free(&text);
+    return time_ms;
 }
 
 enum err backup_check(const char *path) {

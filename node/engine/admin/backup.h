@@ -23,6 +23,15 @@ extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
    that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) MUST_USE;
 
+/* Reads all of a backup's store, key files and cards. `dir`: the node's directory, which knows its key files; null: only the store. ERR_CORRUPT:
+   `damaged` says which files are. */
+enum err backup_verify(const char *path, const char *dir, struct buf *damaged) MUST_USE;
+
+/* The time of the node's last verified backup, by the wall clock, which its directory keeps as text; 0: it has none. */
+#define BACKUP_LAST_FILE "backed-up"
+enum err backup_last_write(const char *dir, uint64_t time_ms) MUST_USE;
+uint64_t backup_last_ms(const char *dir);
+
 /* ERR_NOT_FOUND: there is no complete backup. ERR_VERSION: this program does not know the backup's format. */
 enum err backup_check(const char *path) MUST_USE;
 

@@ -9,6 +9,7 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/admin/scrub.h"
 #include "node/engine/query/query.h"
 
 #include <stdlib.h>
@@ -318,6 +319,7 @@ enum err metrics_tell(struct engine *engine, struct client *client, const struct
         logs_put(engine, &figures, sums);
         agencies_put(engine, &figures, sums);
         store_put(engine, &figures);
+        scrub_metrics(engine, &figures);
         publishing_put(engine, &figures);
         recalls_put(engine, &figures);
         matters_put(engine, &figures);

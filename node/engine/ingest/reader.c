@@ -11,6 +11,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/store/salvage.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -181,8 +182,10 @@ static void payload_write(struct engine *engine, uint64_t ticket, const uint8_t 
             refuse(engine, ticket);
             return;
         }
-        if (err == OK) err = reader_pages(engine, batch, &head, reader_of(engine)->block);
-        if (err == OK) ledger_in(engine, batch, &head, body, block_item_count(reader_of(engine)->block));
+        /* A payload that was lost to damage arrives again, and its objects are here already. */
+        const bool known = err == OK && store_block_holds(engine->store, node_id, seq, reader_of(engine)->block);
+        if (err == OK && !known) err = reader_pages(engine, batch, &head, reader_of(engine)->block);
+        if (err == OK && !known) ledger_in(engine, batch, &head, body, block_item_count(reader_of(engine)->block));
         if (err != OK) {
             /* The author signed the block in this form: it is relayed to other nodes, but not shown here. */
             engine->counters.blocks_bad++;

@@ -6,6 +6,7 @@
 #include "node/engine/recall/receipts.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/store/health.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/objects/object.h"
@@ -354,14 +355,18 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
 
 /* If the last round left old files, none of its blocks counts as erased, and another round is scheduled. */
 static void round_again(struct engine *engine) {
+    static const char *const obstacles[] = {
+        [ERASE_NEEDS_ROOM] = "erasing them needs more free disk, 128 MiB and the size of the store's largest part",
+        [ERASE_MET_DAMAGE] = "a damaged file cannot be rewritten until `comity rebuild` has repaired the store",
+        [ERASE_FILES_ASIDE] = "a repair has kept the damaged store in store.damaged, which a person has to remove"};
     struct recalls *recalls = recalls_of(engine);
     if (!store_erase_unfinished(engine->store)) return;
     if (recalls->round_due_ms == 0) {
         recalls->round_due_ms = engine_monotonic_ms(engine) + RECALL_AGAIN_MS;
-        engine_event(engine, LOG_RECALL_FAILED, NULL,
-                     "recalled and expired objects are shown nowhere, but are still in files: erasing them needs more free disk, "
-                     "128 MiB and the size of the store's largest part. "
-                     "The node tries again every minute");
+        engine_event(
+            engine, LOG_RECALL_FAILED, NULL,
+            "recalled and expired objects are shown nowhere, but are still in files: %s. The node tries again every minute",
+            obstacles[store_erase_obstacle(engine->store)]);
     }
     engine_wake_at(engine, recalls->round_due_ms);
 }
@@ -373,6 +378,8 @@ static void round_finish(struct engine *engine) {
     size_t kept = 0;
     uint8_t unknown[UNKNOWN_EACH][NODE_ID_BYTES]; /* the other blocks of these logs wait too, and hold up no other log */
     size_t unknown_count = 0;
+    /* A store that a repair has set aside may have objects of which this one knows nothing. */
+    if (recalls->count == 0 || store_has_aside(engine->store)) return;
     for (size_t i = 0; i < recalls->count; i++) {
         struct recall_waiting waiting = recalls->waiting[i];
         bool over = waiting.begun && waiting.round <= finished && unknown_count < UNKNOWN_EACH;

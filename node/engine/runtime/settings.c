@@ -13,6 +13,7 @@ void engine_settings_of_config(struct engine_settings *out, const struct config 
                                     .allowance_disk_bytes = config->allowance_disk_bytes,
                                     .allowance_entry_bytes = config->allowance_entry_bytes,
                                     .allowance_time_ms = config->allowance_time_ms,
+                                    .scrub_every_ms = config->scrub_every_ms,
                                     .factor_optional = config->web_factor_optional,
                                     .live_pub_max = config->live_pub[0] ? config->live_pub_label_max : TLP_NONE};
     log_level_of(config->log_level, &out->log_level);
@@ -28,5 +29,5 @@ static bool sound(const void *record) { return ((const struct engine_settings *)
 
 LAYOUT_WITH(engine_settings, 0, sound, IS8(1), U8(log_level), FLAG(sync), U64(cache_bytes), U64(payload_quota_bytes), CHARS16(dir),
             CHARS16(advertise), U64(web_begins_ms), U64(web_ends_ms), U8(live_pub_max, 0, TLP_AMBER_STRICT),
-            U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms), CHARS16(proxy), CHARS8(proxy_except),
-            FLAG(factor_optional), FLAG(web_unlimited), CHARS16(web_lacking));
+            U64(allowance_disk_bytes), U64(allowance_entry_bytes), U64(allowance_time_ms), U64(scrub_every_ms), CHARS16(proxy),
+            CHARS8(proxy_except), FLAG(factor_optional), FLAG(web_unlimited), CHARS16(web_lacking));

@@ -12,6 +12,7 @@ struct engine_settings {
     uint64_t cache_bytes;
     uint64_t payload_quota_bytes;
     uint64_t allowance_disk_bytes, allowance_entry_bytes, allowance_time_ms; /* each partner's quotas, as in struct config */
+    uint64_t scrub_every_ms;
     char dir[512];
     /* The endpoint at which partners reach this node, from comity.yaml; empty: the node only dials out. */
     char advertise[AGENCY_ENDPOINT_BYTES_MAX + 1];

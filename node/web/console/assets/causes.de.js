@@ -192,6 +192,22 @@ export const formats = [
   ],
   ["{} payloads addressed to this node cannot be read", "{1} Sendungen an diesen Knoten sind nicht lesbar"],
   ["{} of {} hooks failed in their last run", "{1} von {2} Hooks sind beim letzten Lauf gescheitert"],
+  [
+    "the store is damaged: {*}. Answers that need that data fail. Check the disk, stop the node and repair it",
+    "Der Speicher ist beschädigt: {1}. Abfragen, die diese Daten brauchen, scheitern. Prüfen Sie den Datenträger, halten Sie den Knoten an und reparieren Sie ihn",
+  ],
+  [
+    "key files or cards are damaged: {*}. Put sound copies in their place; a partner without its card receives nothing",
+    "Schlüsseldateien oder Karten sind beschädigt: {1}. Ersetzen Sie sie durch heile Kopien; ein Partner ohne Karte erhält nichts",
+  ],
+  [
+    "{} entries of this node's own log were lost, and it signs nothing until a peer has sent them back. If none has them, give the node a new key",
+    "{1} Einträge des eigenen Logs sind verloren. Der Knoten signiert nichts, bis ein anderer sie zurückgeschickt hat. Hat sie keiner, geben Sie ihm einen neuen Schlüssel",
+  ],
+  [
+    "a repair has kept the damaged store in store.damaged, in the node's directory. Nothing counts as erased while it is there: remove it once the lost data is back or given up",
+    "Eine Reparatur hat den beschädigten Speicher in store.damaged im Verzeichnis des Knotens aufbewahrt. Solange er dort liegt, gilt nichts als gelöscht: Entfernen Sie ihn, sobald die verlorenen Daten zurück oder aufgegeben sind",
+  ],
   ["only {} MiB are free on the store's file system: {*}", "Auf dem Datenträger des Speichers sind nur {1} MiB frei: {2}"],
   [
     "this node's clock may be wrong: {*}. Nothing expired is erased until the wrong clock is corrected, here or there",
