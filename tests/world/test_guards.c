@@ -133,11 +133,15 @@ static void test_suspended_partner(void **state) {
     world_must(world, A, "group add owl b c");
     world_must(world, A, "publish %s --tlp amber --to b,c", world_file(world, "two.txt", "early.example\nstays.example\n"));
     world_run(world, 5 * SECOND);
+    char asked[33];
+    world_must(world, B, "request send --to a --kind context --text 'Known?' --json");
+    (void)snprintf(asked, sizeof asked, "%s", police_string(world, "id"));
     world_must(world, second, "trust suspend b");
     world_run(world, 5 * SECOND);
     assert_true(police_says(world, A, "trust list --json", "\"standing\":\"suspended\""));
     world_refused(world, A, "trust resume", "publish %s --tlp clear --to b", world_file(world, "one.txt", "late.example\n"));
     world_refused(world, A, "trust resume", "request send --to b --kind context --text 'Known?'");
+    world_refused(world, A, "trust resume", "request answer %s --none", asked);
     world_publish(world, A, "late.example", "amber", "group:owl");
     world_must(world, A, "recall %s --reason wrong", world_id(world, A, "early.example"));
     world_run(world, 10 * SECOND);
@@ -178,7 +182,10 @@ static void test_transfers(void **state) {
     world_publish(world, A, "plain.example", "amber", "b");
     world_must(world, A, SUSPECT " --to b", person(world, PERSON_ID(1), "Berta Muster"));
     world_run(world, 5 * SECOND);
-    world_must(world, second, SUSPECT " --to b", person(world, PERSON_ID(2), "Carl Muster"));
+    world_must(world, second, SUSPECT " --to b", world_file(world, "two.txt", "recalled.example\nstays.example\n"));
+    world_run(world, 5 * SECOND);
+    world_must(world, second, "recall %s --reason wrong",
+               world_id(world, second, "recalled.example")); /* what stays is not sent anew */
     world_run(world, 5 * SECOND);
     world_must(world, second, SUSPECT " --to c --exception 'Art. 38'", person(world, PERSON_ID(3), "Dora Muster"));
     world_run(world, 5 * SECOND);
@@ -186,7 +193,7 @@ static void test_transfers(void **state) {
     const char *month = world_date(world, 0);
     (void)snprintf(
         rows, sizeof rows,
-        "[{\"agency\":\"b\",\"exception\":false,\"legal_basis\":\"order 7\",\"month\":\"%.7s\",\"objects\":2,\"transfers\":2},"
+        "[{\"agency\":\"b\",\"exception\":false,\"legal_basis\":\"order 7\",\"month\":\"%.7s\",\"objects\":3,\"transfers\":2},"
         "{\"agency\":\"c\",\"exception\":true,\"legal_basis\":\"order 7\",\"month\":\"%.7s\",\"objects\":1,\"transfers\":1}]",
         month, month);
     assert_true(has(world_must(world, A, "ledger transfers --json"), rows));

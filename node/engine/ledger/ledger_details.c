@@ -64,11 +64,12 @@ bool ledger_details_to(struct bytes details, struct bytes agency_id) {
     return false;
 }
 
-/* A block without a rule has what stayed of a recalled one, for those who had it. */
+/* A block whose only rule is "recall" has what stayed of a recalled one, for those who had it. */
 uint64_t ledger_details_transferred(struct bytes details) {
     struct pack_reader rules;
-    return ledger_details_find(details, "rules", &rules) && pack_read_array(&rules) > 0 ? ledger_details_uint(details, "personal")
-                                                                                        : 0;
+    const bool again = ledger_details_find(details, "rules", &rules) && pack_read_array(&rules) == 1 &&
+                       bytes_equal_text(pack_read_str(&rules), "recall");
+    return again ? 0 : ledger_details_uint(details, "personal");
 }
 
 bool ledger_details_asked(struct bytes details, const uint8_t salt[static DISCLOSURE_SALT_BYTES], uint8_t kind,

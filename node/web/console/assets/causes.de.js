@@ -24,8 +24,8 @@ export const formats = [
       "Mitglieder behandelt. Aktualisieren oder stoppen Sie ihn",
   ],
   [
-    '{} had rights from the stolen node {}, and used "{}" at this node. That is NOT taken back: check it in the ledger',
-    "{1} hatte Rechte vom gestohlenen Knoten {2} und hat an diesem Knoten „{3}“ benutzt. Das ist NICHT zurückgenommen: " +
+    "{} had rights from the stolen node {}, and used `{}` at this node. That is NOT taken back: check it in the ledger",
+    "{1} hatte Rechte vom gestohlenen Knoten {2} und hat an diesem Knoten `{3}` benutzt. Das ist NICHT zurückgenommen: " +
       "Prüfen Sie es im Protokoll",
   ],
   [

@@ -215,6 +215,7 @@ words({
   "ledger.key.act": ["Action", "Aktion"],
   "ledger.key.agreements": ["Agreements", "Vereinbarungen"],
   "ledger.key.by": ["By", "Von"],
+  "ledger.key.case_label": ["Label of the case", "Kennzeichnung des Vorgangs"],
   "ledger.key.cases": ["Cases", "Vorgänge"],
   "ledger.key.command": ["Request", "Abfrage"],
   "ledger.key.count": ["Items", "Anzahl"],
