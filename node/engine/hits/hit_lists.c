@@ -101,8 +101,8 @@ static void audience_of(struct buf *out, const struct listed_case *listed) {
         if (listing_offers(listed->partners[i].mode)) buf_put_raw(out, listed->partners[i].agency_id, AGENCY_ID_BYTES);
 }
 
-/* Makes the entry that ties a case to a hit/no-hit list. If the case's list and selection are unchanged, the entry keeps the progress
-   of the former one, whose `list` is set to null to show that it was carried over. */
+/* Makes the entry that ties a case to a hit/no-hit list. If the case's list and selection are unchanged, the entry keeps the
+   progress of the former one, whose `list` is set to null to show that it was carried over. */
 static struct list_member member_of(struct hit_lists *lists, const struct listed_case *listed, struct hit_list *list) {
     struct list_member member = {.list = list, .selection = listed->selection};
     struct list_member *former = member_find(lists, listed->id);

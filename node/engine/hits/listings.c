@@ -101,7 +101,7 @@ static void record_count(struct engine *engine, struct listed_case *listed, cons
 static bool records_count(struct engine *engine, struct listings *listings, uint64_t after, uint64_t until) {
     struct case_row row;
     if (listings->case_count == 0 || after == until) return true;
-    struct last_decision last = {.refusing = calloc(listings->partner_count, sizeof *last.refusing)};
+    struct last_decision last = {.refusing = calloc(listings->partner_count + 1, sizeof *last.refusing)};
     if (!last.refusing) return false;
     while (case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row) && after <= until) {
         struct listed_case *listed = case_find(listings, row.case_id);

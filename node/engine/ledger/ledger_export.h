@@ -14,7 +14,8 @@ struct ledger_export {
 
 void ledger_export_begin(struct buf *out, const struct ledger_export *export, const struct card *own, uint64_t now_ms);
 /* Appends one ledger row to the export. Rows before the exported period are left out. Rows after it are written without details, so
-   that the hash chain leads from every row to the signature at the end. `withhold`: the exporter may not see the details, and the line says so. */
+   that the hash chain leads from every row to the signature at the end. `withhold`: the exporter may not see the details, and the
+   line says so. */
 void ledger_export_row(struct buf *out, struct ledger_export *export, uint64_t number, const struct disclosure_record *record,
                        bool withhold);
 void ledger_export_end(struct buf *out, const struct disclosure_head *head);

@@ -34,8 +34,8 @@ enum request_flags {
     /* The name in the ledger's row is a case's, or is free text that may mention cases. The row then has their label. */
     REQUEST_OF_CASE = 1 << 11,
     REQUEST_FREE_TEXT = 1 << 12,
-    /* The ledger records every request that has an effect or in which a console user acts, as with REQUEST_CHANGES, unless this flag
-       says that the handler writes the row. */
+    /* The ledger records every request in which a console user acts, or that has an effect other than disclosing, unless this
+       flag says that the handler writes the row. */
     REQUEST_OWN_ROW = 1 << 13,
     REQUEST_OWN_ACCOUNT = 1 << 14, /* changes nothing but the console user's own account, and so needs no right */
     REQUEST_TO_READ = 1 << 15,     /* only reads, so the right that it needs comes without a second factor */

@@ -200,7 +200,8 @@ static void ledger_write(struct engine *engine, struct store_batch *batch, const
 
 enum err origin_note(struct engine *engine, struct store_batch *batch, const struct grant_change *change,
                      const struct origin *origin) {
-    /* An empty new state normally means that the grant was removed. But an empty policy means that the defaults apply, and an empty limit or standing that a partner's rights are wider. */
+    /* An empty new state normally means that the grant was removed. But an empty policy means that the defaults apply, and an empty
+       limit or standing that a partner's rights are wider. */
     const bool removable = change->kind != ACCESS_POLICY && change->kind != ACCESS_LIMIT && change->kind != ACCESS_STANDING;
     const bool removed = removable && change->after.size == 0;
     const bool begins_anew = removable ? removed || change->before.size == 0 : change->kind == ACCESS_LIMIT;

@@ -1,6 +1,6 @@
 /* origins: who widened access. A grant is a token, a live client, a console user, a pinned partner, the lifted label limit of an
-   introduced partner, a partner's standing, a case's listing for hit/no-hit, or the policy file. Each node writes a ledger row for every change of a grant, and keeps a row here for every
-   change that widened one, until the grant is removed.
+   introduced partner, a partner's standing, a case's listing for hit/no-hit, or the policy file. Each node writes a ledger row for
+   every change of a grant, and keeps a row here for every change that widened one, until the grant is removed.
 
    The node of a change is the signer of the log entry that brought it, never a field. The node that makes a change also sends it in
    a statement that names the principal. A change that arrives without this statement (from an earlier release, or passed on by
