@@ -40,6 +40,7 @@
 #include "node/engine/sharing/history.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/corrections.h"
+#include "node/engine/sharing/traces.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/runtime/acting.h"
@@ -101,9 +102,11 @@
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
-    {MEMORY_END, ending_learned},      {MEMORY_END_KEY, ending_learned}, {MEMORY_END_OF_ONE, ending_learned},
-    {FACT_RECALL, recall_due_learned}, {FACT_RECEIPT, receipt_learned},  {FACT_EPOCH, makeup_learned},
-    {FACT_AUDIENCE, makeup_learned},   {FACT_ADDRESS, makeup_addressed}, {0},
+    {MEMORY_END, ending_learned},        {MEMORY_END_KEY, ending_learned},
+    {MEMORY_END_OF_ONE, ending_learned}, {FACT_RECALL, recall_due_learned},
+    {FACT_RECEIPT, receipt_learned},     {FACT_EPOCH, makeup_learned},
+    {FACT_AUDIENCE, makeup_learned},     {FACT_ADDRESS, makeup_addressed},
+    {FACT_SOURCE_ENDED, traces_learned}, {0},
 };
 
 static enum err memory_open(struct engine *engine) {
@@ -199,6 +202,13 @@ static const struct module list[] = {
      .withdrawn = inquiry_withdrawn,
      .recalled = reshare_recalled,
      .matters = exchange_matters},
+    {.name = "derived rows",
+     STATE(traces),
+     .load = traces_load,
+     .free = traces_free,
+     .work = traces_work,
+     .arrived = traces_arrived,
+     .withdrawn = traces_withdrawn},
     {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free},
     {.name = "suspended partners", STATE(suspended_partners)},
     {.name = "suspensions",

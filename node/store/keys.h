@@ -266,6 +266,9 @@
 #define META_LAPSE_SINCE       "agreements-lapse-since"
 /* followed by a serial number; stores a permission to re-share, asked for or given */
 #define META_PERMISSION        "secret/permission/"
+/* followed by a serial number; stores which object or request a stored statement derives from */
+#define META_DERIVED           "secret/derived/"
+#define META_DERIVED_AT        "derived-at"               /* the cursors between which statements of an earlier release are unread */
 #define META_SHARE             "secret/share/"            /* followed by a serial number; stores a re-share of an object */
 /* followed by a serial number; stores one agency's sightings of one object */
 #define META_SIGHTING          "secret/sighting/"

@@ -2,6 +2,8 @@
    so has to wait while the log cannot be written. Both may be repeated without harm. */
 #include "node/engine/recall/ending.h"
 
+#include "gossip/records/features.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/recall_rows.h"
@@ -125,7 +127,8 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     if (sibling && lost_recall_of(engine, head.node_id)) {
         lost_recall_note(&step->lost, &head, cursor, recalled_mark(engine, step->batch, job->id));
         if (job->cause != RECALL_BY_ERASURE) return OK;
-    } else if (sibling) {
+    } else if (sibling &&
+               (job->cursor == 0 || !sibling_lacks(engine, head.node_id, FEATURE_MEMORY))) { /* no order names one item */
         awaited_add(engine, step->batch, &(struct arrived){&head, cursor, &item}, job->cause, job->reason);
     }
     struct leaving leaving = {.seq = head.seq, .index = head.item_first + (uint32_t)(cursor - head.cursor)};

@@ -182,6 +182,20 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     }
 }
 
+static const struct topic *derived_topic(uint64_t kind) {
+    return kind == KIND_PERMISSION ? &topic_permissions : kind == KIND_INQUIRY ? &topic_inquiries : NULL;
+}
+
+void common_page_derived(struct bytes text, common_derived_visit *visit, void *context) {
+    struct common_page page;
+    struct common_row row;
+    if (!common_page_read(&page, text)) return;
+    struct pack_reader records = pack_reader_of(page.records.values);
+    for (uint32_t i = 0; i < page.records.count; i++)
+        if (common_row_read(&row, pack_read_bin(&records)) && derived_topic(row.kind))
+            visit(context, derived_topic(row.kind), row.value);
+}
+
 static uint64_t hash(unsigned kind, struct bytes essence) {
     uint8_t out[HASH_BYTES], which = (uint8_t)kind;
     hash_of(out, "comity-common-record", bytes_of(&which, 1), essence);
@@ -210,6 +224,7 @@ struct telling {
     struct buf *pages;
     uint32_t *counts;
     uint32_t page_count;
+    bool derived; /* the last page has records that end with their source; it is recalled then, so it takes no others */
     uint64_t *hashes;
     size_t hash_count, hash_capacity;
     bool failed;
@@ -243,6 +258,8 @@ static void record_put(void *context, unsigned kind, struct bytes value, struct 
     if (telling->unheard && heard_of(agreements_of(telling->engine)->records, one)) return;
     common_record_write(&record, kind, value);
     bool fits = telling->page_count > 0 && telling->pages[telling->page_count - 1].size + record.size < PAGE_BYTES;
+    fits = fits && telling->derived == (derived_topic(kind) != NULL);
+    telling->derived = derived_topic(kind) != NULL;
     if (!fits && telling->page_count < PAGES_MAX && telling->pages) telling->page_count++;
     if (record.failed || !telling->pages || record.size + 64 > STATEMENT_TEXT_BYTES_MAX) {
         telling->failed = true;

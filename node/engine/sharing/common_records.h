@@ -42,6 +42,10 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
 /* Loads the state of the exchange of common records. Call once the store is open. */
 enum err common_records_load(struct engine *engine) MUST_USE;
 statement_handler common_hear_ask, common_hear_records;
+/* Visits the permissions and requests in the text of a statement of type COMMON_RECORDS_TYPE. */
+struct topic;
+typedef void common_derived_visit(void *context, const struct topic *topic, struct bytes value);
+void common_page_derived(struct bytes text, common_derived_visit *visit, void *context);
 /* Encodes DIR/joined, the file in which `comity node add` gives a new node the agency's records. `records` contains `count`
    MessagePack bin values; `complete`: the agency has no other records. */
 enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) MUST_USE;

@@ -9,8 +9,10 @@
 #include "node/formats/markings/conditions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* Requests for information, sent and received, and their progress. The asked node acknowledges a request automatically; people do
@@ -155,6 +157,19 @@ static struct secrecy secrecy_of(struct engine *engine, const void *from) {
     return secrecy_of_item(engine, &message, row->head.of_us ? row->head.other : engine->agency_id, NULL);
 }
 
+static void source_of(const struct engine *engine, const void *from, struct topic_source *out) {
+    const struct inquiry_row *row = from;
+    char uuid[UUID_CHARS + 1];
+    *out = (struct topic_source){.at_ms = row->head.at_ms, .words = row->reason.size > 0};
+    memcpy(out->author, row->head.of_us ? row->head.other : engine->agency_id, AGENCY_ID_BYTES);
+    uuid_text(uuid, row->inquiry.id);
+    (void)snprintf(out->id, sizeof out->id, INQUIRY_TYPE "--%s", uuid);
+}
+
+static void ended(struct engine *engine, const void *row) {
+    inquiry_words_recall(engine, ((const struct inquiry_row *)row)->inquiry.id);
+}
+
 const struct topic topic_inquiries = {
     .prefix = META_INQUIRY,
     .records = inquiry_rows_of,
@@ -165,6 +180,9 @@ const struct topic topic_inquiries = {
     .messages = messages,
     .kept = kept,
     .late = late,
+    .source = source_of,
+    .words = offsetof(struct inquiry_row, reason),
+    .ended = ended,
     .asked = {FRAME_ASK_REQUEST, VERB_REQUEST_LIST},
     .list = "requests",
     .put = put,

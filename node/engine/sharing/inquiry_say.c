@@ -6,6 +6,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/traces.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/formats/json/document.h"
@@ -122,26 +123,33 @@ static size_t row_of(const struct engine *engine, const struct item *item, const
     return asker && memcmp(asker, author, AGENCY_ID_BYTES) == 0 ? at : SIZE_MAX;
 }
 
-/* Called for a withdrawn item. If the item is the update or cancellation of a request for information, and its free-text reason is
-   stored with that request, erases the stored reason. The request's state does not change. */
-static void reason_forget(struct engine *engine, struct store_batch *batch, const struct item *item) {
+/* If the withdrawn item is a party's update or cancellation of a request, its reason ends in the row and its copies. The request's
+   state does not change. */
+static void reason_forget(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    const struct item *item = object->item;
     struct inquiry_row wanted = {0}, row;
+    struct topic_source source;
     struct inquiry_news news;
-    if ((bytes_equal_text(item->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&news, item->text)) ||
-        (bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text))) {
-        memcpy(wanted.inquiry.id, news.id, INQUIRY_ID_BYTES);
-        wanted.reason = news.reason;
-    }
-    size_t at = wanted.reason.size > 0 ? topic_find(engine, &topic_inquiries, &wanted, &row) : SIZE_MAX;
-    if (at == SIZE_MAX || !bytes_equal(row.reason, wanted.reason)) return;
-    row.reason = bytes_of(NULL, 0);
-    exchange_kept(engine, row.head.other, topic_keep(engine, batch, &topic_inquiries, at, row.head.other, &row));
+    if (!(bytes_equal_text(item->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&news, item->text)) &&
+        !(bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text)))
+        return;
+    memcpy(wanted.inquiry.id, news.id, INQUIRY_ID_BYTES);
+    const size_t at = news.reason.size > 0 ? topic_find(engine, &topic_inquiries, &wanted, &row) : SIZE_MAX;
+    if (at == SIZE_MAX) return;
+    if (memcmp(object->author, row.head.other, AGENCY_ID_BYTES) != 0 &&
+        memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0)
+        return;
+    topic_inquiries.source(engine, &row, &source);
+    if (!bytes_equal(row.reason, news.reason)) source.at_ms = news.at_ms;
+    traces_words_end(engine, batch, &source);
+    if (traces_row_lives(engine, &topic_inquiries, &row))
+        exchange_kept(engine, row.head.other, topic_keep(engine, batch, &topic_inquiries, at, row.head.other, &row));
 }
 
 void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct inquiry_row row;
     sighting_withdrawn(engine, batch, object);
-    reason_forget(engine, batch, object->item);
+    reason_forget(engine, batch, object);
     size_t at = row_of(engine, object->item, object->author, &row);
     if (at == SIZE_MAX) return;
     inquiry_words_recall(engine, row.inquiry.id);

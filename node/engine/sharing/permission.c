@@ -9,6 +9,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/store/keys.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* This file handles permissions to pass an object on: an agency asks the object's author, who grants or denies them. Both agencies
@@ -80,6 +81,14 @@ static struct secrecy secrecy_of(struct engine *engine, const void *from) {
     return row->head.of_us ? recall_secrecy_of_id(engine, id) : object_secrecy_of_id(engine, id, row->head.other);
 }
 
+static void source_of(const struct engine *engine, const void *from, struct topic_source *out) {
+    const struct permission_row *row = from;
+    const struct bytes id = row->permit.object_id;
+    *out = (struct topic_source){.at_ms = row->head.at_ms, .words = row->permit.reason.size > 0};
+    memcpy(out->author, row->head.of_us ? engine->agency_id : row->head.other, AGENCY_ID_BYTES);
+    (void)snprintf(out->id, sizeof out->id, "%.*s", (int)id.size, (const char *)id.data);
+}
+
 /* A denied or withdrawn permission may be requested and granted again. */
 #define OVER (TOPIC_AFTER(PERMISSION_DENIED) | TOPIC_AFTER(PERMISSION_WITHDRAWAL_SENT) | TOPIC_AFTER(PERMISSION_WITHDRAWN))
 static const struct topic_state states[] = {
@@ -113,6 +122,8 @@ const struct topic topic_permissions = {
     .states = states,
     .messages = messages,
     .kept = kept,
+    .source = source_of,
+    .words = offsetof(struct permission_row, permit.reason),
     .asked = {FRAME_ASK_PERMISSION, VERB_PERMISSION_LIST},
     .list = "permissions",
     .put = put,

@@ -6,6 +6,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/traces.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/exchange.h"
 
@@ -102,6 +103,7 @@ enum err topic_keep(struct engine *engine, struct store_batch *batch, const stru
     const struct records_cause caused = {cause, may_go, &need};
     /* hash the key before the write, because `row` may point into the stored text that the write replaces */
     uint64_t mark = topic_mark(key_of(row, topic->keys));
+    traces_row_kept(engine, topic, row);
     enum err err = records_keep(records, batch, index, topic->row(), row, &caused);
     if (err == OK) records->rows[index == SIZE_MAX ? records->count - 1 : index].mark = mark;
     return err;

@@ -75,6 +75,14 @@ struct topic_key {
 #define TOPIC_KEY(T, m)                                                                                                            \
     { offsetof(struct T, m), sizeof((struct T *)0)->m, _Generic(((struct T *)0)->m, struct bytes : true, default : false) }
 
+/* The object or request that a row derives from (traces.h). */
+struct topic_source {
+    uint8_t author[AGENCY_ID_BYTES];
+    char id[ITEM_ID_BYTES_MAX + 1];
+    uint64_t at_ms; /* when the row got its state */
+    bool words;     /* it has free text of its own */
+};
+
 struct topic {
     const char *prefix;                                      /* prefix of the store keys of the topic's rows */
     struct records *(*records)(const struct engine *engine); /* returns the topic's rows in memory */
@@ -108,6 +116,10 @@ struct topic {
        rejects the received row. If this callback is null, the row is accepted after the callback `plain` has cleared the fields
        that apply only to one node. */
     bool (*copied)(struct engine *engine, struct store_batch *batch, const void *held, void *row);
+    /* Names what a row derives from; null: nothing. `words` is then the offset of its free text, a struct bytes. */
+    void (*source)(const struct engine *engine, const void *row, struct topic_source *out);
+    size_t words;
+    void (*ended)(struct engine *engine, const void *row); /* called before a row ends with its source; may be null */
     /* The control socket request, by frame type and verb, with which clients ask for the list of this topic's rows. */
     struct {
         enum frame_type type;

@@ -1,7 +1,7 @@
 /* The nodes of this agency send each other copies of their rows of each topic (an exchange with other agencies, such as requests
    for information). This file handles those copies. */
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/topic.h"
+#include "node/engine/sharing/traces.h"
 
 void topic_copies(const struct engine *engine, const struct topic *topic, topic_copy_visit *visit, void *context) {
     const struct records *records = topic_records(engine, topic);
@@ -40,7 +40,7 @@ static bool goes_on(const struct topic *topic, const struct topic_head *held, co
 enum err topic_copy_take(struct engine *engine, struct store_batch *batch, const struct topic *topic, struct bytes value) {
     union topic_any row, held;
     enum err err = schema_read(&row, topic->row(), value);
-    if (err != OK) return err;
+    if (err != OK || !traces_row_lives(engine, topic, &row)) return err;
     size_t at = topic_find(engine, topic, &row, &held);
     if (at != SIZE_MAX && !topic->states && !topic->newer(&held, &row)) return OK;
     if (at != SIZE_MAX && topic->states && !goes_on(topic, &held.head, &row.head)) return OK;
