@@ -100,6 +100,25 @@ static void test_a_removed_member_keeps_what_was_passed_on_until_it_is_replaced(
     world_close(world);
 }
 
+static void test_an_object_that_crosses_the_removal_stays_with_its_author(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 19);
+    must(world, A, "group create dune");
+    must(world, A, "group add dune b c");
+    publish(world, B, "early.example\n", "--format list --tlp amber --to group:dune");
+    world_cut(world, A, B);
+    world_cut(world, B, C);
+    must(world, A, "group remove dune b");
+    publish(world, B, "sand.example\n", "--format list --tlp amber --to group:dune");
+    world_heal(world, A, B);
+    world_heal(world, B, C);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "sand.example"));
+    assert_false(world_finds(world, C, "sand.example"));
+    assert_non_null(strstr(world_must(world, B, "status"), "dune did not get 1 object "));
+    world_close(world);
+}
+
 static void test_history_waits_until_the_new_member_is_pinned(void **state) {
     (void)state;
     struct world *world = world_open(3, 5);
@@ -381,6 +400,7 @@ int main(void) {
         world_test(test_a_removed_member_learns_of_its_removal_and_no_more),
         world_test(test_an_admin_that_is_pinned_again_learns_who_has_left),
         world_test(test_a_removed_member_keeps_what_was_passed_on_until_it_is_replaced),
+        world_test(test_an_object_that_crosses_the_removal_stays_with_its_author),
         world_test(test_history_waits_until_the_new_member_is_pinned),
         world_test(test_a_partner_that_is_pinned_again_gets_what_remains_of_a_block),
         world_test(test_an_erasure_at_a_reader_is_no_difference),

@@ -42,7 +42,7 @@ size_t groups_facts(struct engine *engine, enum policy_exit exit, const uint8_t 
 
 bool groups_shut_out(const struct engine *engine, struct bytes group_id, const uint8_t author_id[static AGENCY_ID_BYTES],
                      uint64_t arrived_ms) {
-    if (group_id.size != HASH_BYTES) return false;
+    if (group_id.size != HASH_BYTES || memcmp(author_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return false;
     const struct group_known *known = groups_find(engine, group_id.data);
     if (!known || !known->group || group_place(known->group, author_id) != ROSTER_REMOVED) return false;
     const struct roster_member *row = roster_member(&known->group->roster, author_id);

@@ -58,6 +58,7 @@ struct group_known {
     /* used while this agency, as admin of a hidden group, forwards the group's earlier objects to new members: objects before this
        store position go only to the members who joined after the object arrived here */
     uint64_t pass_old_until;
+    uint64_t removed_ms; /* this agency has just learned that it was removed at this time; 0: not so */
 };
 
 /* A group's data besides its member list. Stored under "secret/group-more/" and 16 bytes of the id, unless it is all empty. */
@@ -120,7 +121,7 @@ void group_known_free(struct group_known *known);
    policy_decide. Returns their number. The list is valid until the next call. */
 size_t groups_facts(struct engine *engine, enum policy_exit exit, const uint8_t agency_id[static AGENCY_ID_BYTES],
                     const struct policy_group **out);
-/* Had the author been removed from this group when its object arrived? Such an object is never shown. */
+/* Had the author been removed from this group when its object arrived? Such an object is shown only at its author. */
 bool groups_shut_out(const struct engine *engine, struct bytes group_id, const uint8_t author_id[static AGENCY_ID_BYTES],
                      uint64_t arrived_ms);
 /* Returns the item with the group's id added to its markings, and with the group's linked case unless the item has a case.

@@ -280,6 +280,8 @@ void group_again(struct engine *engine, struct group_known *known) {
 void group_changed(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before) {
     notice_changes(engine, known, before);
     newcomers_note(engine, known, before);
+    const struct roster_member *own = roster_member(&known->group->roster, engine->agency_id);
+    if (own && roster_place(before, engine->agency_id) == ROSTER_MEMBER) known->removed_ms = own->removed_ms;
     group_again(engine, known);
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK)
         engine_notice(engine, "group %s: its members cannot be notified of a change: the queue is full", group_name(known));
@@ -405,6 +407,7 @@ static void standing_changed(struct engine *engine, struct group_known *known, e
     if (place != before && place != ROSTER_NEVER)
         engine_notice(engine, "group %s: this agency %s", group_name(known),
                       place == ROSTER_REMOVED ? "was removed" : "is a member");
+    if (place == ROSTER_REMOVED && before == ROSTER_MEMBER) known->removed_ms = known->membership.standing.time_ms;
     group_again(engine, known);
 }
 

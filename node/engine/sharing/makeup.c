@@ -168,7 +168,6 @@ void makeup_work(struct engine *engine) {
     if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
     changes_look(engine);
     if (!makeup_review(engine)) return;
-    if (outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end)
-        makeup_newcomers(engine);
+    if (outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end) makeup_groups(engine);
     owed_pump(engine);
 }

@@ -58,8 +58,9 @@ void makeup_retired(struct engine *engine);
 bool makeup_review(struct engine *engine);
 
 /* --- makeup_objects.c --- */
-/* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. */
-void makeup_newcomers(struct engine *engine);
+/* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. If this
+   agency was removed from a group, tells the operator what the group did not get. */
+void makeup_groups(struct engine *engine);
 /* Take over what a retired node had to do with a page, and with a group's objects in it. */
 void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                        const struct address *address);

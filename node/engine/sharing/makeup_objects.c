@@ -77,14 +77,50 @@ static void newcomer_serve(struct engine *engine, struct group_known *known, siz
     store_commit(engine->store, queue.batch, 0);
 }
 
-void makeup_newcomers(struct engine *engine) {
+/* --- what has crossed this agency's removal from a group --- */
+
+struct crossing {
+    struct engine *engine;
+    const struct group_known *known;
+    struct recall_place place;
+    uint64_t objects;
+};
+
+static void crossed_count(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+    struct crossing *crossing = context;
+    struct engine *engine = crossing->engine;
+    struct page page;
+    struct recall marked;
+    (void)body;
+    if (!recall_place_find(engine, node_id, seq, &crossing->place) || owed_is_copy(engine, crossing->place.cursor)) return;
+    for (uint64_t cursor = crossing->place.cursor; recall_page_next(engine, &crossing->place, &cursor, &page);) {
+        if (page.head.arrived_ms < crossing->known->removed_ms || !group_page_marks(&page, crossing->known->id, &marked)) continue;
+        for (uint32_t i = 0; i < page.head.item_count; i++) crossing->objects += recall_marked(&marked, page.head.item_first + i);
+    }
+}
+
+static void crossed_tell(struct engine *engine, struct group_known *known) {
+    const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
+    struct crossing crossing = {.engine = engine, .known = known};
+    if (self) (void)makeup_blocks(engine, self, known->removed_ms, crossed_count, &crossing);
+    known->removed_ms = 0;
+    if (crossing.objects > 0)
+        engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_NUMBER("objects", crossing.objects)),
+                     "group %s did not get %llu object%s that this node published after the agency's removal", group_name(known),
+                     (unsigned long long)crossing.objects, crossing.objects == 1 ? "" : "s");
+}
+
+void makeup_groups(struct engine *engine) {
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         struct group_known *known = groups_of(engine)->list[i];
+        if (known->removed_ms != 0) crossed_tell(engine, known);
         for (size_t at = known->newcomer_count; at-- > 0;)
             if (!is_member(engine, known, known->newcomers[at]) || can_be_served(engine, known, known->newcomers[at]))
                 newcomer_serve(engine, known, at);
     }
 }
+
+/* --- history that waits --- */
 
 static bool overlap(const struct spans *one, const struct spans *other) {
     for (size_t i = 0, k = 0; i < one->count && k < other->count;) {
