@@ -1,4 +1,4 @@
-/* sheets: reads the text that a workbook became (node/formats/office/workbook.h). Each sheet is a list or table of its own. Pure. */
+/* sheets: reads the text that a workbook became (node/formats/office/workbook.h). Each sheet is a list or table. Pure. */
 #ifndef NODE_SHEETS_H
 #define NODE_SHEETS_H
 

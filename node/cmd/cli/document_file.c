@@ -33,7 +33,7 @@ struct job {
 };
 
 struct converter {
-    const char *what;
+    const char *what, *reader;
     const char *package; /* that it needs at run time, or null */
     bool prose;          /* it cannot be published as it is */
     /* Runs in the sandbox, with the file on standard input. An error leaves its reason in job->package. */
@@ -72,10 +72,10 @@ static enum err mail_run(struct conversion *out, struct job *job) {
     return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
 }
 
-static const struct converter mail = {"a mail", MAIL_PACKAGE, true, mail_run};
-static const struct converter pdf = {"a PDF", "poppler-utils", true, pdf_run};
-static const struct converter word = {"a Word document", NULL, true, word_run};
-static const struct converter excel = {"an Excel workbook", NULL, false, excel_run};
+static const struct converter mail = {"a mail", "GMime", MAIL_PACKAGE, true, mail_run};
+static const struct converter pdf = {"a PDF", "pdftotext", "poppler-utils", true, pdf_run};
+static const struct converter word = {"a Word document", "Comity", NULL, true, word_run};
+static const struct converter excel = {"an Excel workbook", "Comity", NULL, false, excel_run};
 
 /* The limit is on top of what the command has mapped already. */
 static rlim_t memory_limit(void) {
@@ -181,14 +181,14 @@ static enum err convert(struct job *job, const struct converter *converter) {
     if (code == REFUSED || code == REFUSED_BIG)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "%.*s", (int)job->text->size, (const char *)job->text->data);
     else if (code == NOT_INSTALLED && converter->package)
-        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s: to read it, install the package %s", what,
-                 converter->package);
+        snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s, which %s reads: install the package %s", what,
+                 converter->reader, converter->package);
     else if (code == NO_SANDBOX)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
                  "this is %s, and this system allows no sandbox to read it in: convert it yourself", what);
     else
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
-                 "this is %s that cannot be read: it is damaged, too large, or locked by a password", what);
+                 "this is %s that %s cannot read: it is damaged, too large, or locked by a password", what, converter->reader);
     return code == REFUSED_BIG ? ERR_TOO_BIG : ERR_FORMAT;
 }
 

@@ -11,8 +11,8 @@
 /* True if the data begins like a ZIP archive or a PDF document. */
 bool document_file_begins(struct bytes head);
 
-/* Reads `file`, the descriptor of an unnamed temporary file with such a beginning or a mail, into the empty `text`. `left_out` gets lines about what is not in the
-   text. For tables, prose documents are refused. Any error fills in `reason`. */
+/* Reads `file`, the descriptor of an unnamed temporary file with such a beginning or a mail, into the empty `text`. `left_out`
+   gets lines about what is not in the text. For tables, prose documents are refused. Any error fills in `reason`. */
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
                             char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;
 

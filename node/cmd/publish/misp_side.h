@@ -1,5 +1,4 @@
-/* misp_side: the side effects of publishing MISP events: recalls the objects that the events mark as
-   gone. */
+/* misp_side: the side effects of publishing MISP events: recalls the objects that the events mark as gone. */
 #ifndef NODE_CMD_MISP_SIDE_H
 #define NODE_CMD_MISP_SIDE_H
 

@@ -17,8 +17,8 @@ void mail_sides_free(struct mail_sides *sides);
 /* Adds all e-mail addresses of a text, with their domains. */
 void mail_sides_recipients(struct mail_sides *sides, struct bytes text);
 
-/* Reads a Received field; call it from the first to the last, after all recipients are known. If the field shows a hop from outside,
-   sets *origin to that server's address in the field, so that the earliest such hop remains. */
+/* Reads a Received field; call it from the first to the last, after all recipients are known. If the field shows a hop from
+   outside, sets *origin to that server's address in the field, so that the earliest such hop remains. */
 void mail_sides_hop(struct mail_sides *sides, struct bytes field, bool first, struct bytes *origin);
 
 /* Appends the text with "(recipient)" for each word that names the receiving side, and returns how many there were. Links stay

@@ -2,11 +2,12 @@
    publish`.
 
    Fields: text; step ("read": only list the objects, "check": a dry run, "send"); tlp; to (a set expression); prose (take the
-   indicators out of a running text); leave (numbers of objects to leave out, with commas between); own_source; marks (encoded,
-   in hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value,
-   values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format,
-   accepted, known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not
-   taken], aside_count, left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or "refused". */
+   indicators out of a running text); leave (numbers of objects to leave out, with commas between); own_source; marks (encoded, in
+   hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value, values,
+   tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format, accepted,
+   known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not taken],
+   aside_count, left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or
+   "refused". */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"

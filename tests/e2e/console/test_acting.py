@@ -465,7 +465,8 @@ def doors(place):
 
     ways = {"file": lambda text, prose: command(place.path("input", table(text, prose))),
             "pipe": lambda text, prose: command("-", gzip.compress(table(text, prose))),
-            "console": lambda text, prose: anna("share", step="send", text=text, tlp="green", to=partner.name, prose="y" * prose)[1]}
+            "console": lambda text, prose: anna("share", step="send", text=text, tlp="green", to=partner.name,
+                                                prose="y" * prose)[1]}
     # Text, whether it is prose; objects accepted, refused and left out; the label of the first.
     inputs = [("Dear all,\nwe saw DOOR-0[.]example last night.\nThis mail is TLP:AMBER.\n", True, (1, 0, 0, "TLP:AMBER")),
               ("DOOR-1.example\nnot a value\nTLP:AMBER\n", False, (1, 1, 0, "TLP:AMBER")),
