@@ -9,6 +9,7 @@ from lib import BUILD, COMITY, ROOT, check, check_equal, comity, main, note, ski
 
 MAN = os.path.join(BUILD, "man")
 COMPLETION = os.path.join(ROOT, "deploy", "package", "completion")
+TRUST_VERBS = ["accept", "add", "card", "confirm", "list", "member", "psk", "remove", "resume", "suspend", "third-country", "update"]
 # Files that only the source tree has.
 TREE = re.compile(r"\b(deploy|node|gossip|tests)/[\w.]|\b[A-Za-z0-9-]+\.md\b")
 
@@ -158,7 +159,7 @@ def completed(place):
     check_equal(first("group", "create", "nightfall").code, 0, "a group is there")
     at = ["--dir", first.dir]
     table = [
-        (["trust", ""], ["accept", "add", "card", "confirm", "list", "psk", "remove", "update"]),
+        (["trust", ""], TRUST_VERBS),
         (["trust", "add", ""], [":file"]),
         (["trust"] + at + ["remove", ""], ["agency.b"]),
         (["trust", "list", "--j"], ["--json"]),
@@ -256,14 +257,14 @@ _comity
             done = subprocess.run(["zsh", "-f", "-c", "PATH=%s:$PATH; %s" % (BUILD, stubs), "zsh"] + list(line), stdout=subprocess.PIPE,
                                   stderr=subprocess.STDOUT, text=True, check=False)
             return done.stdout.splitlines()
-        check_equal(zsh("comity", "trust", ""), ["add", "accept", "update", "confirm", "list", "card", "remove", "psk"], "zsh: verbs")
+        check_equal(sorted(zsh("comity", "trust", "")), TRUST_VERBS, "zsh: verbs")
         check_equal(zsh("comity", "why", "x", "export-l"), ["export-list:exit"], "zsh: a value and what it is")
         check_equal(zsh("comity", "publish", ""), ["FILES"], "zsh: a file")
         check_equal(zsh("comity", "init", "--dir", ""), ["FILES -/"], "zsh: a folder")
     if shutil.which("fish"):
         done = subprocess.run(["fish", "--no-config", "-c", "set PATH %s $PATH; source %s/comity.fish; complete -C 'comity trust '" % (BUILD, COMPLETION)],
                               stdout=subprocess.PIPE, text=True, check=False, env=dict(os.environ, HOME=place.dir))
-        check_equal(sorted(done.stdout.split()), ["accept", "add", "card", "confirm", "list", "psk", "remove", "update"], "fish: verbs")
+        check_equal(sorted(done.stdout.split()), TRUST_VERBS, "fish: verbs")
 
 
 main()
