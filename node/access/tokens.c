@@ -71,6 +71,7 @@ static bool line_read(struct token *out, struct bytes line) {
     out->write = fields[3].size > 0 && memchr(fields[3].data, 'w', fields[3].size);
     out->misp_published = fields[3].size > 0 && memchr(fields[3].data, 'p', fields[3].size);
     out->sightings = fields[3].size > 0 && memchr(fields[3].data, 's', fields[3].size);
+    out->plain_pages = fields[3].size > 0 && memchr(fields[3].data, 'n', fields[3].size);
     if (!fields_name_valid(out->name) || !hex_decode(out->hash, sizeof out->hash, fields[1])) return false;
     if (!rights_label_parse(&out->label_max, fields[2])) return false;
     if (!fields_number(&out->expires_ms, fields[4], UINT64_MAX) || !fields_number(&rate, fields[5], TOKENS_RATE_MAX) || rate == 0)
@@ -115,9 +116,9 @@ void token_write(struct buf *out, const struct token *token) {
     char hex[2 * HASH_BYTES + 1];
     hex_encode(hex, bytes_of(token->hash, sizeof token->hash));
     buf_put(out, token->name);
-    buf_put_format(out, "\t%s\t%s\t%s%s%s%s\t%" PRIu64 "\t%u\t", hex, tlp_name(token->label_max), token->read ? "r" : "",
-                   token->write ? "w" : "", token->misp_published ? "p" : "", token->sightings ? "s" : "", token->expires_ms,
-                   token->rate);
+    buf_put_format(out, "\t%s\t%s\t%s%s%s%s%s\t%" PRIu64 "\t%u\t", hex, tlp_name(token->label_max), token->read ? "r" : "",
+                   token->write ? "w" : "", token->misp_published ? "p" : "", token->sightings ? "s" : "",
+                   token->plain_pages ? "n" : "", token->expires_ms, token->rate);
     buf_put(out, token->scope);
     buf_put_text(out, "\t");
     buf_put(out, token->recipients);

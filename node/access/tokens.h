@@ -31,12 +31,13 @@ struct token {
     uint8_t hash[HASH_BYTES];
     enum tlp label_max; /* CLEAR to AMBER_STRICT */
     bool read, write;
-    bool misp_published;     /* its MISP feed marks events above TLP:CLEAR as published too */
-    bool sightings;          /* it may report sightings */
-    uint64_t expires_ms;     /* 0: no end */
-    unsigned rate;           /* requests a second, from 1 */
-    unsigned collections;    /* a bit for each of labels, and COLLECTION_ALL */
-    struct bytes scope;      /* as it was written: "all,green,group:nightfall", or "*": all, those of groups too */
+    bool misp_published;  /* its MISP feed marks events above TLP:CLEAR as published too */
+    bool sightings;       /* it may report sightings */
+    bool plain_pages;     /* its TAXII pages have no definitions; only in what the engine tells the web process, as the letter n */
+    uint64_t expires_ms;  /* 0: no end */
+    unsigned rate;        /* requests a second, from 1 */
+    unsigned collections; /* a bit for each of labels, and COLLECTION_ALL */
+    struct bytes scope;   /* as it was written: "all,green,group:nightfall", or "*": all, those of groups too */
     struct bytes recipients; /* names with commas between; "*" or "-" */
     bool bound;              /* good only together with the client certificate of this fingerprint, which also is enough alone: */
     uint8_t fingerprint[TOKENS_FINGERPRINT];

@@ -37,6 +37,9 @@ VERB(ASK_TOKEN, "add", "token add", TABLE(ask_token), BY_LOGIN | BY_USERS, CHANG
      tokens_ask_add)
 VERB(ASK_TOKEN, "remove", "token remove", TABLE(ask_named), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(ACCOUNTS),
      tokens_ask_remove)
+/* Whether the TAXII pages of this name's tokens end with definitions, at this node (node/engine/policy/plain_pages.h). */
+VERB(ASK_TOKEN, "plain", "token plain", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, tokens_ask_pages)
+VERB(ASK_TOKEN, "definitions", "token definitions", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, tokens_ask_pages)
 /* Reply: a document {started, tokens: [{certificate, collections, expires, label, name, publish_to, read, sightings, used,
    within: the asker may remove it, write}...]}. */
 VERB(ASK_TOKEN, "list", "token list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEEDS_TO_READ(ACCOUNTS), tokens_ask_list)

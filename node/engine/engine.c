@@ -221,7 +221,6 @@ int engine_open(struct engine *engine, char why[static 256]) {
     enum err err = upkeep_open(engine, why);
     if (err != OK) return err == ERR_BUSY || err == ERR_KEY || err == ERR_VERSION ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL;
     publisher_key_restarted(engine); /* sends the end of this node's log to the key process */
-    if (proc_child_ready(&engine->child) != OK) engine->stopping = true;
     serve(engine, &engine->child.parent, engine_on_parent, true, false);
     serve(engine, &engine->child.peers[ROLE_KEY], engine_on_key, false, false);
     serve(engine, &engine->child.peers[ROLE_NET], engine_on_net, false, false);
@@ -289,6 +288,9 @@ int engine_main(int parent_fd) {
         engine->stopping = true;
         engine->exit_code = proc_child_fatal(&engine->child, code, "the engine cannot start: %s", why);
     }
+    /* The first round may be long after an upgrade, and "ready" promises an answer. */
+    if (!engine->stopping) (void)engine_round(engine, 0);
+    if (!engine->stopping && proc_child_ready(&engine->child) != OK) engine->stopping = true;
     while (!engine->stopping) (void)engine_round(engine, ROUND_MS);
     return engine_free(engine);
 }

@@ -1,5 +1,6 @@
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/admin/conversion.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
@@ -241,6 +242,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     err = core_open(engine, &own.card);
     if (err == OK) recovery_opened(engine);
     if (err == OK) err = modules_load(engine);
+    if (err == OK) err = conversion_load(engine);
 out:
     if (opened && (err == ERR_CORRUPT || err == ERR_IO)) repair_advise(engine->store, why);
     card_file_free(&own);

@@ -75,7 +75,10 @@ static enum err watch_take(void *context, const struct frame *frame) {
 static bool watch_begin(struct live *live) {
     struct link *watch = &live->links.watch;
     enum err err = link_send(watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_CLIENTS | CONTROL_WATCH_SAYS));
-    while (err == OK && !live->newest_known) err = link_receive(watch, watch_take, live, ENGINE_MS);
+    while (err == OK && !live->newest_known) {
+        err = link_receive(watch, watch_take, live, ENGINE_MS);
+        if (err == ERR_TIMEOUT) err = OK; /* a busy engine is waited for; one that dies closes the link */
+    }
     return err == OK;
 }
 

@@ -32,6 +32,8 @@
 /* --- The store's own (node/store/) --- */
 /* the format's number, the store's random id, and a value that verifies the store key */
 #define META_IDENTITY          "store/identity"
+/* the format before the last conversion, its time, and 1 once the engine has settled what follows from it */
+#define META_CONVERTED         "store/converted"
 #define META_COUNTS            "store/counts"             /* the next cursor, and the totals of objects, pages and entries */
 /* per node id: the counts and sizes of that node's entries, payloads and objects */
 #define META_USAGE             "store/usage/"
@@ -228,6 +230,7 @@
 /* the cursor of the first object stored by release 0.3 or later, which records what its MISP feed has offered; earlier objects may
    have been offered without such a record */
 #define META_MISP_SINCE        "misp-since"
+#define META_PLAIN_PAGES       "plain-pages/"             /* per token's mark: its TAXII pages have no definitions */
 /* one record per MISP catalogue (the events that the MISP feed has offered to readers with the same rights), under a hash of those
    rights: how far the catalogue is up to date */
 #define META_MISP_CATALOGUE    "secret/~misp/"

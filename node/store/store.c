@@ -2,6 +2,8 @@
 
 #include "crypto/secret.h"
 #include "gossip/statements/share.h"
+#include "node/base/clock.h"
+#include "node/base/log.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/search_key.h"
@@ -12,6 +14,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,9 +28,10 @@
 #define CACHE_BYTES_MIN (8ULL * 1024 * 1024)
 /* The first byte of the identity record. Raise it when earlier programs would misread the node's directory: every release refuses
    a number above its own. The first two releases both wrote 2. */
-#define FORMAT        4
-#define FORMAT_OLDEST 2
-#define COUNTS_BYTES  48
+#define FORMAT         4
+#define REPLAY_TOLD_MS 5000 /* between two lines on the progress of a long start */
+#define FORMAT_OLDEST  2
+#define COUNTS_BYTES   48
 
 /* Makes the directory when it is missing, and its name durable. */
 static enum err directory_make(const char *path, char *why) {
@@ -147,6 +151,18 @@ static enum err identity_write(struct store *store, char *why) {
     return rocks_err(error, why);
 }
 
+/* The record stands before the new format in the write-ahead log, so no crash leaves a converted store without it. */
+static enum err format_convert(struct store *store, unsigned from, uint64_t now_ms, char *why) {
+    uint8_t record[3 * 8] = {0};
+    char *error = NULL;
+    log_info("converting the store from format %u to %d, without a copy: the only way back is a backup from before", from, FORMAT);
+    put_be64(record, from);
+    put_be64(record + 8, now_ms);
+    rocksdb_put_cf(store->rocks.db, store->rocks.write, store->rocks.families[ROCKS_META], META_CONVERTED,
+                   sizeof META_CONVERTED - 1, (const char *)record, sizeof record, &error);
+    return error != NULL ? rocks_err(error, why) : identity_write(store, why);
+}
+
 static enum err identity_make(struct store *store, const uint8_t *store_key, char *why) {
     randombytes_buf(store->instance, sizeof store->instance);
     store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
@@ -200,7 +216,13 @@ static enum err identity_open(struct store *store, const struct store_options *o
     store->vault = keyring_new(store_key, bytes_of(store->instance, sizeof store->instance));
     if (store->vault == NULL) return ERR_MEMORY;
     error = store_identity_check(record, store->vault, why);
-    return error == OK && options->upgrade && record[0] < FORMAT ? identity_write(store, why) : error;
+    return error == OK && options->upgrade && record[0] < FORMAT ? format_convert(store, record[0], options->now_ms, why) : error;
+}
+
+static void replay_tell(void *told_ms, uint64_t done, uint64_t total) {
+    if (clock_monotonic_ms() < *(uint64_t *)told_ms + REPLAY_TOLD_MS) return;
+    *(uint64_t *)told_ms = clock_monotonic_ms();
+    log_info("indexing the store: %" PRIu64 " of %" PRIu64 " objects; the node answers when this is done", done, total);
 }
 
 static enum err parts_open(struct store *store, const struct store_options *options) {
@@ -219,7 +241,9 @@ static enum err parts_open(struct store *store, const struct store_options *opti
     store->committer = committer_new(&store->rocks, options->sync, store->event_fd);
     store->eraser = eraser_new(&store->rocks, store->event_fd);
     if (store->committer == NULL || store->eraser == NULL) return ERR_MEMORY;
-    return options->read_only_rebuild ? OK : store_index_replay(store, index_mark(store->index), NULL, NULL);
+    return options->read_only_rebuild
+               ? OK
+               : store_index_replay(store, index_mark(store->index), replay_tell, &(uint64_t){clock_monotonic_ms()});
 }
 
 enum err store_open(struct store **out, const struct store_options *options, char *why, size_t why_bytes) {

@@ -95,7 +95,7 @@ static unsigned objects_fit(struct taxii_page *page, unsigned definitions, unsig
 enum err taxii_definitions_add(struct taxii_page *page, const struct taxii_definitions *others, struct web *web,
                                struct taxii_filter *filter, unsigned labels, struct told_page_end *end) {
     const bool versions_chosen = filter->moment_count > 0 || (!filter->all_versions && filter->versions != CONTROL_VERSION_LAST);
-    if (page->count == 0 || page->text.failed) return OK;
+    if (page->count == 0 || page->text.failed || filter->user->token.plain_pages) return OK;
     if (filter->type_count > 0 || filter->id_count > 0 || filter->specs != 0 || versions_chosen) return OK;
     struct found *found = calloc(1, sizeof *found);
     if (!found) return ERR_MEMORY;

@@ -278,9 +278,20 @@ def all_releases(place):
         check_equal(node("ledger", "verify").code, OK, "this version reads the ledger of %s" % node.name)
         node.program = former
         check_equal(node("ledger", "verify").code, OK, "and leaves the store to its former program")
+        web.enable(node)
+        secret = web.token(node, "script")
         node.program = COMITY
         node.start()
         check_equal(sorted(node.feed_ids()), held, "upgraded, it has all its objects")
+        check("converting the store from format 2" in node.log() and "way back" in node("status").text, "log and status say so")
+        must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
+        old, new = web.Web(node, "script", secret), web.Web(node, "platform", web.token(node, "platform"))
+        defines = lambda client: any(each["type"] == "marking-definition"
+                                     for each in client("/taxii2/api/collections/all/objects/").value["objects"])
+        check_equal([defines(old), defines(new)], [False, True], "a token of before keeps its TAXII pages")
+        for name, wanted in (("script", "yes"), ("platform", "no")):
+            check_equal(node("token", "change", name, "--definitions", wanted).code, OK, "a token is switched")
+        check_equal([defines(old), defines(new)], [True, False], "either way")
         node.stop()
         refused = comity("rebuild", "--dir", node.dir, program=former)
         check(refused.code != OK and b"format 4" in refused.err, "now its former program refuses the store", refused)

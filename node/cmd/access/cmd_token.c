@@ -178,6 +178,7 @@ static enum outcome add(const struct invocation *invocation) {
         return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
                              invocation->arguments[1]);
     const char *tool = command_value(invocation, "for");
+    if (command_has(invocation, "definitions")) return command_usage(invocation, "--definitions belongs to `comity token change`");
     if (tool && !token_tool_find(bytes_of_text(tool)))
         return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
     enum outcome outcome = token_options(invocation, &token);
@@ -263,7 +264,33 @@ static enum outcome remove_one(const struct invocation *invocation) {
     return outcome;
 }
 
-static const struct command_verb verbs[] = {{"add", "NAME", add}, {"list", "", list}, {"remove", "NAME", remove_one}, {0}};
+static enum outcome change_one(const struct invocation *invocation) {
+    const char *given = command_value(invocation, "definitions");
+    const bool with = given && strcmp(given, "yes") == 0;
+    struct client client;
+    struct buf out = {0};
+    if (!given || (!with && strcmp(given, "no") != 0))
+        return command_usage(invocation, "give --definitions yes or --definitions no");
+    /* The other options are rights, which only a new token gets. */
+    if (invocation->given_count > 1)
+        return command_usage(invocation, "only --definitions can be changed: remove the token, and add it again");
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_exchange(
+            &client, QUESTION(TOKEN, ask_named, asked_text(with ? "definitions" : "plain"), asked_text(invocation->arguments[1])),
+            NULL, NULL, NULL);
+    client_close(&client);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) {
+        buf_put_format(&out, "At this node, the TAXII pages of %s now have %s.\n", invocation->arguments[1],
+                       with ? "the definitions that their objects refer to" : "published objects only");
+        command_print_buf(&out);
+    }
+    buf_free(&out);
+    return outcome;
+}
+
+static const struct command_verb verbs[] = {
+    {"add", "NAME", add}, {"change", "NAME", change_one}, {"list", "", list}, {"remove", "NAME", remove_one}, {0}};
 
 static const struct command_option options[] = {
     {"tlp-max", "LABEL", "add: the most restrictive label that the token shows (default: TLP:AMBER); never TLP:RED"},
@@ -281,6 +308,8 @@ static const struct command_option options[] = {
     {"certificate", "FINGERPRINT",
      "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
     {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
+    {"definitions", "yes|no",
+     "change: whether its TAXII pages at this node end with the definitions that their objects refer to; a new token's do"},
     {"rate", "N", "add: requests per second; 50 by default, 5000 for crowdsec and graylog"},
     {0},
 };
@@ -290,7 +319,7 @@ const struct command cmd_token = {
     .synopsis =
         "add NAME [--for TOOL] [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] "
         "[--certificate FINGERPRINT] | "
-        "list | remove NAME",
+        "change NAME --definitions yes|no | list | remove NAME",
     .summary = "create, list and revoke the tokens that give tools access to the web process",
     .details =
         "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"

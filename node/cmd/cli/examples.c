@@ -78,6 +78,7 @@ static const struct example examples[] = {
     {"Show what it would deliver", "subscription test domains"},
     {"Check a file of hooks before the node uses it", "hook check hooks.yaml"},
     {"Let a tool read up to TLP:AMBER for a year", "token add soc --tlp-max amber --until 365d"},
+    {"Give it TAXII pages without definitions", "token change soc --definitions no"},
     {"End its access", "token remove soc"},
     {"Print what to paste into Wazuh", "token add wazuh --for wazuh --sightings"},
     {"At the client, make a key; the command prints the public half", "client keygen soc.key"},

@@ -6,6 +6,7 @@
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/giving.h"
+#include "node/engine/policy/plain_pages.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -85,6 +86,25 @@ enum err tokens_ask_remove(struct engine *engine, struct client *client, const s
     if (err == OK) err = within(engine, client, &tokens, name);
     if (err == OK && (err = token_file_remove(engine->settings.dir, name, why)) != OK) server_words(client, "%s", why);
     access_let_go(&lock);
+    tokens_free(&tokens);
+    return err == OK ? watch_tokens(engine, client, frame) : err;
+}
+
+enum err tokens_ask_pages(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    struct tokens tokens;
+    enum err err = tokens_of(engine, client, &tokens);
+    if (err == OK && !tokens_of_name(&tokens, ask->name))
+        err = server_refuse(client, ERR_NOT_FOUND, "there is no such token; `comity token list` shows them");
+    struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
+    if (err == OK && !batch) err = ERR_MEMORY;
+    if (err == OK) {
+        for (size_t i = 0; i < tokens.count; i++)
+            if (bytes_equal(tokens.items[i].name, ask->name))
+                plain_pages_put(batch, &tokens.items[i], bytes_equal_text(ask->verb, "plain"));
+        store_commit(engine->store, batch, 0);
+        store_wait(engine->store);
+    }
     tokens_free(&tokens);
     return err == OK ? watch_tokens(engine, client, frame) : err;
 }

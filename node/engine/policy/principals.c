@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/hook/settings/hook_settings.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/plain_pages.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/ledger/ledger.h"
@@ -65,6 +66,7 @@ void principals_tokens(struct engine *engine, struct buf *told) {
     }
     for (size_t i = 0; i < principals->tokens.count; i++) {
         struct token token = principals->tokens.items[i];
+        token.plain_pages = plain_pages_of(engine, &token);
         token_mark(token.hash, principals->tokens.items[i].hash);
         token_write(told, &token);
     }

@@ -102,7 +102,11 @@ static enum err watch_take(void *context, const struct frame *frame) {
 static bool watch_begin(struct web *web) {
     struct link *watch = &web->links.watch;
     enum err err = link_send(watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_TOKENS | CONTROL_WATCH_SAYS));
-    while (err == OK && atomic_load(&web->news) == 0) err = link_receive(watch, watch_take, web, WEB_ENGINE_MS);
+    while (err == OK && atomic_load(&web->news) == 0) {
+        err = link_receive(watch, watch_take, web, WEB_ENGINE_MS);
+        /* A busy engine is waited for, with the port open. One that dies closes the link. */
+        if (err == ERR_TIMEOUT) err = OK;
+    }
     return err == OK;
 }
 
