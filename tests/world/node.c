@@ -2,6 +2,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/base/dir.h"
 #include "node/engine/observed/retro.h"
+#include "node/engine/runtime/module.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/sources.h"
 #include "node/process/keyd.h"
@@ -175,6 +176,19 @@ bool node_round(struct world_node *node) {
 }
 
 uint64_t node_due_ms(const struct world_node *node) { return node->engine ? engine_due_ms(node->engine) : UINT64_MAX; }
+
+void world_fail_restless(const struct world *world) {
+    for (const struct world_node *node = world->nodes; node < world->nodes + world->node_count; node++) {
+        const struct engine *engine = node->engine;
+        if (!engine || node_due_ms(node) > world->now_ms) continue;
+        const char *why = engine->wake_ms <= world->now_ms ? "engine_wake_at" : "its loop";
+        for (const struct module *module = engine->modules->list; module->name; module++)
+            if ((module->busy && module->busy(engine)) || (module->due_ms && module->due_ms(engine) <= world->now_ms))
+                why = module->name;
+        fail_msg("%s never rests at %llu ms: %s", strrchr(node->dir, '/') + 1, (unsigned long long)world->now_ms, why);
+    }
+    fail_msg("there is no end of what is to be done at %llu ms", (unsigned long long)world->now_ms);
+}
 
 void node_end(struct world_node *node) {
     if (!node->engine) return;

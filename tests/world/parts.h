@@ -9,8 +9,9 @@
 #include "node/config/config.h"
 #include "tests/world/world.h"
 
-#define WORLD_LINKS_MAX 256
-#define WORLD_DIR_BYTES 100
+#define WORLD_LINKS_MAX  256
+#define WORLD_DIR_BYTES  100
+#define EXACT_ROUNDS_MAX 5000 /* at one instant, in an exact world, whose nodes have few objects */
 
 struct engine;
 struct keyd;
@@ -102,6 +103,7 @@ void world_streams_back(struct world *world);
 bool node_round(struct world_node *node);
 uint64_t node_due_ms(const struct world_node *node); /* monotonic time of the node's next timer; UINT64_MAX: none */
 void node_end(struct world_node *node);
+void world_fail_restless(const struct world *world); /* fails the test, and names what is due again and again */
 
 /* --- net.c: the simulated network process --- */
 bool net_frames(struct world_node *node);                          /* handles the engine's requests to the network process */

@@ -72,8 +72,7 @@ void world_run(struct world *world, uint64_t ms) {
     for (;;) {
         size_t rounds = 0;
         while (world_round(world))
-            if (++rounds > ROUNDS_MAX)
-                fail_msg("there is no end of what is to be done at %llu ms", (unsigned long long)world->now_ms);
+            if (++rounds > (world->exact ? EXACT_ROUNDS_MAX : ROUNDS_MAX)) world_fail_restless(world);
         if (world->now_ms >= end_ms) return;
         world_pass(world, end_ms);
     }

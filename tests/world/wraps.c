@@ -60,7 +60,8 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
     bool nested = world->running != NULL;
     if (!nested) pthread_mutex_lock(&lock);
     for (size_t i = 0; i < world->node_count; i++) world->nodes[i].awake = true; /* one of the nodes has received a request */
-    while ((err = channel_next(channel, frame)) == ERR_NOT_FOUND) {
+    for (size_t rounds = 0; (err = channel_next(channel, frame)) == ERR_NOT_FOUND; rounds++) {
+        if (world->exact && rounds > EXACT_ROUNDS_MAX) world_fail_restless(world);
         size_t before = channel->in.size - channel->in_used;
         if (channel_backlog(channel) > 0 && channel_flush(channel) != OK) continue;
         err = channel_fill(channel);
@@ -72,6 +73,7 @@ enum err __wrap_channel_wait(struct channel *channel, struct frame *frame, int t
             err = given_up ? ERR_IO : ERR_TIMEOUT;
             break;
         }
+        rounds = 0;
         world_pass(world, world->give_up_ms && world->give_up_ms < end_ms ? world->give_up_ms : end_ms);
     }
     if (!nested) pthread_mutex_unlock(&lock);

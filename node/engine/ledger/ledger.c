@@ -221,6 +221,8 @@ void ledger_stored(struct engine *engine, uint64_t ticket) {
 void ledger_tick(struct engine *engine, uint64_t monotonic_ms) {
     struct ledger *ledger = ledger_of(engine);
     uint8_t hash[HASH_BYTES];
+    /* The round that it asked for has come. An erasure that still waits asks again; one whose client has left does not. */
+    if (monotonic_ms >= ledger->due_ms) ledger->due_ms = UINT64_MAX;
     if (monotonic_ms >= ledger->sessions_due_ms) ledger->sessions_due_ms = ledger_sessions_tick(engine, monotonic_ms);
     uint64_t rows = store_disclosure_last(engine->store, hash) - ledger->signed_number;
     bool due = rows >= LEDGER_SIGN_ROWS || (rows > 0 && monotonic_ms - ledger->signed_ms >= LEDGER_SIGN_MS) ||

@@ -51,6 +51,10 @@ const struct known known_histories[] = {
      "publish b1 o0 red a plain; settle; stop a2; days 76; publish b1 o0 red ac plain", CURED},
     {"a second recall of one object",
      "publish a2 o0 amber cd plain; erase a1 o0 newest; publish a1 o0 green bc plain; settle; recall a2 o0 id", CURED},
+    {"a sibling's erasure that has to wait",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 amber group plain; settle; erase a2 o0 first", CURED},
+    {"a revocation that a reader misses for months",
+     "publish b1 o0 green cd plain; settle; stop c1; publish b1 o0 green cd revoked; days 76", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

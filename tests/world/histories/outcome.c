@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PROCESSOR_SECONDS_MAX 60 /* of one history */
+#define PROCESSOR_SECONDS_MAX 20 /* of one history */
 
 #define X(name, text) text,
 const char *const fault_names[FAULT_COUNT] = {FAULTS(X)};
