@@ -5,6 +5,7 @@
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/sheets.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/table/table.h"
 
 #include <sodium.h>
@@ -70,6 +71,10 @@ static void on_layout(void *context, const struct table *table) {
 static enum err format_find(struct derived *derived, struct bytes head) {
     if (sheets_likely(head)) { /* each sheet has a format of its own */
         derived->sheets = true;
+        return OK;
+    }
+    if (derived->options.survey && derived->options.survey->format == INTAKE_LIST) {
+        derived->options.format = INTAKE_LIST;
         return OK;
     }
     struct intake *probe = reader_new(derived, on_layout);

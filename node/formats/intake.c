@@ -104,6 +104,11 @@ static enum intake_format detect(const struct intake_options *options, struct by
 
 static bool text_format(enum intake_format format) { return format == INTAKE_LIST || format == INTAKE_CSV; }
 
+/* The format that an earlier survey of this input has found; INTAKE_AUTO: there is none. */
+static enum intake_format surveyed_format(const struct intake_options *options) {
+    return options->survey && options->sheet == 0 ? options->survey->format : INTAKE_AUTO;
+}
+
 /* Why a text that was taken for a list or table is none; null: it is one. The operator's word on format or columns holds. */
 static const char *objection(const struct intake *intake, struct bytes head) {
     const struct intake_options *options = &intake->options;
@@ -111,6 +116,7 @@ static const char *objection(const struct intake *intake, struct bytes head) {
     bool more;
     if (options->format != INTAKE_AUTO || (options->columns && options->columns->count > 0)) return NULL;
     if (!text_format(intake->format)) return NULL;
+    if (surveyed_format(options) != INTAKE_AUTO) return surveyed;
     if (sheets_likely(head) || (intake->format == INTAKE_CSV && jsonrows_likely(head, &more))) return surveyed;
     if (foreign_file(head)) return foreign_file(head);
     if (foreign_text(head)) return foreign_text(head);
@@ -189,7 +195,7 @@ static enum err start(struct intake *intake, bool last) {
             head_set(intake, encoding_read(&intake->encoding, bytes_of_buf(&intake->head)));
     }
     last = last || intake->head.size >= HEAD_BYTES_MAX;
-    bool text = text_format(intake->options.format);
+    bool text = text_format(intake->options.format) || text_format(surveyed_format(&intake->options));
     if (last) encoding_find_lines(&intake->encoding, bytes_of_buf(&intake->head), last);
     if (intake->encoding.carriage)
         for (size_t i = 0; i < intake->head.size; i++)
@@ -198,10 +204,14 @@ static enum err start(struct intake *intake, bool last) {
     uint64_t skipped = head.size >= BOM_BYTES && memcmp(head.data, BOM, BOM_BYTES) == 0 ? BOM_BYTES : 0;
     head = bytes_of(head.data + skipped, head.size - skipped);
     if (text && !last) return OK;
-    intake->format = intake->options.format != INTAKE_AUTO ? intake->options.format : detect(&intake->options, head, last);
+    intake->format = intake->options.format != INTAKE_AUTO ? intake->options.format : surveyed_format(&intake->options);
+    if (intake->format == INTAKE_AUTO) intake->format = detect(&intake->options, head, last);
     if (intake->format == INTAKE_AUTO) return OK;
     const char *reason = objection(intake, head);
     if (reason) {
+        struct survey *survey = intake->options.survey;
+        if (survey && survey->running && intake->options.sheet == 0)
+            snprintf(survey->refusal, sizeof survey->refusal, "%s", reason);
         intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1, .sheet = intake->options.sheet}, NULL,
                                reason);
         return ERR_SYNTAX;
@@ -300,7 +310,9 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
     options->survey = survey;
     if (options->format != INTAKE_AUTO && !text_format(options->format)) return OK;
     survey->running = true;
-    const enum err err = intake_read(&first, input, NULL);
+    enum intake_format format = INTAKE_AUTO;
+    const enum err err = intake_read(&first, input, &format);
+    if (text_format(format)) survey->format = format;
     survey_end(survey);
     return survey->failed ? ERR_MEMORY : err == ERR_IO || err == ERR_MEMORY ? err : OK; /* the real reading reports the others */
 }

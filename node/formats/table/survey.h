@@ -10,6 +10,7 @@
 
 /* Zero-initialise it, and release it with survey_free. */
 struct survey {
+    enum intake_format format;         /* of a list or table, so that no later reading has to detect it again; else INTAKE_AUTO */
     struct textlabel label;            /* covers every value */
     char refusal[INTAKE_REASON_BYTES]; /* why nothing is published, unless the operator names the format; may be empty */
     struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
