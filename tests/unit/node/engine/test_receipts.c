@@ -9,6 +9,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -93,8 +94,7 @@ struct seen {
 
 static void note(void *context, const struct receipt *receipt) {
     struct seen *seen = context;
-    assert_memory_equal(receipt->node_id, reader, NODE_ID_BYTES);
-    if (seen->passed_on != (receipt->index != RECEIPT_DIRECT)) return;
+    if (memcmp(receipt->node_id, reader, NODE_ID_BYTES) != 0 || seen->passed_on != (receipt->index != RECEIPT_DIRECT)) return;
     seen->count++;
     seen->receipt = *receipt;
 }
@@ -166,6 +166,32 @@ static void only_withdrawn(void **state) {
     }
 }
 
+/* The rows of release 0.3.0: a recalled object, and a reader's two receipts. They become facts. */
+static void of_an_earlier_release(void **state) {
+    static const uint8_t erased[26] = {1, RECALL_ERASED, [9] = 2, [25] = 60}, withdrawn[26] = {1, RECALL_WITHDRAWN, [9] = 2, [17] = 50};
+    const struct bytes id = bytes_of_text("indicator--old");
+    struct store_batch *batch = store_batch_new(fixture.store);
+    struct object_recall recall = {0};
+    struct buf value = {0};
+    char key[64];
+    (void)state;
+    (void)snprintf(key, sizeof key, "secret/recalled/%016llx/0000000000000009", (unsigned long long)store_id_mark(fixture.store, id));
+    recalled_object_write(&value, &(struct recalled_object){NOW_MS, RECALL_BY_AUTHOR, bytes_of_text("a typo")});
+    store_batch_meta(batch, key, bytes_of_buf(&value));
+    store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000", bytes_of(erased, sizeof erased));
+    store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000/w", bytes_of(withdrawn, sizeof withdrawn));
+    fixture_commit(&fixture, batch);
+    memory_of(engine)->sweep_ms = UINT64_MAX; /* a sweep needs the gossip core */
+    assert_int_equal(recalled_import(engine, engine->node_id), OK);
+    assert_int_equal(object_recall_get(engine, id, &recall), OK);
+    assert_true(recall.count == 1 && recall.blocks[0].block.seq == BLOCK && recall.awaited_count == 0);
+    assert_true(bytes_equal_text(bytes_of_buf(&recall.blocks[0].reason), "a typo"));
+    const struct receipt receipt = known(false);
+    assert_true(receipt.state == RECALL_ERASED && receipt.count == 2 && receipt.withdrawn_ms == 50 && receipt.erased_ms == 60);
+    object_recall_free(&recall);
+    buf_free(&value);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(in_order, setup, teardown),
@@ -173,6 +199,7 @@ int main(void) {
         cmocka_unit_test_setup_teardown(the_last_first, setup, teardown),
         cmocka_unit_test_setup_teardown(the_last_first_in_one_block, setup, teardown),
         cmocka_unit_test_setup_teardown(only_withdrawn, setup, teardown),
+        cmocka_unit_test_setup_teardown(of_an_earlier_release, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
