@@ -155,7 +155,7 @@
 #define META_RECALL_ENDED      "ended/"
 /* per number of a partly recalled block of this node: the number of the later block that now carries its remaining objects */
 #define META_RECALL_CARRIER    "recall-now/"
-/* a flag that the next four keys and META_LOST_RECALLED, which releases up to 0.3.0 wrote, have become facts of the agency's memory */
+/* a flag that the next four keys and META_LOST_RECALLED, which only releases up to 0.3.0 wrote, have become facts */
 #define META_RECALLS_SHARED    "recalls-shared"
 /* followed by a keyed hash of an object's id and a block number; stores when and why this agency recalled that object from that
    block */
@@ -271,7 +271,7 @@
 #define META_PERMISSION        "secret/permission/"
 /* followed by a serial number; stores which object or request a stored statement derives from */
 #define META_DERIVED           "secret/derived/"
-#define META_DERIVED_AT        "derived-at"               /* the cursors between which statements of an earlier release are unread */
+#define META_DERIVED_AT        "derived-at"               /* the cursors between which old statements are still unread */
 #define META_SHARE             "secret/share/"            /* followed by a serial number; stores a re-share of an object */
 /* followed by a serial number; stores one agency's sightings of one object */
 #define META_SIGHTING          "secret/sighting/"

@@ -1,4 +1,4 @@
-/* Copies end with their source: after an erasure or a recall, no node of either agency has the text in anything that it can open. */
+/* Copies end with their source: after an erasure or a recall, no node of either agency has the text in a page or row. */
 #include "tests/world/parts.h"
 
 #include "node/engine/runtime/runtime.h"

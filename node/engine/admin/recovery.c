@@ -130,7 +130,8 @@ static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t mon
     return payloads == 0 || monotonic_ms - engine->replay_moved_ms >= REPLAY_GONE_MS;
 }
 
-/* True if a peer has reported the log heads, all that data and the reachable siblings' facts have arrived, and the recalled objects are removed from the pages. */
+/* True if a peer has reported the log heads, all that data and the reachable siblings' facts have arrived, and the recalled
+   objects are removed from the pages. */
 static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
     if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY ||

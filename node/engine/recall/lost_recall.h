@@ -29,7 +29,7 @@ SCHEMA_FOR(lost_recall);
 
 /* Is this a node of this agency that can no longer recall anything itself? */
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Adds a stored item that a lost node of this agency published to `noted`, the list for lost_recall_make. `id_mark`: recalled_mark. */
+/* Adds a stored item of a lost node of this agency to `noted`, the list for lost_recall_make. `id_mark` is from recalled_mark. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);
 /* Recalls the lost nodes' items that lost_recall_note collected in `noted`, and frees `noted`. */
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,

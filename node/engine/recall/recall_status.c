@@ -1,5 +1,5 @@
-/* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or names
-   the nodes whose part it lacks. */
+/* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or
+   names the nodes whose part it lacks. */
 #include "node/control/requests_publish.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/held.h"

@@ -34,8 +34,8 @@ struct own_recall {
 SCHEMA_FOR(own_recall);
 
 uint64_t recalled_mark(struct engine *engine, struct store_batch *batch, struct bytes id);
-/* Records that this node recalls objects from the block now. `marks` has 8 bytes for each. The reason for an erasure is not kept, since
-   it may name the person. */
+/* Records that this node recalls objects from the block now. `marks` has 8 bytes for each. The reason for an erasure is not
+   kept, since it may name the person. */
 void recalled_note(struct engine *engine, struct store_batch *batch, struct own_block block, enum recall_cause cause,
                    struct bytes reason, struct secrecy source, struct bytes marks);
 /* Call for each item that a recall or an erasure removes from its page. */

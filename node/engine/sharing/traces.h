@@ -2,8 +2,8 @@
    object. So do the statements that hold such a row or its text: the pages of common records, and the messages about a permission.
    Each of these statements has a *trace* here that names its source.
 
-   When the last version of a source has left a node, that becomes a fact of the agency's memory. Every node then drops or blanks its
-   rows, refuses their copies, and has the statements recalled. gossip/AGENCY.md 6.4
+   When the last version of a source has left a node, that becomes a fact of the agency's memory. Every node then drops or blanks
+   its rows, refuses their copies, and has the statements recalled. gossip/AGENCY.md 6.4
 
    Meta keys: "secret/derived/NUMBER", a struct trace; "derived-at", how far the statements of an earlier release have been read. */
 #ifndef NODE_TRACES_H

@@ -168,14 +168,16 @@ static void only_withdrawn(void **state) {
 
 /* The rows of release 0.3.0: a recalled object, and a reader's two receipts. They become facts. */
 static void of_an_earlier_release(void **state) {
-    static const uint8_t erased[26] = {1, RECALL_ERASED, [9] = 2, [25] = 60}, withdrawn[26] = {1, RECALL_WITHDRAWN, [9] = 2, [17] = 50};
+    static const uint8_t erased[26] = {1, RECALL_ERASED, [9] = 2, [25] = 60},
+                         withdrawn[26] = {1, RECALL_WITHDRAWN, [9] = 2, [17] = 50};
     const struct bytes id = bytes_of_text("indicator--old");
     struct store_batch *batch = store_batch_new(fixture.store);
     struct object_recall recall = {0};
     struct buf value = {0};
     char key[64];
     (void)state;
-    (void)snprintf(key, sizeof key, "secret/recalled/%016llx/0000000000000009", (unsigned long long)store_id_mark(fixture.store, id));
+    (void)snprintf(key, sizeof key, "secret/recalled/%016llx/0000000000000009",
+                   (unsigned long long)store_id_mark(fixture.store, id));
     recalled_object_write(&value, &(struct recalled_object){NOW_MS, RECALL_BY_AUTHOR, bytes_of_text("a typo")});
     store_batch_meta(batch, key, bytes_of_buf(&value));
     store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000", bytes_of(erased, sizeof erased));
