@@ -83,6 +83,45 @@ enum erase_obstacle store_erase_obstacle(struct store *store) {
 
 bool store_rolled_back(const struct store *store) { return store->rolled_back; }
 
+/* A log that was noted keeps its size for as long as it is needed, whatever the folder says now. */
+static void logs_note(struct store *store, const struct manifest *list, const struct file_numbers *logs) {
+    uint8_t *noted = store->mark.logs, now[sizeof store->mark.logs] = {0};
+    uint64_t last = 0;
+    size_t at = 0;
+    for (size_t from = 0; from < sizeof now; from += 16) {
+        if (get_be64(noted + from) == 0 || !manifest_log_needed(list, get_be64(noted + from))) continue;
+        last = get_be64(noted + from);
+        memcpy(now + at, noted + from, 16);
+        at += 16;
+    }
+    for (size_t i = 0; i + 1 < logs->count && at < sizeof now; i++) {
+        if (logs->list[i] <= last || !manifest_log_needed(list, logs->list[i])) continue;
+        put_be64(now + at, logs->list[i]);
+        put_be64(now + at + 8, manifest_log_bytes(store->path, logs->list[i]));
+        at += 16;
+    }
+    char *error = NULL;
+    rocksdb_flush_wal(store->rocks.db, 1, &error); /* the watermark is never ahead of the disk */
+    if (error != NULL)
+        store->error = rocks_err(error, store->why);
+    else
+        memcpy(noted, now, sizeof now);
+}
+
+bool store_logs_mark(struct store *store) {
+    struct file_numbers logs;
+    struct manifest list = {0};
+    const bool news = file_numbers_list(&logs, store->path, "", LOG_SUFFIX) == OK && logs.count > 1 &&
+                      logs.list[logs.count - 1] != store->newest_log && manifest_read(&list, store->path, &store->mark) == OK;
+    if (news) {
+        logs_note(store, &list, &logs);
+        store->newest_log = logs.list[logs.count - 1];
+    }
+    manifest_free(&list);
+    free(logs.list);
+    return news;
+}
+
 uint64_t store_own_log(struct store *store, const uint8_t node_id[static NODE_ID_BYTES]) {
     if (memcmp(store->mark.own_node, node_id, NODE_ID_BYTES) != 0) store->mark.own_seq = 0;
     memcpy(store->mark.own_node, node_id, NODE_ID_BYTES);

@@ -17,12 +17,6 @@ uint64_t inspection_batch_last(struct bytes batch) {
     return batch.size >= BATCH_HEAD_BYTES ? get_le(batch.data, 8) + get_le(batch.data + 8, 4) - 1 : 0;
 }
 
-bool inspection_log_needed(const struct manifest *list, uint64_t number) {
-    for (size_t i = 0; i < ROCKS_FAMILY_COUNT; i++)
-        if (list->families[i].listed && list->families[i].log <= number) return true;
-    return false;
-}
-
 /* Returns the sequence number of the last change in the logs. `name` gets the last log's. */
 static uint64_t logs_check(struct inspection *inspection, char name[static FILE_NAME_BYTES]) {
     struct file_numbers logs;
@@ -31,7 +25,7 @@ static uint64_t logs_check(struct inspection *inspection, char name[static FILE_
     inspection->failed = file_numbers_list(&logs, inspection->folder, "", LOG_SUFFIX);
     for (size_t i = 0; i < logs.count; i++) {
         struct record_log log = {0};
-        if (!inspection_log_needed(&inspection->list, logs.list[i])) continue;
+        if (!manifest_log_needed(&inspection->list, logs.list[i])) continue;
         enum err err = inspection_log_read(&log, inspection->folder, logs.list[i], name);
         while (err == OK && record_log_next(&log, &batch)) last = inspection_batch_last(batch);
         if (err == OK && (log.end == LOG_BAD || (log.end == LOG_CUT && i + 1 < logs.count))) err = ERR_CORRUPT;
@@ -66,11 +60,14 @@ void inspection_begin(struct inspection *inspection, const char *folder) {
     watermark_read(&mark, folder);
     if (!list_read(inspection, &mark)) return;
     const uint64_t last = logs_check(inspection, log);
+    const uint64_t lost = manifest_log_lost(&inspection->list, folder, &mark);
     /* The list again: an open store may have moved a log's changes into tables meanwhile. */
-    if (list_read(inspection, &mark) && last < mark.sequence && inspection->list.sequence < mark.sequence &&
-        inspection->failed == OK)
-        damage_add(&inspection->found, ROCKS_FAMILY_COUNT, log[0] ? log : "the write-ahead log",
-                   log[0] ? DAMAGE_CHANGED : DAMAGE_MISSING);
+    if (!list_read(inspection, &mark) || inspection->failed != OK) return;
+    if (lost != 0 && manifest_log_needed(&inspection->list, lost))
+        damage_add(&inspection->found, ROCKS_FAMILY_COUNT, file_name_of(log, "", lost, LOG_SUFFIX),
+                   manifest_log_bytes(folder, lost) > 0 ? DAMAGE_CHANGED : DAMAGE_MISSING);
+    else if (last < mark.sequence && inspection->list.sequence < mark.sequence)
+        damage_add(&inspection->found, ROCKS_FAMILY_COUNT, log[0] ? log : "the write-ahead log", log[0] ? DAMAGE_CHANGED : DAMAGE_MISSING);
 }
 
 /* --- tables --- */

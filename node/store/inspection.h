@@ -35,6 +35,5 @@ enum err inspection_all(const char *folder, struct damage *found) MUST_USE;
 enum err inspection_log_read(struct record_log *log, const char *folder, uint64_t number,
                              char name[static FILE_NAME_BYTES]) MUST_USE;
 uint64_t inspection_batch_last(struct bytes batch); /* the sequence number of its last change */
-bool inspection_log_needed(const struct manifest *list, uint64_t number);
 
 #endif

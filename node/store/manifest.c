@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #define MANIFEST_BYTES_MAX (1u << 30)
 #define KEY_TRAILER_BYTES  8 /* behind each key: its sequence number and kind */
@@ -40,6 +41,26 @@ enum rocks_family manifest_family(const struct manifest *manifest, uint64_t id) 
     enum rocks_family family = 0;
     while (family < ROCKS_FAMILY_COUNT && !(manifest->families[family].listed && manifest->families[family].id == id)) family++;
     return family;
+}
+
+bool manifest_log_needed(const struct manifest *manifest, uint64_t number) {
+    for (size_t i = 0; i < ROCKS_FAMILY_COUNT && number >= manifest->oldest_log; i++)
+        if (manifest->families[i].listed && manifest->families[i].log <= number) return true;
+    return false;
+}
+
+uint64_t manifest_log_bytes(const char *folder, uint64_t number) {
+    char path[DIR_PATH_MAX], name[FILE_NAME_BYTES];
+    struct stat about;
+    return dir_path(path, folder, file_name_of(name, "", number, LOG_SUFFIX)) == OK && stat(path, &about) == 0 ? (uint64_t)about.st_size : 0;
+}
+
+uint64_t manifest_log_lost(const struct manifest *manifest, const char *folder, const struct watermark *mark) {
+    for (const uint8_t *log = mark->logs; log < mark->logs + sizeof mark->logs; log += 16) {
+        const uint64_t number = get_be64(log);
+        if (number != 0 && manifest_log_needed(manifest, number) && manifest_log_bytes(folder, number) < get_be64(log + 8)) return number;
+    }
+    return 0;
 }
 
 static void extras_skip(struct cursor *in, uint64_t end_tag) {
@@ -87,6 +108,7 @@ static enum err field_read(struct manifest *manifest, struct edit *edit, struct 
     uint64_t sequence;
     switch (tag) {
     case TAG_LOG: edit->log = cursor_varint(in); return OK;
+    case TAG_OLDEST_LOG: manifest->oldest_log = cursor_varint(in); return OK;
     case TAG_FAMILY: edit->family_id = cursor_varint(in); return OK;
     case TAG_FAMILY_ADD: edit->added = cursor_sized(in); return OK;
     case TAG_FAMILY_DROP: edit->dropped = true; return OK;
@@ -107,7 +129,6 @@ static enum err field_read(struct manifest *manifest, struct edit *edit, struct 
         return OK;
     case TAG_NEXT_FILE:
     case TAG_PREVIOUS_LOG:
-    case TAG_OLDEST_LOG:
     case TAG_FAMILY_MAX:
     case TAG_GROUP: (void)cursor_varint(in); return OK;
     default:

@@ -33,6 +33,7 @@ struct manifest {
     bool missing;               /* that file */
     uint64_t number, bytes;
     uint64_t sequence; /* of the last change that is in a table */
+    uint64_t oldest_log; /* earlier write-ahead logs may be deleted */
     struct manifest_family {
         bool listed;
         uint64_t id;
@@ -48,6 +49,12 @@ enum err manifest_read(struct manifest *out, const char *folder, const struct wa
 /* For a repair: the newest MANIFEST that is whole, whatever CURRENT says, with single flipped bits turned back. */
 enum err manifest_find(struct manifest *out, const char *folder, const struct watermark *mark) MUST_USE;
 void manifest_free(struct manifest *manifest);
+
+/* May this write-ahead log have changes that no table has? */
+bool manifest_log_needed(const struct manifest *manifest, uint64_t number);
+/* The first of the watermark's logs that is still needed, and is missing or shorter than it was; 0: none. */
+uint64_t manifest_log_lost(const struct manifest *manifest, const char *folder, const struct watermark *mark);
+uint64_t manifest_log_bytes(const char *folder, uint64_t number); /* 0 if it is missing */
 
 /* The family with RocksDB's number `id`; ROCKS_FAMILY_COUNT: none. */
 enum rocks_family manifest_family(const struct manifest *manifest, uint64_t id);

@@ -181,13 +181,14 @@ static bool batch_copy(struct salvaging *work, struct bytes batch, uint64_t log)
 /* Up to the first damage: later batches build on the one that is lost. */
 static void logs_copy(struct salvaging *work) {
     struct salvage *salvage = work->salvage;
+    const uint64_t lost = work->listed ? manifest_log_lost(&work->list, work->from, &salvage->mark) : 0;
     struct file_numbers logs;
     salvaging_fail(work, file_numbers_list(&logs, work->from, "", LOG_SUFFIX));
-    for (size_t i = 0; i < logs.count && !salvage->log_lost; i++) {
+    for (size_t i = 0; i < logs.count && !salvage->log_lost && (lost == 0 || logs.list[i] <= lost); i++) {
         struct record_log log = {.mend = true};
         struct bytes batch;
         char name[FILE_NAME_BYTES];
-        if (!inspection_log_needed(&work->list, logs.list[i])) continue;
+        if (!manifest_log_needed(&work->list, logs.list[i])) continue;
         bool whole = !damage_is(work, inspection_log_read(&log, work->from, logs.list[i], name), name);
         while (whole && record_log_next(&log, &batch)) whole = batch_copy(work, batch, logs.list[i]);
         salvage->log_lost = !whole || log.end == LOG_BAD || (log.end == LOG_CUT && i + 1 < logs.count);
@@ -196,7 +197,7 @@ static void logs_copy(struct salvaging *work) {
     }
     free(logs.list);
     salvaging_write(work);
-    salvage->log_lost |= work->sequence < salvage->mark.sequence;
+    salvage->log_lost |= lost != 0 || work->sequence < salvage->mark.sequence;
 }
 
 /* --- the list of files --- */
@@ -228,8 +229,10 @@ static void list_find(struct salvaging *work) {
         err = manifest_find(&work->list, work->from, &work->salvage->mark);
     }
     work->sequence = work->list.sequence;
-    if (!damage_is(work, err, work->list.name)) return;
+    work->listed = !damage_is(work, err, work->list.name);
+    if (work->listed) return;
     manifest_free(&work->list);
+    work->list.oldest_log = 0;
     for (enum rocks_family family = 0; family < ROCKS_FAMILY_COUNT; family++) {
         const struct manifest_family *known = &work->list.families[family];
         work->list.families[family] = (struct manifest_family){.listed = true, .id = known->listed ? known->id : family};
@@ -261,5 +264,6 @@ enum err salvage_copy(struct salvage *salvage, const char *from, const struct st
     rocks_close(&work.to);
     manifest_free(&work.list);
     salvage->mark.manifest = salvage->mark.manifest_bytes = salvage->mark.sequence = 0;
+    memset(salvage->mark.logs, 0, sizeof salvage->mark.logs);
     return work.err == OK ? watermark_put(&salvage->mark, to->path) : work.err;
 }

@@ -74,7 +74,12 @@ static enum err list_check(struct store *store, char *why) {
     struct manifest list;
     watermark_read(&store->mark, store->path);
     const enum err error = manifest_read(&list, store->path, &store->mark);
+    const uint64_t lost = error == OK ? manifest_log_lost(&list, store->path, &store->mark) : 0;
     manifest_free(&list);
+    if (lost != 0) {
+        snprintf(why, ROCKS_WHY_BYTES, "its write-ahead log %s is cut or missing", file_name_of(list.name, "", lost, LOG_SUFFIX));
+        return ERR_CORRUPT;
+    }
     if (error == OK || error == ERR_NOT_FOUND || error == ERR_VERSION) return OK;
     snprintf(why, ROCKS_WHY_BYTES, "its file %s %s", list.name,
              list.missing           ? "is missing"
@@ -294,6 +299,7 @@ void store_close(struct store *store) {
         for (struct commit *commit = committer_take(store->committer); commit != NULL; commit = committer_take(store->committer))
             store_batch_free((struct store_batch *)commit);
     }
+    if (store->commits_marked > 0 && store->error == OK && store_logs_mark(store)) (void)watermark_write(&store->mark, store->lock_fd);
     committer_free(store->committer);
     eraser_free(store->eraser);
     index_close(store->index);

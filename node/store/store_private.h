@@ -65,6 +65,7 @@ struct store {
     int event_fd;
     int lock_fd;
     struct watermark mark;
+    uint64_t commits_marked, newest_log; /* since the opening; the write-ahead log in use when its logs were last noted */
     bool rolled_back; /* the watermark then stays as it is, for the repair */
     char *path;
     uint8_t instance[16];
@@ -133,6 +134,9 @@ enum err store_summaries_clear(struct store *store) MUST_USE;
 
 void store_batch_failed(struct store_batch *batch, enum err error);
 void store_batch_put(struct store_batch *batch, enum rocks_family family, struct bytes key, struct bytes a, struct bytes b);
+
+/* health.c: brings the watermark's logs up to date. False: they were. */
+bool store_logs_mark(struct store *store);
 
 /* store_usage.c */
 enum err store_usage_open(struct store *store) MUST_USE; /* after the totals are read */

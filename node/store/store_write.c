@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #define CURSOR_SKIP_MAX (1ULL << 20)
+#define LOGS_MARK_EVERY 32 /* commits: it lists the folder */
 
 struct store_batch *store_batch_new(struct store *store) {
     struct store_batch *batch = calloc(1, sizeof *batch);
@@ -249,6 +250,7 @@ static void watermark_raise(struct store *store, const struct store_batch *batch
     mark->ledger_number = batch->chain.number;
     memcpy(mark->ledger_hash, batch->chain.hash, HASH_BYTES);
     if (batch->own_seq > mark->own_seq) mark->own_seq = batch->own_seq;
+    if (++store->commits_marked % LOGS_MARK_EVERY == 0) (void)store_logs_mark(store);
     (void)watermark_write(mark, store->lock_fd);
 }
 

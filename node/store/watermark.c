@@ -7,12 +7,12 @@
 #include <errno.h>
 #include <unistd.h>
 
-#define FIELDS_BYTES (1 + 16 + 5 * 8 + HASH_BYTES + NODE_ID_BYTES + 8)
+#define FIELDS_BYTES (1 + 16 + 5 * 8 + HASH_BYTES + NODE_ID_BYTES + 8 + WATERMARK_LOGS * 16)
 #define MARK_BYTES   (FIELDS_BYTES + 4) /* with their CRC; within one sector */
 
 FIXED_LAYOUT(mark_layout, watermark, ALWAYS(1, 1, ERR_VERSION), RAW(instance), NUMBER(manifest, 8), NUMBER(manifest_bytes, 8),
              NUMBER(sequence, 8), NUMBER(cursor_next, 8), NUMBER(ledger_number, 8), RAW(ledger_hash), RAW(own_node),
-             NUMBER(own_seq, 8));
+             NUMBER(own_seq, 8), RAW(logs));
 
 void watermark_read(struct watermark *out, const char *folder) {
     struct buf file = {0};

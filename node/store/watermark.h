@@ -7,6 +7,7 @@
 #include "gossip/records/entry.h"
 
 #define WATERMARK_FILE "store.lock"
+#define WATERMARK_LOGS 12 /* the oldest ones, if there are more */
 
 struct watermark {
     bool known; /* false: there is none, and the rest is zero */
@@ -18,6 +19,8 @@ struct watermark {
     uint8_t ledger_hash[HASH_BYTES];
     uint8_t own_node[NODE_ID_BYTES]; /* the node that uses the store, and the last entry of its log */
     uint64_t own_seq;
+    /* The write-ahead logs before the newest one, whose loss `sequence` cannot show: number 8 (0: none) and size 8 of each. */
+    uint8_t logs[WATERMARK_LOGS * 16];
 };
 
 void watermark_read(struct watermark *out, const char *folder);

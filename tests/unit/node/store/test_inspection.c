@@ -110,6 +110,31 @@ static void test_index_mended(void **state) {
     }
 }
 
+/* When one family is flushed, the others' changes stay in the log before the new one. The loss of that log shows, too. */
+static void test_earlier_log(void **state) {
+    struct fixture *f = *state;
+    static uint8_t large[1536 * 1024]; /* more than meta keeps in memory */
+    struct file_numbers logs;
+    char path[DIR_PATH_MAX], name[FILE_NAME_BYTES], why[256];
+    fixture_fill(f, 2, 32);
+    struct store_batch *batch = store_batch_new(f->store);
+    store_batch_meta(batch, "large", bytes_of(large, sizeof large));
+    fixture_commit(f, batch);
+    fixture_fill(f, 2, 32);
+    fixture_close(f);
+    assert_int_equal(file_numbers_list(&logs, f->dir, "", LOG_SUFFIX), OK);
+    assert_int_equal(logs.count, 2);
+    assert_int_equal(inspected(f).count, 0);
+    assert_int_equal(dir_path(path, f->dir, file_name_of(name, "", logs.list[0], LOG_SUFFIX)), OK);
+    for (int way = 0; way < 2; way++) {
+        assert_int_equal(way == 0 ? truncate(path, 3000) : unlink(path), 0);
+        assert_string_equal(inspected(f).files[0].name, name);
+        assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_CORRUPT);
+        assert_non_null(strstr(why, name));
+    }
+    free(logs.list);
+}
+
 static void test_erasures_leave_no_files(void **state) {
     struct fixture *f = *state;
     struct file_numbers tables;
@@ -135,6 +160,7 @@ int main(void) {
         cmocka_unit_test(test_crc_mend),
         TEST(test_every_byte_counts, fixture_test_setup),
         TEST(test_index_mended, fixture_test_setup_small),
+        TEST(test_earlier_log, fixture_test_setup),
         TEST(test_erasures_leave_no_files, fixture_test_setup),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
