@@ -5,8 +5,8 @@
 
 #include "node/store/rocks.h"
 
-/* Rewrites all tables that overlap the range, down to the last level. Null bounds: the whole family. False: one of them is damaged.
-   The C call drops other errors, and a lack of room does not stop the store at its next write either: only RocksDB's count tells. */
+/* Rewrites all tables that overlap the range, to the last level. Null bounds: the whole family. False: one is damaged.
+   The C call drops other errors, and a lack of room does not stop the next write either: only RocksDB's count tells. */
 bool compaction_range(struct rocks *rocks, enum rocks_family family, struct bytes low, struct bytes high);
 
 /* Checks the tables that RocksDB would merge by itself after one more flush. */

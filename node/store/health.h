@@ -11,7 +11,7 @@
 /* The damage that reads have met since the store was opened, and that no inspection has cleared. */
 void store_damage(struct store *store, struct damage *out);
 uint64_t store_read_errors(struct store *store); /* its `errors` */
-/* An inspection of all files (inspection.h) has found this, and nothing else. It began when store_read_errors was `errors_before`. Families
+/* An inspection of all files has found this, and nothing else. It began when store_read_errors was `errors_before`. Families
    with damage are not merged any more: RocksDB would stop writing for good when it met it. */
 void store_inspected(struct store *store, const struct damage *found, uint64_t errors_before);
 

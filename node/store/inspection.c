@@ -67,7 +67,8 @@ void inspection_begin(struct inspection *inspection, const char *folder) {
         damage_add(&inspection->found, ROCKS_FAMILY_COUNT, file_name_of(log, "", lost, LOG_SUFFIX),
                    manifest_log_bytes(folder, lost) > 0 ? DAMAGE_CHANGED : DAMAGE_MISSING);
     else if (last < mark.sequence && inspection->list.sequence < mark.sequence)
-        damage_add(&inspection->found, ROCKS_FAMILY_COUNT, log[0] ? log : "the write-ahead log", log[0] ? DAMAGE_CHANGED : DAMAGE_MISSING);
+        damage_add(&inspection->found, ROCKS_FAMILY_COUNT, log[0] ? log : "the write-ahead log",
+                   log[0] ? DAMAGE_CHANGED : DAMAGE_MISSING);
 }
 
 /* --- tables --- */

@@ -52,13 +52,16 @@ bool manifest_log_needed(const struct manifest *manifest, uint64_t number) {
 uint64_t manifest_log_bytes(const char *folder, uint64_t number) {
     char path[DIR_PATH_MAX], name[FILE_NAME_BYTES];
     struct stat about;
-    return dir_path(path, folder, file_name_of(name, "", number, LOG_SUFFIX)) == OK && stat(path, &about) == 0 ? (uint64_t)about.st_size : 0;
+    return dir_path(path, folder, file_name_of(name, "", number, LOG_SUFFIX)) == OK && stat(path, &about) == 0
+               ? (uint64_t)about.st_size
+               : 0;
 }
 
 uint64_t manifest_log_lost(const struct manifest *manifest, const char *folder, const struct watermark *mark) {
     for (const uint8_t *log = mark->logs; log < mark->logs + sizeof mark->logs; log += 16) {
         const uint64_t number = get_be64(log);
-        if (number != 0 && manifest_log_needed(manifest, number) && manifest_log_bytes(folder, number) < get_be64(log + 8)) return number;
+        if (number != 0 && manifest_log_needed(manifest, number) && manifest_log_bytes(folder, number) < get_be64(log + 8))
+            return number;
     }
     return 0;
 }

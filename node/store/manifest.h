@@ -32,7 +32,7 @@ struct manifest {
     char name[FILE_NAME_BYTES]; /* of the MANIFEST; after an error, of the file at fault */
     bool missing;               /* that file */
     uint64_t number, bytes;
-    uint64_t sequence; /* of the last change that is in a table */
+    uint64_t sequence;   /* of the last change that is in a table */
     uint64_t oldest_log; /* earlier write-ahead logs may be deleted */
     struct manifest_family {
         bool listed;

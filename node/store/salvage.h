@@ -57,7 +57,7 @@ enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_sou
 enum err salvage_commit(struct store *store, struct store_batch *batch) MUST_USE;
 enum err salvage_finish(struct store *store) MUST_USE;
 
-/* Do the stored pages of block `seq` hold these very items, but for withdrawn ones? So it is when only its payload had been lost. */
+/* Do the stored pages of block `seq` hold these very items, but for withdrawn ones? They do if only its payload was lost. */
 bool store_block_holds(struct store *store, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, const struct block *block);
 
 #endif

@@ -193,7 +193,7 @@ enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_sou
 bool store_block_holds(struct store *store, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, const struct block *block) {
     uint64_t cursor, same = 0;
     uint32_t count;
-    struct bytes item, stored;
+    struct bytes item, stored = {0};
     struct page page;
     if (!store_block(store, node_id, seq, &cursor, &count)) return false;
     for (size_t i = 0; i < block_frame_count(block); i++) {

@@ -10,7 +10,7 @@ struct salvaging {
     struct salvage *salvage;
     const char *from;
     struct manifest list;
-    bool listed; /* `list` is a whole MANIFEST */
+    bool listed;       /* `list` is a whole MANIFEST */
     bool table_lost;   /* of a family that is not known */
     uint64_t sequence; /* of the newest change that was found */
     struct rocks to;

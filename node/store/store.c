@@ -299,7 +299,8 @@ void store_close(struct store *store) {
         for (struct commit *commit = committer_take(store->committer); commit != NULL; commit = committer_take(store->committer))
             store_batch_free((struct store_batch *)commit);
     }
-    if (store->commits_marked > 0 && store->error == OK && store_logs_mark(store)) (void)watermark_write(&store->mark, store->lock_fd);
+    if (store->commits_marked > 0 && store->error == OK && store_logs_mark(store))
+        (void)watermark_write(&store->mark, store->lock_fd);
     committer_free(store->committer);
     eraser_free(store->eraser);
     index_close(store->index);

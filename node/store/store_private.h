@@ -66,7 +66,7 @@ struct store {
     int lock_fd;
     struct watermark mark;
     uint64_t commits_marked, newest_log; /* since the opening; the write-ahead log in use when its logs were last noted */
-    bool rolled_back; /* the watermark then stays as it is, for the repair */
+    bool rolled_back;                    /* the watermark then stays as it is, for the repair */
     char *path;
     uint8_t instance[16];
     struct store_chain chain;    /* of all that was committed */

@@ -265,7 +265,7 @@ MUTANTS = [
      "    if (!here && !reads && (state", "    if (!here && reads && (state"),
     ("world/test_ledger", "a block leaves without a row", "    if (draft->type == ENTRY_BLOCK) ledger_out(",
      "    if (!draft) ledger_out("),
-    ("world/test_ledger", "what comes in has no row", "        if (err == OK) ledger_in(", "        if (!engine) ledger_in("),
+    ("world/test_ledger", "what comes in has no row", "        if (err == OK && !known) ledger_in(", "        if (!engine) ledger_in("),
     ("world/test_ledger", "a publication is told of before it is on the disk",
      "    if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;\n    if "
      "(publication->last_seq > publisher_of(engine)->durable)\n",

@@ -198,7 +198,8 @@ static void repair(struct world *world, struct tally *tally) {
     if (says(world, A, "matter list", "problem-own-log")) key_renew(world, tally);
     assert_true(says(world, A, "matter list", "problem-aside") == aside);
     assert_int_equal(folder_remove(path_of(world, A, "store.damaged")), OK);
-    aside ? tally->refilled++ : tally->repaired++;
+    tally->refilled += aside;
+    tally->repaired += !aside;
 }
 
 static void trial(struct world *world, const char *kind, enum way way, bool running, struct tally *tally) {

@@ -23,8 +23,8 @@ extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
    that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) MUST_USE;
 
-/* Reads all of a backup's store, key files and cards. `dir`: the node's directory, which knows its key files; null: only the store. ERR_CORRUPT:
-   `damaged` says which files are. */
+/* Reads all of a backup's store, key files and cards. `dir`: the node's directory, which knows its key files; null: only
+   the store. ERR_CORRUPT: `damaged` says which files are. */
 enum err backup_verify(const char *path, const char *dir, struct buf *damaged) MUST_USE;
 
 /* The time of the node's last verified backup, by the wall clock, which its directory keeps as text; 0: it has none. */

@@ -28,8 +28,8 @@ struct rebuild_report {
     char aside[DIR_PATH_MAX]; /* where the old store is; empty: nothing was lost, and it is deleted */
 };
 
-/* `keys` are the node's opened keys. ERR_UNCONFIRMED: `state_lost`, which was not accepted. `why` gets a text on other errors. After
-   any error the damaged store is as it was. */
+/* `keys` are the node's opened keys. ERR_UNCONFIRMED: `state_lost`, which was not accepted. `why` gets a text on other errors.
+   After any error the damaged store is as it was. */
 enum err rebuild_run(struct rebuild_report *out, const char *dir, const struct keyfile *keys, const struct rebuild_options *options,
                      char why[static 256]) MUST_USE;
 

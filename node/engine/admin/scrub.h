@@ -1,4 +1,4 @@
-/* scrub: reads all files of the store from the disk (node/store/inspection.h), slowly, once in `scrub.every`; at once on request, and
+/* scrub: reads all files of the store from the disk (node/store/inspection.h): slowly once in `scrub.every`, on request, and
    after a read has failed. It mends what the store can make anew by itself. It also checks cards and key files, and reports all
    damage, whoever met it, as matters and metrics. It writes nothing to a sound store. */
 #ifndef NODE_SCRUB_H
