@@ -10,7 +10,8 @@ struct token_tool;
 /* Finds the settings template for the tool with this name; null: the tool is unknown. */
 const struct token_tool *token_tool_find(struct bytes name);
 
-/* The default rate of a token for this tool, which may be null. It is higher for those that ask once for each visitor or log line. */
+/* The default rate of a token for this tool, which may be null. It is higher for those that ask once for each visitor or log
+   line. */
 unsigned token_tool_rate(const struct token_tool *tool);
 
 /* Appends the settings, with `secret` as the token. `address` is the web process's, without a final slash. */

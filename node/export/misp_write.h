@@ -66,7 +66,8 @@ unsigned misp_distribution(enum tlp tlp, unsigned wanted);
 /* Parses the leading digits of a MISP timestamp, which are seconds since 1970. Returns 0 if there are none. */
 uint64_t misp_seconds(struct bytes text);
 
-/* Does an attribute that came from MISP keep to_ids? A rule or a composite value cannot block, but its author meant it for detection. */
+/* Does an attribute that came from MISP keep to_ids? A rule or a composite value cannot block, but its author meant it for
+   detection. */
 static inline bool misp_keeps_to_ids(enum verdict_reason reason) {
     return reason == VERDICT_REPORTED || reason == VERDICT_PATTERN || reason == VERDICT_CONJUNCTION ||
            reason == VERDICT_UNBLOCKABLE;

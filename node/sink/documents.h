@@ -22,8 +22,8 @@ bool document_personal(const struct sink_object *object);
 void document_message(struct buf *out, const struct sink_object *object);
 /* In the Elastic Common Schema, without "@timestamp". */
 void document_ecs(struct buf *out, const struct sink_object *object);
-/* Elastic's rules skip a field with several values. So document_ecs has the first value of each field below threat.indicator, and the
-   further document with the number N has the Nth after it. False, and nothing is written: no field has so many. */
+/* Elastic's rules skip a field with several values. So document_ecs has the first value of each field below threat.indicator, and
+   the further document with the number N has the Nth after it. False, and nothing is written: no field has so many. */
 bool document_ecs_part(struct buf *out, const struct sink_object *object, size_t number);
 /* The member "mappings" of an index for these documents. */
 extern const char document_ecs_mappings[];

@@ -38,8 +38,8 @@ static const char *authorities_of(const struct sso *sso) {
     return sso->file.authorities[0] ? sso->file.authorities : SYSTEM_AUTHORITIES;
 }
 
-/* Gets a JSON object from the provider, as text in `out` and as *root in sso->tree. The caller gives the request's url, and its form or
-   bearer. A form is posted as the client. */
+/* Gets a JSON object from the provider, as text in `out` and as *root in sso->tree. The caller gives the request's url, and its
+   form or bearer. A form is posted as the client. */
 static bool fetch(struct sso *sso, struct https_request request, struct buf *out, uint32_t *root, char why[static WHY_BYTES]) {
     request.user = request.form ? (const char *)sso->user.data : NULL;
     request.password = (const char *)sso->password.data;

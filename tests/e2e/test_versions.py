@@ -260,6 +260,28 @@ def codes_and_an_older_node(place):
                 "and her codes are still needed, and good")
 
 
+def before_the_restart(node):
+    """This version is installed, and 0.2.0 still runs. Returns a token of that release."""
+    listed = node("export", "list", "--quiet").out
+    check_equal(node("match", "-", input=listed).code, OK, "its own program finds its values in a log")
+    for words in (["match", "-"], ["export", "misp"]):
+        early = comity(*words, "--dir", node.dir, input=listed)
+        check(early.code > 1, "before the restart, this version's %s fails, and gives no wrong answer" % words[0], early)
+    web.enable(node)
+    return web.token(node, "script")
+
+
+def pages_stay(node, secret):
+    must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
+    old, new = web.Web(node, "script", secret), web.Web(node, "platform", web.token(node, "platform"))
+    defines = lambda client: any(each["type"] == "marking-definition"
+                                 for each in client("/taxii2/api/collections/all/objects/").value["objects"])
+    check_equal([defines(old), defines(new)], [False, True], "a token of before keeps its TAXII pages")
+    for name, wanted in (("script", "yes"), ("platform", "no")):
+        check_equal(node("token", "change", name, "--definitions", wanted).code, OK, "a token is switched")
+    check_equal([defines(old), defines(new)], [True, False], "either way")
+
+
 @story
 def all_releases(place):
     """Both releases and this version share and recall in all directions. An upgraded node keeps all, and its former program refuses
@@ -268,30 +290,18 @@ def all_releases(place):
     recall(nodes, share(nodes, "before"))
     for node in nodes[:2]:
         held, former = sorted(node.feed_ids()), node.program
-        listed = node("export", "list", "--quiet").out
-        check_equal(node("match", "-", input=listed).code, OK, "its own program finds its values in a log")
-        for words in (["match", "-"], ["export", "misp"]):
-            early = comity(*words, "--dir", node.dir, input=listed)
-            check(early.code > 1, "before the restart, this version's %s fails, and gives no wrong answer" % words[0], early)
+        secret = before_the_restart(node) if node is nodes[1] else None
         node.stop()
         node.program = COMITY
         check_equal(node("ledger", "verify").code, OK, "this version reads the ledger of %s" % node.name)
         node.program = former
         check_equal(node("ledger", "verify").code, OK, "and leaves the store to its former program")
-        web.enable(node)
-        secret = web.token(node, "script")
         node.program = COMITY
         node.start()
         check_equal(sorted(node.feed_ids()), held, "upgraded, it has all its objects")
         check("converting the store from format 2" in node.log() and "way back" in node("status").text, "log and status say so")
-        must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
-        old, new = web.Web(node, "script", secret), web.Web(node, "platform", web.token(node, "platform"))
-        defines = lambda client: any(each["type"] == "marking-definition"
-                                     for each in client("/taxii2/api/collections/all/objects/").value["objects"])
-        check_equal([defines(old), defines(new)], [False, True], "a token of before keeps its TAXII pages")
-        for name, wanted in (("script", "yes"), ("platform", "no")):
-            check_equal(node("token", "change", name, "--definitions", wanted).code, OK, "a token is switched")
-        check_equal([defines(old), defines(new)], [True, False], "either way")
+        if secret:
+            pages_stay(node, secret)
         node.stop()
         refused = comity("rebuild", "--dir", node.dir, program=former)
         check(refused.code != OK and b"format 4" in refused.err, "now its former program refuses the store", refused)

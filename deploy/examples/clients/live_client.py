@@ -43,7 +43,7 @@ def follow(socket):
             print(json.dumps(line(kind, fields)) + "\n", end="", flush=True)  # one write: a kill must not part a line from its end
         position_save(fields[:2])
         quiet, taken = 0, taken + (kind in ("object", "withdrawn"))
-        if taken >= CREDIT // 2 or kind == "still" or time.monotonic() - said > QUIET_MS / 1000:  # a slow flow needs signs of life too
+        if taken >= CREDIT // 2 or kind == "still" or time.monotonic() - said > QUIET_MS / 1000:  # a sign of life in a slow flow
             socket.send(msgpack.packb(["ack", fields[0], fields[1], taken]))
             taken, said = 0, time.monotonic()
     return True

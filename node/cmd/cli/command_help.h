@@ -10,8 +10,8 @@
 
 /* `comity help COMMAND`: all of it. */
 void help_whole(FILE *out, const struct command *command);
-/* `comity COMMAND [VERB] --help`: that verb alone, or the main options of a command that has very many. `word` is the first argument; it
-   may be null, or no verb. */
+/* `comity COMMAND [VERB] --help`: that verb alone, or the main options of a command that has very many. `word` is the first
+   argument; it may be null, or no verb. */
 void help_first(FILE *out, const struct command *command, const char *word);
 /* `comity help markings`: the options that say how an object may be handled, as `publish` has them. */
 void help_markings(FILE *out, const struct command *publish);

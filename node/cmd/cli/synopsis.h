@@ -30,7 +30,8 @@ bool synopsis_has(const struct command *command, struct bytes verb);
    stands at all further places. Empty: nothing belongs there. */
 struct bytes synopsis_argument(const struct command *command, const struct synopsis_form *form, size_t index);
 
-/* Does the option belong to this verb? Its help names its verbs ("add, remove: ...; accept: ..."); if it names none, it belongs to all. */
+/* Does the option belong to this verb? Its help names its verbs ("add, remove: ...; accept: ..."); if it names none, it belongs to
+   all. */
 bool synopsis_option_of(const struct command *command, const struct command_option *option, struct bytes verb);
 /* The part of the option's help that is about this verb; all of it if the verb is empty, or the help names no verbs. */
 struct bytes synopsis_option_help(const struct command *command, const struct command_option *option, struct bytes verb);

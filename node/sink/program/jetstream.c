@@ -243,7 +243,8 @@ static bool lacks_room(const struct nats_link *link) {
     return error == JSStreamStoreFailedErr || error == JSAccountResourcesExceededErr || error == JSInsufficientResourcesErr;
 }
 
-/* Publishes the changes' messages, and marks those that the stream does not take as rejected. `again`: only those that were so marked. */
+/* Publishes the changes' messages, and marks those that the stream does not take as rejected. `again`: only those that were so
+   marked. */
 static bool messages_publish(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents,
                              bool again) {
     struct jetstream *stream = cluster->state;
@@ -266,8 +267,8 @@ static bool messages_publish(struct cluster *cluster, struct cluster_change *cha
     return true;
 }
 
-/* A withdrawal is announced before its object is erased. After a crash in between, the next pass repeats both. In a full stream it is
-   the erasure that makes room for the announcement. */
+/* A withdrawal is announced before its object is erased. After a crash in between, the next pass repeats both. In a full stream it
+   is the erasure that makes room for the announcement. */
 static bool stream_write(struct cluster *cluster, struct cluster_change *changes, size_t count, struct bytes documents) {
     struct jetstream *stream = cluster->state;
     size_t removals = 0;

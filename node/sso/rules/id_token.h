@@ -25,8 +25,8 @@ struct id_token {
     size_t role;                          /* the first row of the file's roles whose group the person is in; SIZE_MAX: none */
     /* When the person showed a second factor. 0: the provider does not say that there was one; 1: it does not say when. */
     uint64_t factor_ms;
-    /* For the operator, if there is no role, or no second factor though the file names some: what came, and what was expected. It has the
-       names of claims, and the values of those for groups and factors; any bytes. */
+    /* For the operator, if there is no role, or no second factor though the file names some: what came, and what was expected. It
+       has the names of claims, and the values of those for groups and factors; any bytes. */
     char lack[ID_TOKEN_LACK_BYTES];
 };
 

@@ -116,7 +116,7 @@ class Front(http.server.BaseHTTPRequestHandler):
 
 @sink_story
 def secured(place):
-    """TLS with a certificate on each side, a password or a key from a file, a dead server in the list, a full queue, and a limit on requests."""
+    """TLS with a certificate on each side, a password or a key from a file, a dead server, a full queue, and a 413."""
     index = Index(place)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(*certificate(place, "server"))

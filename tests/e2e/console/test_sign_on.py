@@ -186,7 +186,7 @@ def groups_elsewhere(place):
     mock.claims = {"groups": ["chiefs"], "acr": "bronze"}
     check_equal(who(log_in(node, mock.authorize)[0])[1], "reader", "only the userinfo counts, and a group has those below it")
     check_equal(list(mock.codes.values())[-1]["acr_values"], "gold silver", "the provider was asked for a kind of login")
-    must(lambda: "amr and acr have [bronze], and second_factor names [mfa]" in node.log(), 10, "the factor is explained", node.log_tail)
+    must(lambda: "amr and acr have [bronze], and second_factor names [mfa]" in node.log(), 10, "it is explained", node.log_tail)
     for userinfo, error in (({"groups": ["/other/desk", "/desks"]}, "ERR_DENIED"), ({"sub": "1002"}, "ERR_SIGNATURE")):
         mock.userinfo.update({"groups": ["/desk"], **userinfo})
         check_equal(log_in(node, mock.authorize)[1][1], error, "refused: %s" % userinfo)

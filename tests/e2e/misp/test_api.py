@@ -92,7 +92,7 @@ def searches(place):
              ({"returnFormat": "json", "withAttachments": 0, "includeContext": 0, "deleted": False, "org": None}, everything)]
     for body, wanted in table:
         check_equal(tool.values(**body), wanted, "the attributes for %s" % json.dumps(body))
-    check_equal({(len(each["RelatedEvent"]), len(each["Galaxy"])) for each in tool.events()}, {(0, 0)}, "events have these, as in MISP")
+    check_equal({(len(each["RelatedEvent"]), len(each["Galaxy"])) for each in tool.events()}, {(0, 0)}, "as in MISP")
     check_equal((low.values(value="amber.example"), len(low.values())), ([], 7), "a token sees nothing above its label")
     for path, wanted in (("value:listed.example", ["listed.example"]), ("value:http://drop.example/a%2520b/c/type:url", [url]),
                          ("json/type:md5||url/limit:5/", [HASH, url])):
@@ -215,7 +215,8 @@ def stream(place):
     check_equal(decisions(web, True), (["2a01:4f8::7", "45.83.65.0/24", "45.83.68.1"], []), "nor does a bouncer's own restart")
     check_equal(node("recall", objects[0]["id"], "--reason", "wrong").code, OK, "another is recalled")
     key = {"Authorization": None, "X_Api_Key": web.secret}
-    check_equal([web("/v1/decisions/stream", method="HEAD", **key).status, web("/v1/usage-metrics", method="POST", body=b"{}", **key).status],
+    check_equal([web("/v1/decisions/stream", method="HEAD", **key).status,
+                 web("/v1/usage-metrics", method="POST", body=b"{}", **key).status],
                 [200, 201], "a look whether the node is there, and a bouncer's statistics")
     check_equal(decisions(web)[1], ["2a01:4f8::7"], "neither takes a change away")
 
