@@ -228,7 +228,7 @@ static void test_every_slot(void **state) {
     assert_non_null(strstr(why(world, A, "early.example"), "\"X25519\""));
     assert_non_null(strstr(why(world, A, "hybrid.example"), HYBRID));
     assert_non_null(strstr(why(world, A, "keyed.example"), KEYED));
-    assert_null(strstr(why(world, second, "both.example"), "X25519"));
+    assert_non_null(strstr(why(world, second, "both.example"), KEYED));
     assert_non_null(strstr(world_must(world, A, "status --json"), "\"sealed_with\":\"X25519\""));
     assert_non_null(strstr(world_must(world, A, "ledger show --json"), "\"sealed_with\":" KEYED));
     all_epochs_check(world);

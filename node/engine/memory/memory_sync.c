@@ -309,7 +309,11 @@ void memory_facts_take(struct engine *engine, struct store_batch *batch, const s
 /* --- the module --- */
 
 enum err memory_sync_load(struct engine *engine) {
-    memory_sync_of(engine)->first_mark = 1 + (random_u64(&engine->random) >> 2);
+    uint8_t clocks[16], hash[HASH_BYTES];
+    put_be64(clocks, engine_wall_ms(engine));
+    put_be64(clocks + 8, engine_monotonic_ns(engine));
+    hash_of(hash, "comity-memory-mark", bytes_of(clocks, sizeof clocks), bytes_of(engine->node_id, NODE_ID_BYTES));
+    memory_sync_of(engine)->first_mark = 1 + (get_be64(hash) >> 2);
     return OK;
 }
 

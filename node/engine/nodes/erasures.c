@@ -244,9 +244,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     }
     if (erasures->erasing) {
         if (!erase_go_on(engine, &erasures->look->client)) {
-            /* An erasure that found the store busy has set a time to try again. Until it is called, the loop would not sleep. */
-            const uint64_t retry_ms = ledger_of(engine)->due_ms;
-            erasures->due_ms = retry_ms < now_ms + WAIT_MS ? retry_ms : now_ms + WAIT_MS;
+            erasures->due_ms = now_ms + WAIT_MS;
             return;
         }
         /* the data found so far is erased, so end this search; new searches for the value follow until one finds nothing */

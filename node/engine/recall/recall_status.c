@@ -15,6 +15,7 @@
 #include <string.h>
 
 #define UNFINISHED_ROWS_MAX 1000
+#define NOT_KNOWN           "its recalls are not known here"
 
 struct status {
     struct engine *engine;
@@ -59,7 +60,7 @@ static enum err block_put(struct status *status, struct own_block block, uint64_
 static void lagging_put(struct status *status, unsigned lags) {
     uint8_t nodes[AGENCY_NODES_MAX][NODE_ID_BYTES];
     const size_t count = memory_lagging(status->engine, lags, nodes);
-    for (size_t i = 0; i < count; i++) own_node_put(status, nodes[i], "its recalls are not known here");
+    for (size_t i = 0; i < count; i++) own_node_put(status, nodes[i], NOT_KNOWN);
 }
 
 /* The oldest recalled blocks that some reader has not erased. */
@@ -87,10 +88,24 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
     return held.err;
 }
 
+/* A sibling's recall under an earlier release has left an order, but no fact that leads from the id to its blocks. Any of that
+   node's unfinished recalls may be the one. */
+static void ordered_put(struct status *status) {
+    const struct recalls *recalls = recalls_of(status->engine);
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        const uint8_t *node_id = sibling_at(status->engine, i);
+        bool open = false;
+        for (size_t k = 0; node_id && k < recalls->due_count && !open; k++)
+            open = recalls->due[k].waiting > 0 && memcmp(recalls->due[k].block.node_id, node_id, NODE_ID_BYTES) == 0;
+        if (open) own_node_put(status, node_id, NOT_KNOWN);
+    }
+}
+
 /* ERR_NOT_FOUND: no recall of it is known. */
 static enum err object_put(struct status *status, struct bytes id, struct object_recall *recall) {
     struct engine *engine = status->engine;
-    bool known = orders_missing(engine, id, node_await, recall);
+    const bool ordered = orders_missing(engine, id, node_await, recall);
+    bool known = ordered;
     uint64_t last_ms = 0;
     enum err err = object_recall_get(engine, id, recall);
     if (err == OK) err = stored_await(engine, id, recall, &known);
@@ -102,6 +117,7 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     }
     for (size_t i = 0; i < recall->awaited_count; i++) own_node_put(status, recall->awaited[i], "not reached");
     if (err == OK && !known && status->row_count == 0) return ERR_NOT_FOUND;
+    if (ordered && status->row_count == 0) ordered_put(status);
     /* Without a block the object never left the outbox, unless a node of an earlier release had it. */
     lagging_put(status, MEMORY_ARRIVING | (status->row_count == 0 ? MEMORY_OLDER : 0));
     return err;
