@@ -20,6 +20,7 @@ struct import {
     struct engine *engine;
     const uint8_t *node_id;
     const char *prefix;
+    bool kept; /* this pass takes the receipts that say "kept": they come last, since their time is not that of the withdrawal */
     enum err err;
 };
 
@@ -100,6 +101,7 @@ static bool receipt_take(void *context, const char *key, struct bytes value) {
         schema_read(&receipt, receipt_schema(), value) != OK ||
         !hex_decode(receipt.node_id, NODE_ID_BYTES, bytes_of(node, 2 * NODE_ID_BYTES)))
         return true;
+    if ((receipt.state == RECALL_KEPT) != import->kept) return true;
     receipt.round = 0;
     receipt.index = relayed ? (uint16_t)strtoul(node + 2 * NODE_ID_BYTES + 1, NULL, 16) : RECEIPT_DIRECT;
     return going(import, receipt_keep(import->engine, NULL, block_of(import, strtoull(block, NULL, 16)), &receipt));
@@ -112,7 +114,7 @@ static void rows_take(struct import *import, const char *prefix, store_visit_met
 }
 
 enum err recalled_import(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
-    struct import import = {engine, node_id, NULL, OK};
+    struct import import = {.engine = engine, .node_id = node_id};
     char own[RECALL_META_BYTES];
     uint64_t done = 1;
     const enum err err = meta_numbers(engine->store, META_RECALLS_SHARED, &done, 1);
@@ -121,8 +123,11 @@ enum err recalled_import(struct engine *engine, const uint8_t node_id[static NOD
     own[strlen(own) - NUMBER_CHARS] = 0;
     rows_take(&import, own, row_take);
     rows_take(&import, META_RECALLED, object_take);
-    rows_take(&import, META_RECEIPT, receipt_take);
-    rows_take(&import, META_RELAYED_RECEIPT, receipt_take);
+    for (int pass = 0; pass < 2; pass++) {
+        import.kept = pass == 1;
+        rows_take(&import, META_RECEIPT, receipt_take);
+        rows_take(&import, META_RELAYED_RECEIPT, receipt_take);
+    }
     if (import.err != OK) return import.err;
     memory_work(engine); /* the facts come before the flag */
     struct store_batch *batch = store_batch_new(engine->store);

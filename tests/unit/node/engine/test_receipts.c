@@ -166,7 +166,7 @@ static void only_withdrawn(void **state) {
     }
 }
 
-/* The rows of release 0.3.0: a recalled object, and a reader's two receipts. They become facts. */
+/* The rows of release 0.3.0: a recalled object, and a reader's three receipts. They become facts. */
 static void of_an_earlier_release(void **state) {
     static const uint8_t erased[26] = {1, RECALL_ERASED, [9] = 2, [25] = 60},
                          withdrawn[26] = {1, RECALL_WITHDRAWN, [9] = 2, [17] = 50};
@@ -182,6 +182,8 @@ static void of_an_earlier_release(void **state) {
     store_batch_meta(batch, key, bytes_of_buf(&value));
     store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000", bytes_of(erased, sizeof erased));
     store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000/w", bytes_of(withdrawn, sizeof withdrawn));
+    static const uint8_t kept[26] = {1, RECALL_KEPT, [9] = 2, [17] = 55};
+    store_batch_meta(batch, "receipt/0000000000000009/07070700000000000000000000000000/k", bytes_of(kept, sizeof kept));
     fixture_commit(&fixture, batch);
     memory_of(engine)->sweep_ms = UINT64_MAX; /* a sweep needs the gossip core */
     assert_int_equal(recalled_import(engine, engine->node_id), OK);
