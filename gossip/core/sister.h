@@ -14,8 +14,8 @@ struct sister_block {
     size_t count;
 };
 
-/* Records a block of another node of this agency, or further readers of it. `readers` are concatenated node ids. The last LIMIT_SISTER_BLOCKS
-   blocks are kept. */
+/* Records a block of another node of this agency, or further readers of it. `readers` are concatenated node ids. The last
+   LIMIT_SISTER_BLOCKS blocks are kept. */
 enum err gossip_sister_block(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                              struct bytes readers) MUST_USE;
 bool sister_reads(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,

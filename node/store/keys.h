@@ -134,7 +134,7 @@
 #define META_LINK_STATEMENT    "secret/say/"
 /* per agency id and serial number: this node's objects that the agency should have but that are not yet sealed to it */
 #define META_OWED              "secret/owed/"
-#define META_MADE_UP           "secret/made-up/"          /* followed by a serial number; stores when a reader was last made up for */
+#define META_MADE_UP           "secret/made-up/"          /* per serial number: the state in which a reader was last served */
 #define META_REVIEWED          "reviewed"                 /* the cursor up to which this agency's objects have been reviewed */
 #define META_WITHHELD          "secret/withheld/"         /* per block number: the group members that this block excludes */
 /* per entry number: a block that this node wrote after its log forked, and whose objects can be published again */

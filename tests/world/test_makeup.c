@@ -368,6 +368,22 @@ static void test_the_history_of_a_retired_node_is_not_lost(void **state) {
     world_close(world);
 }
 
+static void test_nothing_of_a_stolen_node_is_served(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 20);
+    const size_t second = sibling(world, A);
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[second].engine->node_id, NODE_ID_BYTES));
+    must(world, A, "trust remove c");
+    publish(world, second, "planted.example\n", "--format list --tlp green --to all");
+    retire(world, A, second);
+    world_must(world, A, "node revoke %s --after 0", id);
+    pin(world, A, 'c');
+    must(world, A, "publish --again-to c");
+    assert_false(world_holds(world, C, "planted.example"));
+    world_close(world);
+}
+
 /* After a start the key process is asked again about an epoch that is not ours, and ML-KEM ciphertexts arrive meanwhile. */
 static void test_an_epoch_that_is_decided_does_not_wait_again(void **state) {
     (void)state;
@@ -414,6 +430,7 @@ int main(void) {
         world_test(test_a_sibling_serves_what_a_retired_node_published),
         world_test(test_a_restored_node_says_what_it_lacks),
         world_test(test_the_history_of_a_retired_node_is_not_lost),
+        world_test(test_nothing_of_a_stolen_node_is_served),
         world_test(test_an_epoch_that_is_decided_does_not_wait_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

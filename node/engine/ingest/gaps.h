@@ -1,6 +1,6 @@
-/* gaps: a restored node gets the secrets of the epochs since its backup from their authors (successors.h), but a retired author can
-   send none. The other nodes of that agency send copies of its objects instead, and say whether those are all. Until one has said so,
-   the restored node has an open matter. PROTOCOL.md 5.16
+/* gaps: a restored node gets the secrets of the epochs since its backup from their authors (successors.h), but a retired author
+   can send none. The other nodes of that agency send copies of its objects instead, and say whether those are all. Until one has
+   said so, the restored node has an open matter. PROTOCOL.md 5.16
 
    Meta key "gaps": a struct gaps_kept, at the restored node. */
 #ifndef NODE_GAPS_H

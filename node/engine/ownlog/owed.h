@@ -4,9 +4,9 @@
      - A user asked for it: by publishing a file again for one more agency, or with --again-to.
      - A comparison found that the agency should have it (sharing/makeup.h).
 
-   owed.c records which objects are owed to which agency. owed_send.c compares each with what the agency's nodes were sent, and seals
-   it to those that lack it as soon as possible, under the policy in force at that time, in the order of publication. owed_ask.c
-   answers clients, and reports the agencies that are away.
+   owed.c records which objects are owed to which agency. owed_send.c compares each with what the agency's nodes were sent, and
+   seals it to those that lack it as soon as possible, under the policy in force at that time, in the order of publication.
+   owed_ask.c answers clients, and reports the agencies that are away.
 
    Owed objects are recorded as cursors into this node's own pages. An object that is recalled or expires meanwhile is no longer
    there, and is not sent. The objects are sealed as a *copy*: an ordinary block with its own pages. Local readers see only the

@@ -67,7 +67,8 @@ struct builder {
     /* 8-byte hashes of the items in this unfinished block. The hashes are also in publisher->inflight, the set that detects
        duplicates, and are removed from that set if the block is abandoned */
     struct buf recent;
-    /* for each newly published object, a byte that says what it does to older versions (memory/address.h); empty for other blocks */
+    /* for each newly published object, a byte that says what it does to older versions (memory/address.h); empty for other blocks
+       */
     struct buf effects;
     /* for items that are published again in this block: the store positions that they had before, 8 bytes each; empty: there are no
        such items */

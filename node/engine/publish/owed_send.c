@@ -356,7 +356,8 @@ static enum err row_walk(struct engine *engine) {
         }
         if (err == ERR_CORRUPT && page.head.item_count > 0)
             err = OK; /* skip a damaged page; the store has logged it */
-        else if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        else if (err == OK && memcmp(page.head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
+                 !revocation_hides(engine, page.head.node_id, page.head.seq))
             err = page_send(engine, &page, run->until);
         if (err != OK) return err;
         sending->at = page.head.cursor + page.head.item_count;

@@ -146,9 +146,10 @@ static enum err form_add(struct engine *engine, struct correcting *correcting, c
     struct holders holders = {0};
     struct item item;
     holders_of(engine, held_versions(engine, before->id), before->modified_ms, before, &holders);
-    const bool own = holders.shown && memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
+                                         (holders.addressed && !holders.unknown));
     enum err err =
-        own || (holders.addressed && !holders.unknown) ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
+        known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
     item.tlp = before->tlp;
     item.marks = before->marks;
     form->publication.user = *user;
@@ -162,7 +163,8 @@ static bool same_form(const struct item *one, const struct item *other) {
     return one->tlp == other->tlp && bytes_equal(one->marks, other->marks);
 }
 
-/* Is the stored item a further form of `current`, which the client may see and `current` has not made stricter? Copies it to `out`. */
+/* Is the stored item a further form of `current`, which the client may see and `current` has not made stricter? Copies it to
+   `out`. */
 static bool is_further_form(struct engine *engine, struct client *client, uint64_t cursor, const struct item *current,
                             struct buf *out) {
     const struct correcting *correcting = correcting_of(client);

@@ -36,8 +36,8 @@ static bool is_sealed_to(const struct audience *audience, const uint8_t *node_id
     return false;
 }
 
-/* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to tell a
-   reader is left to the others. */
+/* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to
+   tell a reader is left to the others. */
 static struct makeup_reader reader_now(struct engine *engine, size_t index,
                                        uint8_t lapsed[static AGENCY_NODES_MAX * LAPSED_BYTES]) {
     const struct agency *own = gossip_agency(engine->gossip, 0), *agency = gossip_agency(engine->gossip, index);
