@@ -100,6 +100,21 @@ static void test_a_removed_member_keeps_what_was_passed_on_until_it_is_replaced(
     world_close(world);
 }
 
+static void test_an_admin_passes_on_what_an_unpinned_member_has_missed(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 21);
+    must(world, A, "group create reef --hidden");
+    must(world, A, "group add reef b c");
+    must(world, A, "trust remove b");
+    publish(world, C, "coral.example\n", "--format list --tlp amber --to group:reef");
+    must(world, A, "group add reef d");
+    assert_false(world_holds(world, B, "coral.example"));
+    pin(world, A, 'b');
+    assert_true(world_finds(world, B, "coral.example"));
+    assert_false(world_holds(world, D, "coral.example"));
+    world_close(world);
+}
+
 static void test_an_object_that_crosses_the_removal_stays_with_its_author(void **state) {
     (void)state;
     struct world *world = world_open(3, 19);
@@ -329,6 +344,19 @@ static void test_a_sibling_serves_what_a_retired_node_published(void **state) {
     world_close(world);
 }
 
+static void test_a_late_restore_gets_objects_whose_payloads_have_expired(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 22);
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    publish(world, A, "strict.example\n", "--format list --tlp amber+strict --to b");
+    publish(world, A, "others.example\n", "--format list --tlp amber --to c");
+    for (size_t i = 0; i < 8; i++) world_sleep(world, 10 * DAY);
+    const size_t node = b_restore(world);
+    assert_true(world_finds(world, node, "strict.example"));
+    assert_false(world_holds(world, node, "others.example"));
+    world_close(world);
+}
+
 /* Only the retired node could read the copy that it had sealed to b. */
 static void test_a_restored_node_says_what_it_lacks(void **state) {
     (void)state;
@@ -416,6 +444,8 @@ int main(void) {
         world_test(test_a_removed_member_learns_of_its_removal_and_no_more),
         world_test(test_an_admin_that_is_pinned_again_learns_who_has_left),
         world_test(test_a_removed_member_keeps_what_was_passed_on_until_it_is_replaced),
+        world_test(test_an_admin_passes_on_what_an_unpinned_member_has_missed),
+        world_test(test_a_late_restore_gets_objects_whose_payloads_have_expired),
         world_test(test_an_object_that_crosses_the_removal_stays_with_its_author),
         world_test(test_history_waits_until_the_new_member_is_pinned),
         world_test(test_a_partner_that_is_pinned_again_gets_what_remains_of_a_block),

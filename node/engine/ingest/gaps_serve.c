@@ -54,8 +54,18 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
-    if (reads && content == CONTENT_OBJECTS) makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id);
+    if (reads && content == CONTENT_OBJECTS) makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id, false);
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
+}
+
+/* The secret of an own epoch is of no use once the payloads have expired. */
+static void expired_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+    struct serving *serving = context;
+    struct engine *engine = serving->engine;
+    if (body->expires_ms > engine_wall_ms(engine) || !sent_to_node(&address_of(engine, node_id, seq)->readers, serving->heir))
+        return;
+    if (recall_place_find(engine, node_id, seq, &serving->place))
+        makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id, true);
 }
 
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
@@ -68,6 +78,9 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
     if (!gossip_log_find(engine->gossip, heir, &log)) return;
     serving.agency = engine_agency(engine, log.agency_id);
     if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
+    const struct agency_node *self = agency_node_find(own, engine->node_id);
+    if (self && since_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine))
+        (void)makeup_blocks(engine, self, since_ms, expired_serve, &serving);
     for (serving.retired = own->nodes; serving.retired < own->nodes + own->node_count; serving.retired++) {
         if (!serving.retired->revoked) continue;
         serving.uncopied = 0;

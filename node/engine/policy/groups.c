@@ -16,6 +16,7 @@ void group_known_free(struct group_known *known) {
     if (known->group) group_free(known->group);
     free(known->group);
     buf_free(&known->agreed);
+    buf_free(&known->pass_missed);
     free(known);
 }
 
@@ -123,21 +124,22 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
 /* --- storage --- */
 
 SCHEMA_SHORT(group_more, 4, NULL, IS(1), BIN(ending), UINT(left_ms), BIN(agreed), BIN(agreement, 0, HASH_BYTES),
-             STR(case_ref, 0, MARKS_NAME_BYTES_MAX), UINT(linked_ms));
+             STR(case_ref, 0, MARKS_NAME_BYTES_MAX), UINT(linked_ms), BIN(pass_missed));
 
 static enum err more_keep(struct store_batch *batch, const struct group_known *known) {
     const struct membership *told = &known->membership;
     bool ending = known->group && (told->standing.closed || told->word_count > 0);
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf saved = {0}, value = {0};
-    if (!ending && known->left_ms == 0 && known->agreed.size == 0 && known->linked_ms == 0) return OK;
+    if (!ending && known->left_ms == 0 && known->agreed.size == 0 && known->linked_ms == 0 && known->pass_old_until == 0) return OK;
     enum err err = ending ? membership_save(&saved, told) : OK;
     const struct group_more more = {.ending = bytes_of_buf(&saved),
                                     .left_ms = known->left_ms,
                                     .agreed = bytes_of_buf(&known->agreed),
                                     .agreement = bytes_of(known->agreement_id, known->linked_ms ? HASH_BYTES : 0),
                                     .case_ref = bytes_of_text(known->case_ref),
-                                    .linked_ms = known->linked_ms};
+                                    .linked_ms = known->linked_ms,
+                                    .pass_missed = bytes_of_buf(&known->pass_missed)};
     if (err == OK) err = group_more_write(&value, &more);
     meta_name_of(key, META_GROUP_MORE, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
@@ -235,7 +237,8 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
         if (more.agreement.size == HASH_BYTES) memcpy(known->agreement_id, more.agreement.data, HASH_BYTES);
         if (more.case_ref.size > 0) memcpy(known->case_ref, more.case_ref.data, more.case_ref.size);
         buf_put(&known->agreed, more.agreed);
-        if (known->agreed.failed) return ERR_MEMORY;
+        buf_put(&known->pass_missed, more.pass_missed);
+        if (known->agreed.failed || known->pass_missed.failed) return ERR_MEMORY;
         return more.ending.size > 0 ? membership_load(&known->membership, more.ending) : OK;
     }
     return OK;

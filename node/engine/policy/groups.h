@@ -58,6 +58,8 @@ struct group_known {
     /* used while this agency, as admin of a hidden group, forwards the group's earlier objects to new members: objects before this
        store position go only to the members who joined after the object arrived here */
     uint64_t pass_old_until;
+    /* members that were unpinned here, and are among those as well: id (32 bytes) and since when (8) each */
+    struct buf pass_missed;
     uint64_t removed_ms; /* this agency has just learned that it was removed at this time; 0: not so */
 };
 
@@ -68,6 +70,7 @@ struct group_more {
     struct bytes agreed;
     struct bytes agreement, case_ref;
     uint64_t linked_ms;
+    struct bytes pass_missed;
 };
 SCHEMA_FOR(group_more);
 
@@ -160,6 +163,9 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, const stru
 bool group_pass_pump(struct engine *engine);
 /* Has the objects that were forwarded before go to the members who have joined since. */
 void group_pass_again(const struct engine *engine, struct group_known *known);
+/* Has the objects that arrived since this time go to a member that was unpinned then. */
+enum err group_pass_missed(struct engine *engine, struct store_batch *batch, struct group_known *known,
+                           const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t since_ms) MUST_USE;
 /* May agency `via` pass objects of the group on to this node's agency without a further permission? A removed member keeps
    what it was passed. */
 bool groups_passes(const struct engine *engine, struct bytes group_id, const uint8_t via[static AGENCY_ID_BYTES]);

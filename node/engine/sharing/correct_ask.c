@@ -148,8 +148,7 @@ static enum err form_add(struct engine *engine, struct correcting *correcting, c
     holders_of(engine, held_versions(engine, before->id), before->modified_ms, before, &holders);
     const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
                                          (holders.addressed && !holders.unknown));
-    enum err err =
-        known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
+    enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
     item.tlp = before->tlp;
     item.marks = before->marks;
     form->publication.user = *user;

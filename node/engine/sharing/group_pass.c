@@ -11,6 +11,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* Hidden groups: a member knows only the admins, and seals to them. The group's id in an object's marks is the author's permission
    to pass the object on to the members. Each admin's node does so in shares, with the author's proof (5.10). Readers recognise the
@@ -32,8 +33,22 @@ static bool passes(const struct engine *engine, const struct group_known *known)
     return group_led(engine, known) && known->group->roster.hidden && group_phase(known, engine_wall_ms(engine)) == ROSTER_RUNNING;
 }
 
+#define MISSED_BYTES (AGENCY_ID_BYTES + 8)
+
+/* Does the member lack an object that was passed on before? Then it has joined since, or was unpinned. */
+static bool lacks_old(const struct group_known *known, const struct roster_member *member, uint64_t arrived_ms) {
+    const bool history = known->group->roster.history == ROSTER_HISTORY_ALL;
+    if (history && member->since_ms + CLOCKS_MS > arrived_ms) return true;
+    for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
+        const uint8_t *row = known->pass_missed.data + at;
+        if (memcmp(row, member->agency_id, AGENCY_ID_BYTES) == 0 && get_be64(row + AGENCY_ID_BYTES) <= arrived_ms)
+            return member->since_ms <= arrived_ms;
+    }
+    return false;
+}
+
 /* The members that the policy allows as readers, except the author and this agency. The author's group mark counts as a permission.
-   `old`: only members that joined after the object arrived. */
+   `old`: the object was passed on before. */
 static size_t readers_find(struct passing *passing, const struct object_view *view, bool old, uint8_t (*readers)[AGENCY_ID_BYTES],
                            enum carriage *carriage) {
     struct engine *engine = passing->engine;
@@ -44,7 +59,7 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
         const struct roster_member *member = &group->roster.members[i];
         const uint8_t *id = member->agency_id;
         struct policy_permission permission = {.object_id = sharing->item.id, .verified = true};
-        if (old && member->since_ms + CLOCKS_MS <= view->head.arrived_ms) continue;
+        if (old && !lacks_old(passing->known, member, view->head.arrived_ms)) continue;
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0) continue;
         if (group_place(group, id) != ROSTER_MEMBER || roster_admin(&group->roster, id) >= 0) continue;
         memcpy(permission.to, id, AGENCY_ID_BYTES);
@@ -128,6 +143,7 @@ static void walk(struct passing *passing) {
         if (err == OK) known->pass_cursor = end;
     }
     if (known->pass_cursor == before) return;
+    if (known->pass_cursor >= known->pass_old_until) buf_clear(&known->pass_missed);
     enum err kept = group_keep(passing->batch, known);
     if (kept != OK) engine_fail(engine, "a group cannot be stored: %s", err_text(kept));
     store_commit(engine->store, passing->batch, 0);
@@ -138,6 +154,20 @@ void group_pass_again(const struct engine *engine, struct group_known *known) {
     if (!passes(engine, known)) return;
     if (known->pass_cursor > known->pass_old_until) known->pass_old_until = known->pass_cursor;
     known->pass_cursor = 1;
+}
+
+enum err group_pass_missed(struct engine *engine, struct store_batch *batch, struct group_known *known,
+                           const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t since_ms) {
+    uint64_t before = 0;
+    if (!passes(engine, known) || group_place(known->group, agency_id) != ROSTER_MEMBER || group_admin(known, agency_id)) return OK;
+    since_ms -= MIN(since_ms, CLOCKS_MS); /* what arrived just before may not have been sealed yet */
+    const enum err err = store_cursor_at(engine->store, since_ms * 1000, &before);
+    if (err != OK) return err;
+    known->pass_old_until = MAX(known->pass_old_until, known->pass_cursor);
+    known->pass_cursor = MIN(known->pass_cursor, before + 1);
+    buf_put_raw(&known->pass_missed, agency_id, AGENCY_ID_BYTES);
+    buf_put_u64(&known->pass_missed, since_ms);
+    return known->pass_missed.failed ? ERR_MEMORY : group_keep(batch, known);
 }
 
 bool group_pass_pump(struct engine *engine) {

@@ -221,8 +221,8 @@ static void remains_owe(struct engine *engine, struct store_batch *batch, const 
 }
 
 void makeup_place_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                      const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    remains_owe(engine, batch, place, NULL, agency_id, 0);
+                      const uint8_t agency_id[static AGENCY_ID_BYTES], bool anew) {
+    remains_owe(engine, batch, place, NULL, agency_id, anew ? OWED_ANEW : 0);
 }
 
 /* Was the agency left out, and may it lack the block? It has fetched all that was published before `fetched_ms`. */
@@ -340,7 +340,7 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (!sent_to_agency(engine, readers, returned->agency_id) || sent_to_node(readers, returned->node_id)) return;
     if (recall_place_find(engine, node_id, seq, &returned->place) && !(own && owed_is_copy(engine, returned->place.cursor)))
-        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id);
+        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id, false);
 }
 
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
