@@ -32,6 +32,7 @@ struct erasing {
     struct observable candidates[CANDIDATES_MAX];
     size_t candidate_count;
     struct buf found; /* the cursors of the items that contain the value */
+    struct buf ended; /* struct ended */
     struct ask_erase asked;
     struct buf ids;                         /* of objects that mention the value, each preceded by its size */
     struct buf own_marks;                   /* the store_id_mark of each of this node's own items */
@@ -143,10 +144,20 @@ static void item_count(struct erasing *erasing, const struct page_head *head, ui
     recall_block_note(&erasing->blocks, head->node_id, head->seq);
 }
 
+/* The operator's own reason may name the person who asked, and is for the ledger alone. */
+static struct ending_reason reason_told(void) { return (struct ending_reason){.text = bytes_of_text("it was erased")}; }
+
+/* A version that contains the value. */
+struct ended {
+    struct {
+        uint8_t author[AGENCY_ID_BYTES], id[ITEM_ID_BYTES_MAX];
+    } name;
+    size_t id_bytes;
+    uint64_t modified_ms, said;
+};
+
 static void item_end(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     struct engine *engine = erasing->engine;
-    /* The operator's own reason may name the person who asked, and is for the ledger alone. */
-    const struct ending_reason reason = {.text = bytes_of_text("it was erased")};
     struct object_view view;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && object_view_at(engine, &view, cursor) == OK;
     const struct item *object = passed_on ? &view.item : item;
@@ -154,12 +165,41 @@ static void item_end(struct erasing *erasing, const struct page_head *head, uint
     const bool ours = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
     /* The messages about one request share an id, and are no versions of each other. A share that is not shown may be forged. */
     if (statement_is(object->type) && !bytes_equal_text(object->type, INQUIRY_TYPE)) {
-        ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason);
+        ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason_told());
         return;
     }
-    struct end end = ends_now(engine, name, END_ERASED, object->modified_ms);
-    if (ours) end.said = ends_said(engine, erasing->batch, object);
-    ending_put(engine, erasing->batch, name, &end, reason);
+    struct ended ended = {.id_bytes = name.id.size, .modified_ms = object->modified_ms};
+    memcpy(ended.name.author, name.author, AGENCY_ID_BYTES);
+    memcpy(ended.name.id, name.id.data, name.id.size);
+    if (ours) ended.said = ends_said(engine, erasing->batch, object);
+    buf_put_raw(&erasing->ended, (const uint8_t *)&ended, sizeof ended);
+}
+
+static int name_compare(const struct ended *a, const struct ended *b) {
+    return a->id_bytes != b->id_bytes ? (a->id_bytes < b->id_bytes ? -1 : 1) : memcmp(&a->name, &b->name, sizeof a->name);
+}
+
+static int ended_compare(const void *a, const void *b) {
+    const struct ended *x = a, *y = b;
+    const int order = name_compare(x, y);
+    return order != 0 ? order : x->modified_ms < y->modified_ms ? -1 : x->modified_ms > y->modified_ms;
+}
+
+/* An object gets one end, at the latest version that contains the value. */
+static void objects_end(struct erasing *erasing) {
+    found_each(erasing, item_end);
+    struct ended *list = (struct ended *)(void *)erasing->ended.data;
+    const size_t count = erasing->ended.size / sizeof *list;
+    if (erasing->ended.failed) erasing->err = ERR_MEMORY;
+    if (count > 1) qsort(list, count, sizeof *list, ended_compare);
+    for (size_t i = 0; i < count; i++) {
+        if (i + 1 < count && name_compare(&list[i], &list[i + 1]) == 0) continue;
+        const struct object_name name = {list[i].name.author, bytes_of(list[i].name.id, list[i].id_bytes)};
+        struct end end = ending_upto(erasing->engine, name, END_ERASED, list[i].modified_ms);
+        end.said = list[i].said;
+        ending_put(erasing->engine, erasing->batch, name, &end, reason_told());
+    }
+    buf_free(&erasing->ended);
 }
 
 static bool waiting_erase(void *context, const struct item *item) {
@@ -270,7 +310,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
     if (erasing.err == OK) {
-        found_each(&erasing, item_end);
+        objects_end(&erasing);
         if (erasing.err != OK) engine_fail(engine, "an object cannot be read again for its erasure: %s", err_text(erasing.err));
         erasing.err = OK;
         recall_asked_of(client)->wait.end = ending_of(engine)->next;

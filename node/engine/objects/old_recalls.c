@@ -1,5 +1,5 @@
 /* Reads the recalls of release 0.3.0 and earlier as ends. They stand under this store's own hash of the id, so they bar their
-   objects at this node only. */
+   objects at this node only. They do not say which versions were recalled: one that is still stored was meant to stay. */
 #include "node/engine/objects/ends.h"
 
 #include "node/engine/objects/recall_text.h"
@@ -14,7 +14,7 @@
 #define VALUE_BYTES 16 /* `modified`, and the hash of the content; empty: the object was published again on purpose */
 
 static void old_put(struct engine *engine, uint64_t id_mark, uint64_t modified_ms, uint64_t said) {
-    const struct end end = {END_RECALLED, modified_ms, END_ALL, 0, said ? said : END_SAID_NOTHING};
+    const struct end end = {END_RECALLED, modified_ms, END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING};
     ends_old_put(engine, id_mark, &end);
 }
 

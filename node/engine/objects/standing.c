@@ -22,6 +22,7 @@ static bool reaches(const struct end *end, uint64_t modified_ms, uint64_t writte
 
 static bool covers(struct ends ends, const struct end *end, const struct version *version, bool by_author) {
     if (is_lift(end) || !reaches(end, version->modified_ms, version->written_ms)) return false;
+    if (end->at_ms == END_UNDATED && version->written_ms != END_ALL) return false;
     if (standing_in_force(ends, end))
         return version->written_ms < end->at_ms || (by_author && end->kind != END_DROPPED && end->kind != END_IMPLIED);
     if (end->kind == END_IMPLIED) return false;

@@ -10,7 +10,7 @@
 /* One version of an object, as one node published it. */
 struct version {
     uint64_t modified_ms;
-    uint64_t written_ms;            /* the date of its block, by the clock of the node that signed it */
+    uint64_t written_ms;            /* the date of its block, by the clock of the node that signed it; END_ALL: none yet */
     uint8_t node_id[NODE_ID_BYTES]; /* that node */
     uint64_t seq;                   /* its block in that node's log */
     uint32_t index;                 /* its place in the block */
@@ -31,6 +31,7 @@ enum end_kind {
 };
 
 #define END_ALL          UINT64_MAX
+#define END_UNDATED      0 /* as `at_ms`: ends nothing that is written, and only bars publishing */
 #define END_SAID_NOTHING 1 /* as `said`: bars the value of a list, and no content */
 
 struct end {

@@ -74,15 +74,26 @@ static void successor_judge(struct engine *engine, struct publication *publicati
 /* Taking back always passes. Is the item, which the policy refuses, a version by which this agency revokes or ends an object? */
 static bool takes_back(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
     if ((flags & CONTROL_ITEM_GENERATED) || !(item->revoked || lifetime_over(item, engine_wall_ms(engine)))) return false;
-    const struct held_version *current = held_current(held_versions(engine, item->id), engine->agency_id);
-    return current && current->version.modified_ms < item->modified_ms + item->revoked &&
-           !sender_displaces(engine, &publication->user, item);
+    const struct held_versions held = held_versions(engine, item->id);
+    const struct held_version *current = held_current(held, engine->agency_id);
+    if (held.err != OK || !current || current->version.modified_ms >= item->modified_ms + item->revoked) return false;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        struct page_head head;
+        struct item stored;
+        struct bytes encoded;
+        if (each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (store_item(engine->store, each->cursor, &head, &stored, &encoded) != OK) return false;
+        if (!sender_replaces(&publication->user, &stored)) return false;
+        /* This revocation is out already, and only its further audience is refused. */
+        if (each == current && stored.revoked && stored.modified_ms == item->modified_ms) return false;
+    }
+    return true;
 }
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
 static void take_back(struct engine *engine, struct publication *publication, const struct item *item) {
     const struct object_name name = {engine->agency_id, item->id};
-    const struct end end = ends_now(engine, name, END_RECALLED, item->modified_ms);
+    const struct end end = ending_upto(engine, name, END_RECALLED, item->modified_ms);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
         engine_fail(engine, "out of memory for a publication");

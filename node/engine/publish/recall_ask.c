@@ -26,7 +26,8 @@ struct target {
     uint8_t id[ITEM_ID_BYTES_MAX];
     size_t id_bytes;
     uint64_t modified_ms, said;
-    uint64_t cursor; /* of a version that goes while older ones stay; 0: all versions up to `modified_ms` go */
+    bool alone;      /* one version goes, and others stay; otherwise all up to `modified_ms` go */
+    uint64_t cursor; /* of that version; 0: it waits in the outbox */
 };
 
 struct recalling {
@@ -61,8 +62,8 @@ void recall_blocks_count(struct recall_asked *asked, struct buf *blocks) {
     buf_free(blocks);
 }
 
-static struct target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor) {
-    struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .cursor = cursor};
+static struct target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor, bool alone) {
+    struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
     if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
     secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
@@ -97,7 +98,8 @@ static bool waiting_take(void *context, const struct item *item) {
     }
     buf_free(&text);
     if (!name || !principal_sees(&recalling->client->principal, item)) return false;
-    const struct target target = target_of(recalling, item, 0);
+    /* Only a login is sure to see all stored versions. */
+    const struct target target = target_of(recalling, item, 0, recalling->client->principal.role != BY_LOGIN);
     target_add(recalling, &target);
     recall_asked_of(recalling->client)->versions++;
     name->waits = true;
@@ -133,9 +135,26 @@ static bool answers_for(const struct engine *engine, const uint8_t *node_id) {
 
 struct versions_found {
     bool own, hidden;
+    bool too_wide;          /* a version would end that the request does not include */
     const uint8_t *foreign; /* the author of a version that this node cannot recall */
     enum err err;
 };
+
+/* The least `modified` of this agency's versions that the request leaves alone; END_ALL: it leaves none. */
+static uint64_t staying_ms(const struct recalling *recalling, struct held_versions held) {
+    struct engine *engine = recalling->engine;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (!each->shown || each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        const bool read = store_item(engine->store, each->cursor, &head, &item, &encoded) == OK;
+        if (read && statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
+        if (!read || !principal_sees(&recalling->client->principal, &item) || !chosen(recalling->ask, each->cursor))
+            return each->version.modified_ms;
+    }
+    return END_ALL;
+}
 
 /* Goes through the versions from the oldest. One that the client may not see counts as not stored. */
 static struct versions_found versions_add(struct recalling *recalling, struct bytes id) {
@@ -143,7 +162,8 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
     const struct held_versions held = held_versions(engine, id);
     struct versions_found found = {.err = held.err};
     struct target upto = {0};
-    bool older_stays = false;
+    const uint64_t stays_ms = staying_ms(recalling, held);
+    const bool keeps_older = bytes_equal_text(recalling->ask->reason, RECALL_REASON_ALONE);
     for (const struct held_version *each = held.list; each < held.list + held.count && found.err == OK; each++) {
         struct page_head head;
         struct item item;
@@ -155,18 +175,16 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
         const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
         const bool seen = principal_sees(&recalling->client->principal, &item);
         found.hidden = found.hidden || (ours && !seen);
-        if (!seen || !chosen(recalling->ask, each->cursor)) {
-            older_stays = older_stays || (ours && each->shown);
-            continue;
-        }
+        if (!seen || !chosen(recalling->ask, each->cursor)) continue;
         if (!here && !(ours && answers_for(engine, each->node_id))) {
             found.foreign = each->author;
             continue;
         }
-        /* Another node can only be told to recall all up to a version. */
-        const struct target target = target_of(recalling, &item, older_stays && here ? each->cursor : 0);
-        if (target.cursor != 0) target_add(recalling, &target);
-        if (target.cursor == 0) upto = target;
+        const struct target target = target_of(recalling, &item, each->cursor, item.modified_ms >= stays_ms);
+        /* Another node can only be told to recall all up to a version. And older versions end with the current one. */
+        found.too_wide |= target.alone && (!here || (each->current && item.modified_ms > stays_ms && !keeps_older));
+        if (target.alone) target_add(recalling, &target);
+        if (!target.alone) upto = target;
         recall_block_note(&recalling->blocks, each->node_id, each->seq);
         recall_asked_of(recalling->client)->wait.own |= here;
         found.own = true;
@@ -185,9 +203,13 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
                              "the versions of %.*s cannot be read: %s; nothing was recalled. See `comity status`", shown, id.data,
                              err_text(found.err));
     /* The agency's other nodes would recall all earlier versions, whatever their labels. */
-    if (found.own && found.hidden && orders_wanted(engine))
+    if (found.own && found.hidden && (found.too_wide || orders_wanted(engine)))
         return server_refuse(client, ERR_DENIED, "this %s may not recall %.*s: ask the node's operator",
                              principal_role_name(client->principal.role), shown, id.data);
+    if (found.too_wide)
+        return server_refuse(client, ERR_DENIED,
+                             "older versions of %.*s would end too: ask the node that published this version, or name all versions",
+                             shown, id.data);
     if (found.own || name_find(recalling, id)->waits) {
         recall_asked_of(client)->objects++;
         return OK;
@@ -218,15 +240,15 @@ static void target_end(struct recalling *recalling, const struct target *target)
     const enum end_kind kind = cause == RECALL_BY_ERASURE       ? END_ERASED
                                : cause != recalling->ask->cause ? END_DROPPED
                                                                 : END_RECALLED;
-    struct end end = ends_now(engine, name, kind, target->modified_ms);
+    struct end end = ending_upto(engine, name, kind, target->modified_ms);
     if (kind != END_DROPPED) end.said = target->said;
-    if (target->cursor == 0) {
+    if (!target->alone) {
         ending_put(engine, recalling->batch, name, &end, reason);
         return;
     }
     end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */
     ends_share(engine, recalling->batch, name, &end, bytes_of(NULL, 0));
-    ending_one(engine, recalling->batch, name, target->cursor, cause, reason);
+    if (target->cursor != 0) ending_one(engine, recalling->batch, name, target->cursor, cause, reason);
 }
 
 static enum err targets_find(struct recalling *recalling) {
@@ -291,7 +313,7 @@ static void act_record(struct engine *engine, struct client *client, const struc
     const uint64_t objects = recall_asked_of(client)->objects;
     char first[ITEM_ID_BYTES_MAX + 1];
     snprintf(first, sizeof first, "%.*s", (int)(id.size < sizeof first ? id.size : sizeof first - 1), (const char *)id.data);
-    const char *what = ask->ids.count > 1 ? "several objects" : strstr(first, "--") ? first : "waiting objects";
+    const char *what = ask->ids.count > 1 ? "several objects" : stixid_type(id).size > 0 ? first : "waiting objects";
     ledger_act(engine, NULL, client, "recall", what);
     log_event(LOG_RECALL_ASKED, LOG_FIELDS(LOG_NUMBER("objects", objects), LOG_NUMBER("uid", client->uid)),
               "user %u recalled %llu object%s", (unsigned)client->uid, (unsigned long long)objects, objects == 1 ? "" : "s");

@@ -50,6 +50,16 @@ void ending_again(struct engine *engine, struct store_batch *batch, struct objec
     ending_one(engine, batch, name, 0, cause_of(kind), reason);
 }
 
+struct end ending_upto(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms) {
+    struct end end = ends_now(engine, name, kind, modified_ms);
+    const struct held_versions held = held_versions(engine, name.id);
+    for (const struct held_version *each = held.list; each < held.list + held.count && end.at_ms != END_ALL; each++)
+        if (each->shown && !each->version.passed_on && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
+            each->version.modified_ms <= modified_ms && each->version.written_ms >= end.at_ms)
+            end.at_ms = each->version.written_ms + 1;
+    return end;
+}
+
 void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct ending_reason reason) {
     const bool own = is_own(engine, name.author), whole = end->written_ms == END_ALL;
@@ -62,9 +72,10 @@ void ending_put(struct engine *engine, struct store_batch *batch, struct object_
         buf_free(&hint);
     }
     if (end->kind == END_IMPLIED) return;
-    if (own && (whole || end->modified_ms > 0))
-        orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text);
     ending_again(engine, batch, name, end->kind, reason);
+    if (own && (whole || end->modified_ms > 0))
+        orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text,
+                    end->kind == END_RECALLED || end->kind == END_ERASED);
 }
 
 void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,

@@ -43,13 +43,17 @@ struct ending {
     unsigned searches;    /* 1: one is under way; 2: another has to follow */
     struct buf uncovered; /* cursors of older versions that may become current when a removal is on disk */
     bool fence_due;       /* hidden versions have returned, so consumers must start over */
+    uint64_t fenced_ms;   /* when the fences so far are paid off */
 };
 MODULE_STATE(ending);
 
 /* Ends the versions of this agency's object up to `modified_ms`, at all of its nodes and readers. */
 void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,
                 struct bytes reason);
-/* The same for any end of any author's object. Siblings are told, unless they come to the same end by themselves. */
+/* Like ends_now, but dated after the stored versions that it covers, whatever their nodes' clocks said. Views end. */
+struct end ending_upto(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms);
+/* Like ending_add, for any end of any author's object. Siblings are told, unless they come to the same end by themselves. Views
+   end. */
 void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct ending_reason reason);
 /* Carries out the ends that the object has already. */

@@ -23,6 +23,8 @@
 #define SEARCH_ITEMS 4096 /* in one round */
 #define RETRY_MS     10000
 #define SOON_MS      50
+#define FENCES_FREE  3 /* after these, one in FENCE_MS */
+#define FENCE_MS     (10 * 60 * 1000ull)
 
 void ending_job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t number) {
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_ENDING "%016" PRIx64, number);
@@ -71,6 +73,7 @@ struct step {
     struct secrecy source;
     struct buf leaving; /* struct leaving */
     struct buf lost;    /* lost_recall.h */
+    struct inflight objects; /* those that the first pass has seen */
 };
 
 /* False: the job belongs to a later step. */
@@ -99,6 +102,7 @@ static void step_run(struct step *step, uint64_t first, store_visit_meta *visit)
 static void step_free(struct step *step) {
     buf_free(&step->reason);
     buf_free(&step->leaving);
+    inflight_free(&step->objects);
 }
 
 /* --- the first pass: items of other nodes --- */
@@ -138,13 +142,19 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     return OK;
 }
 
+/* Each version that comes after its end makes a job, and the first of them does the work of all. */
+static bool is_repeat(struct step *step, const struct ending_job *job) {
+    const uint64_t mark = store_id_mark(step->engine->store, job->id) ^ get_be64(job->author);
+    return job->cursor == 0 && !inflight_add(&step->objects, mark | 1);
+}
+
 static bool others_find(void *context, const char *key, struct bytes value) {
     struct step *step = context;
     struct ending_job job;
     bool own = false;
     if (!ending_job_read(&job, value)) return true;
     if (!step_takes(step, job_number(key), &job)) return false;
-    struct held_versions held = held_versions(step->engine, job.id);
+    struct held_versions held = is_repeat(step, &job) ? (struct held_versions){0} : held_versions(step->engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         if (!is_due(step->engine, &job, each)) continue;
         own = own || is_here(step->engine, each->node_id);
@@ -177,8 +187,9 @@ static void leaving_remove(struct step *step) {
 
 static void others_remove(struct engine *engine) {
     struct ending *ending = ending_of(engine);
+    const uint64_t end = ending->next; /* settling may add jobs, which cannot be read yet */
     engine_settle(engine);
-    struct step step = {.engine = engine, .end = ending->next, .batch = store_batch_new(engine->store)};
+    struct step step = {.engine = engine, .end = end, .batch = store_batch_new(engine->store)};
     if (!step.batch) return;
     step_run(&step, ending->removed, others_find);
     lost_recall_make(engine, &step.lost, step.cause, bytes_of_buf(&step.reason), step.source.tlp ? step.source : secrecy_unknown());
@@ -262,7 +273,7 @@ static void search_go_on(struct engine *engine) {
 
 /* --- a round --- */
 
-/* Consumers have passed the older version, so they must start over to get it. */
+/* Consumers have passed the older version, so they must start over to get it. Any partner can cause that, so it is rationed. */
 static void fence_set(struct engine *engine) {
     struct ending *ending = ending_of(engine);
     struct object_view view;
@@ -270,11 +281,17 @@ static void fence_set(struct engine *engine) {
         ending->fence_due = object_view_at(engine, &view, get_be64(ending->uncovered.data + at)) == OK;
     buf_free(&ending->uncovered);
     if (!ending->fence_due) return;
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (ending->fenced_ms > now_ms + FENCES_FREE * FENCE_MS) {
+        engine_wake_at(engine, ending->fenced_ms - FENCES_FREE * FENCE_MS);
+        return;
+    }
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     tombstones_fence(engine, batch, (1u << POLICY_EXIT_END) - 1);
     withdraw_commit(engine, batch);
-    ending_of(engine)->fence_due = false;
+    ending->fence_due = false;
+    ending->fenced_ms = (ending->fenced_ms > now_ms ? ending->fenced_ms : now_ms) + FENCE_MS;
 }
 
 void ending_work(struct engine *engine) {

@@ -1,6 +1,7 @@
 #include "node/engine/recall/orders.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/objects/held.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
@@ -11,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define IN_ONE_GO 64
+#define IN_ONE_GO 1024
 
 struct order {
     struct bytes object_id;
@@ -47,8 +48,10 @@ static struct records *orders(const struct engine *engine) { return (struct reco
 
 static size_t find(const struct engine *engine, struct bytes object_id, struct order *out) {
     const struct records *records = orders(engine);
+    const uint64_t mark = store_id_mark(engine->store, object_id);
     for (size_t i = 0; i < records->count; i++)
-        if (order_read(out, records_at(records, i)) && bytes_equal(out->object_id, object_id)) return i;
+        if (records->rows[i].mark == mark && order_read(out, records_at(records, i)) && bytes_equal(out->object_id, object_id))
+            return i;
     return SIZE_MAX;
 }
 
@@ -63,12 +66,20 @@ static bool over(const void *context, struct bytes value) {
 static enum err keep(struct engine *engine, struct store_batch *batch, size_t at, const struct order *order) {
     const struct records_cause cause = {engine->agency_id, over, NULL};
     recalls_of(engine)->orders_due = recalls_of(engine)->orders_told = true;
-    return records_keep(orders(engine), batch, at, order_schema(), order, &cause);
+    const uint64_t mark = store_id_mark(engine->store, order->object_id);
+    const enum err err = records_keep(orders(engine), batch, at, order_schema(), order, &cause);
+    if (err == OK && at == SIZE_MAX) orders(engine)->rows[orders(engine)->count - 1].mark = mark;
+    return err;
 }
 
 enum err orders_load(struct engine *engine) {
+    struct records *records = orders(engine);
+    struct order order;
     recalls_of(engine)->orders_due = true;
-    return records_load(orders(engine), engine->store, META_RECALL_ORDER, engine->agency_id);
+    const enum err err = records_load(records, engine->store, META_RECALL_ORDER, engine->agency_id);
+    for (size_t i = 0; i < records->count; i++)
+        if (order_read(&order, records_at(records, i))) records->rows[i].mark = store_id_mark(engine->store, order.object_id);
+    return err;
 }
 
 bool orders_wanted(const struct engine *engine) {
@@ -78,12 +89,39 @@ bool orders_wanted(const struct engine *engine) {
     return count > 1;
 }
 
+/* The stored versions of an own object, seen from one `modified`. */
+struct around {
+    uint64_t sibling_ms; /* when a sibling last wrote a version up to it; 0: none is stored */
+    uint64_t next_ms;    /* the `modified` of the next version; END_ALL: there is none */
+};
+
+static struct around around_of(struct engine *engine, struct bytes object_id, uint64_t modified_ms) {
+    const struct held_versions held = held_versions(engine, object_id);
+    struct around around = {.next_ms = END_ALL};
+    for (const struct held_version *each = held.list; each < held.list + held.count && around.next_ms == END_ALL; each++) {
+        if (each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (each->version.modified_ms > modified_ms)
+            around.next_ms = each->version.modified_ms;
+        else if (memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) != 0 && each->version.written_ms > around.sibling_ms)
+            around.sibling_ms = each->version.written_ms;
+    }
+    return around;
+}
+
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
-                 enum recall_cause cause, struct bytes reason) {
-    struct order held, order = {object_id, modified_ms, cause, engine_wall_ms(engine), reason, {0}};
+                 enum recall_cause cause, struct bytes reason, bool bars) {
+    uint8_t id[ITEM_ID_BYTES_MAX] = {0}; /* the caller's may be in a page */
+    struct order held, order = {bytes_of(id, object_id.size), modified_ms, cause, engine_wall_ms(engine), reason, {0}};
     if (memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET | MEMORY_UNLINKED, NULL) == 0) return;
-    size_t at = find(engine, object_id, &held);
-    if (at != SIZE_MAX && held.modified_ms >= modified_ms) return;
+    memcpy(id, object_id.data, object_id.size);
+    const struct around around = around_of(engine, order.object_id, modified_ms);
+    if (!bars && around.sibling_ms == 0) return;
+    const size_t at = find(engine, order.object_id, &held);
+    if (at != SIZE_MAX && held.modified_ms >= modified_ms) {
+        /* A sibling has published the object again since. It takes only a later `modified` for a new order. */
+        if (around.sibling_ms <= held.given_ms || held.modified_ms + 1 >= around.next_ms) return;
+        order.modified_ms = held.modified_ms + 1;
+    }
     if (keep(engine, batch, at, &order) != OK)
         engine_notice(engine, "a recall was not sent to this agency's other nodes: recall the object there as well");
 }
@@ -144,14 +182,15 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
 bool orders_pump(struct engine *engine) {
     struct records *records = orders(engine);
     struct recalls *recalls = recalls_of(engine);
+    struct store_batch *batch = NULL;
     size_t looked = 0;
     if (!recalls->orders_due) return true;
     if (ending_done(engine, (struct ending_wait){1, ending_of(engine)->next, true}) != OK) return false;
-    for (size_t i = 0; i < records->count; i++) {
+    for (size_t i = 0; i < records->count && looked < IN_ONE_GO; i++) {
         struct order order;
         struct buf done = {0};
         if (!order_read(&order, records_at(records, i)) || has(order.done, engine->node_id)) continue;
-        struct store_batch *batch = looked++ < IN_ONE_GO ? store_batch_new(engine->store) : NULL;
+        if (looked++ == 0) batch = store_batch_new(engine->store);
         if (!batch) return false;
         join(&done, order.done, bytes_of(engine->node_id, NODE_ID_BYTES));
         order.done = bytes_of_buf(&done);
@@ -159,9 +198,9 @@ bool orders_pump(struct engine *engine) {
             end_put(engine, batch, &order);
         else if (done.failed || keep(engine, batch, i, &order) != OK)
             engine_fail(engine, "out of memory for a recall");
-        store_commit(engine->store, batch, 0);
         buf_free(&done);
     }
+    if (batch) store_commit(engine->store, batch, 0);
     recalls->orders_due = looked > 0;
     return looked == 0;
 }

@@ -13,9 +13,10 @@
 struct engine;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or
-   all of them get the end over their link. */
+   all of them get the end over their link. An order also bars the object where it arrives. Unless the end is meant to do that
+   (`bars`), one is given only for a version that a sibling has published. Views end. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
-                 enum recall_cause cause, struct bytes reason);
+                 enum recall_cause cause, struct bytes reason, bool bars);
 
 bool orders_wanted(const struct engine *engine); /* does this agency have another node to send recall orders to? */
 enum err orders_load(struct engine *engine) MUST_USE;
