@@ -386,7 +386,8 @@ static void test_a_token_cannot_revoke_a_stricter_observable(void **state) {
     struct item item;
     struct bytes encoded;
     char text[200];
-    (void)snprintf(text, sizeof text, "{\"type\":\"domain-name\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"value\":\"one.example\"}", id);
+    (void)snprintf(text, sizeof text, "{\"type\":\"domain-name\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"value\":\"one.example\"}",
+                   id);
     world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "name.json", text));
     world_run(world, 5 * SECOND);
     assert_int_equal(store_item(engine->store, held_versions(engine, bytes_of_text(id)).list->cursor, &head, &item, &encoded), OK);
@@ -420,7 +421,8 @@ static void test_many_versions_end_once(void **state) {
     world_stop(world, second);
     /* As if each version had arrived after an end. */
     struct store_batch *batch = store_batch_new(engine->store);
-    const struct end end = ends_now(engine, name, END_RECALLED, held_versions(engine, name.id).list[DAYS / 2 - 1].version.modified_ms);
+    const struct end end =
+        ends_now(engine, name, END_RECALLED, held_versions(engine, name.id).list[DAYS / 2 - 1].version.modified_ms);
     ends_add(engine, batch, name, &end);
     for (unsigned i = 0; i < DAYS / 2; i++) ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){0});
     store_commit(engine->store, batch, 0);

@@ -71,8 +71,8 @@ struct step {
     enum recall_cause cause;
     struct buf reason;
     struct secrecy source;
-    struct buf leaving; /* struct leaving */
-    struct buf lost;    /* lost_recall.h */
+    struct buf leaving;      /* struct leaving */
+    struct buf lost;         /* lost_recall.h */
     struct inflight objects; /* those that the first pass has seen */
 };
 
