@@ -249,7 +249,8 @@ static void test_lists(void **state) {
     world_close(world);
 }
 
-/* What the policy would not send does not hit, from the moment that it says so, and the officer learns what is left out for whom. */
+/* What the policy would not send does not hit, from the moment that it says so, and the officer learns what is left out for
+   whom. */
 static void test_policy_decides(void **state) {
     struct world *world = *state = pair_open(2, 391, "yes");
     world_must(world, B, "case add heron --value informer.example --police-data");

@@ -80,7 +80,8 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
         if (!row.reviewed) row_send(engine, client, &listed);
     }
     /* A listing of an earlier release is its case's affair, and scripts of that release do not expect it here. */
-    if (!created && kind != ACCESS_LISTING) row_send(engine, client, &(struct listed){.state = "no origin", .kind = kind, .key = key, .text = text});
+    if (!created && kind != ACCESS_LISTING)
+        row_send(engine, client, &(struct listed){.state = "no origin", .kind = kind, .key = key, .text = text});
 }
 
 static enum err list_go_on(struct engine *engine, struct client *client) {

@@ -2,8 +2,8 @@
    object: it stands under a hash of author and id, made with a key that only this agency's nodes have. A node makes such a key when
    it needs one and knows none, so an agency may have several.
 
-   The keys, and the ends that are acts of the agency, are facts of its memory (memory.h). What each node concludes by itself has the
-   meta key "secret/end/HASH/MARK", where MARK tells the ends of one object apart. */
+   The keys, and the ends that are acts of the agency, are facts of its memory (memory.h). What each node concludes by itself has
+   the meta key "secret/end/HASH/MARK", where MARK tells the ends of one object apart. */
 #ifndef NODE_ENDS_H
 #define NODE_ENDS_H
 

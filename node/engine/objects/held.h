@@ -47,8 +47,8 @@ void held_cache_free(struct engine *engine);
 void held_cache_age(struct engine *engine); /* once a round */
 void held_cache_stored(struct engine *engine, uint64_t ticket);
 
-/* The versions of all authors, valid until the next call of a function of this file. Other pages may be read, so views end; `id` may
-   point into one. */
+/* The versions of all authors, valid until the next call of a function of this file. Other pages may be read, so views end; `id`
+   may point into one. */
 struct held_versions held_versions(struct engine *engine, struct bytes id);
 /* The same, but none if the id is stored only once. That is known without reading a page, and mostly without the index. */
 struct held_versions held_rivals(struct engine *engine, struct bytes id);

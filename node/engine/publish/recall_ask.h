@@ -1,5 +1,5 @@
-/* recall_ask: a client's request to recall objects. It records their ends (recall/ending.h), and answers when this node has done its
-   part. The node completes the recall without the client, also after a restart. */
+/* recall_ask: a client's request to recall objects. It records their ends (recall/ending.h), and answers when this node has done
+   its part. The node completes the recall without the client, also after a restart. */
 #ifndef NODE_RECALL_ASK_H
 #define NODE_RECALL_ASK_H
 

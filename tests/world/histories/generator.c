@@ -1,4 +1,5 @@
-/* Makes a history from a seed, before it runs. Each seed mixes about half of the themes, over few objects, so that steps collide. */
+/* Makes a history from a seed, before it runs. Each seed mixes about half of the themes, over few objects, so that steps
+   collide. */
 #include "crypto/bytes.h"
 #include "crypto/random.h"
 #include "tests/world/histories/steps.h"

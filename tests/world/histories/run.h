@@ -104,7 +104,8 @@ void exits_poll(struct run *run, unsigned slot); /* its followers fetch what is 
 void exits_check(struct run *run, unsigned slot);
 
 /* --- stored.c: looks into the stores --- */
-/* Blocks and recalls in the running nodes' own logs, but for those in which siblings compare their records, which the clock brings. */
+/* Blocks and recalls in the running nodes' own logs, but for those in which siblings compare their records, which the clock
+   brings. */
 unsigned stored_writings(const struct run *run);
 void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
 void residue_check(struct run *run, unsigned slot, unsigned object);

@@ -44,7 +44,8 @@ export const formats = [
   ["{} asks for information ({*})", "{1} bittet um Auskunft ({2})"],
   [
     "this agency's node {} has sent more facts than a day allows; revoke it if it may be stolen",
-    "Der eigene Knoten {1} hat mehr Fakten gesendet, als an einem Tag erlaubt sind; widerrufen Sie ihn, falls er gestohlen sein könnte",
+    "Der eigene Knoten {1} hat mehr Fakten gesendet, als an einem Tag erlaubt sind; widerrufen Sie ihn, falls er gestohlen " +
+      "sein könnte",
   ],
   [
     "this agency's node {} runs an older release, and does not learn what the others sent or recalled",
@@ -52,7 +53,8 @@ export const formats = [
   ],
   [
     "this agency's node {} may not know what the others sent or recalled: that needs a direct link to it",
-    "Der eigene Knoten {1} weiß vielleicht nicht, was die anderen gesendet oder zurückgerufen haben: Das braucht eine direkte Verbindung",
+    "Der eigene Knoten {1} weiß vielleicht nicht, was die anderen gesendet oder zurückgerufen haben: Das braucht eine direkte " +
+      "Verbindung",
   ],
   [
     "{} asks whether it may pass an object of this agency with the handling code {} on to {}",
@@ -194,19 +196,24 @@ export const formats = [
   ["{} of {} hooks failed in their last run", "{1} von {2} Hooks sind beim letzten Lauf gescheitert"],
   [
     "the store is damaged: {*}. Answers that need that data fail. Check the disk, stop the node and repair it",
-    "Der Speicher ist beschädigt: {1}. Abfragen, die diese Daten brauchen, scheitern. Prüfen Sie den Datenträger, halten Sie den Knoten an und reparieren Sie ihn",
+    "Der Speicher ist beschädigt: {1}. Abfragen, die diese Daten brauchen, scheitern. Prüfen Sie den Datenträger, halten Sie " +
+      "den Knoten an und reparieren Sie ihn",
   ],
   [
     "key files or cards are damaged: {*}. Put sound copies in their place; a partner without its card receives nothing",
     "Schlüsseldateien oder Karten sind beschädigt: {1}. Ersetzen Sie sie durch heile Kopien; ein Partner ohne Karte erhält nichts",
   ],
   [
-    "{} entries of this node's own log were lost, and it signs nothing until a peer has sent them back. If none has them, give the node a new key",
-    "{1} Einträge des eigenen Logs sind verloren. Der Knoten signiert nichts, bis ein anderer sie zurückgeschickt hat. Hat sie keiner, geben Sie ihm einen neuen Schlüssel",
+    "{} entries of this node's own log were lost, and it signs nothing until a peer has sent them back. If none has them, give " +
+      "the node a new key",
+    "{1} Einträge des eigenen Logs sind verloren. Der Knoten signiert nichts, bis ein anderer sie zurückgeschickt hat. Hat sie " +
+      "keiner, geben Sie ihm einen neuen Schlüssel",
   ],
   [
-    "a repair has kept the damaged store in store.damaged, in the node's directory. Nothing counts as erased while it is there: remove it once the lost data is back or given up",
-    "Eine Reparatur hat den beschädigten Speicher in store.damaged im Verzeichnis des Knotens aufbewahrt. Solange er dort liegt, gilt nichts als gelöscht: Entfernen Sie ihn, sobald die verlorenen Daten zurück oder aufgegeben sind",
+    "a repair has kept the damaged store in store.damaged, in the node's directory. Nothing counts as erased while it is " +
+      "there: remove it once the lost data is back or given up",
+    "Eine Reparatur hat den beschädigten Speicher in store.damaged im Verzeichnis des Knotens aufbewahrt. Solange er dort " +
+      "liegt, gilt nichts als gelöscht: Entfernen Sie ihn, sobald die verlorenen Daten zurück oder aufgegeben sind",
   ],
   ["only {} MiB are free on the store's file system: {*}", "Auf dem Datenträger des Speichers sind nur {1} MiB frei: {2}"],
   [

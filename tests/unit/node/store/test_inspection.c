@@ -76,8 +76,8 @@ static void test_crc_mend(void **state) {
     assert_false(crc32c_mend(text, 9, masked));
 }
 
-/* A table of the index is changed, cut or removed under the open store: each look-up is right or an error, which is recorded with the
-   file's name. Then the store makes the index anew. */
+/* A table of the index is changed, cut or removed under the open store: each look-up is right or an error, which is recorded with
+   the file's name. Then the store makes the index anew. */
 static void test_index_mended(void **state) {
     struct fixture *f = *state;
     char path[DIR_PATH_MAX];

@@ -111,7 +111,8 @@ static void unlimited_make(struct buf *out, struct bytes key) {
     gnutls_x509_privkey_deinit(secret);
 }
 
-/* An earlier release's authority is reported, and goes on renewing. A limited one with the same key is no issuer for other sites. */
+/* An earlier release's authority is reported, and goes on renewing. A limited one with the same key is no issuer for other
+   sites. */
 static void limited(void **state) {
     struct buf authority = {0}, keys = {0}, earlier = {0}, first = {0}, second = {0}, again = {0};
     (void)state;
