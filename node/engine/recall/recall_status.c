@@ -23,6 +23,7 @@ struct status {
     uint32_t row_count;
     uint64_t block; /* whose readers are being listed */
     uint64_t blocks, since_ms, waiting;
+    uint64_t not_asked; /* nodes whose receipts are unknown, and that the recall does not wait for */
     struct bytes reason;
 };
 
@@ -101,6 +102,14 @@ static void ordered_put(struct status *status) {
     }
 }
 
+/* Was the order carried out before this node's upgrade? Since then each order makes an end. */
+static bool ordered_earlier(struct engine *engine, struct bytes id) {
+    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].at_ms > 0) return false;
+    return true;
+}
+
 /* ERR_NOT_FOUND: no recall of it is known. */
 static enum err object_put(struct status *status, struct bytes id, struct object_recall *recall) {
     struct engine *engine = status->engine;
@@ -119,7 +128,10 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     if (err == OK && !known && status->row_count == 0) return ERR_NOT_FOUND;
     if (ordered && status->row_count == 0) ordered_put(status);
     /* Without a block the object never left the outbox, unless a node of an earlier release had it. */
-    lagging_put(status, MEMORY_ARRIVING | (status->row_count == 0 ? MEMORY_OLDER : 0));
+    const unsigned older = status->row_count == 0 ? MEMORY_OLDER : 0;
+    /* An upgrade reopens no recall that was reported as complete. */
+    if (ordered && ordered_earlier(engine, id)) status->not_asked = memory_lagging(engine, older, NULL);
+    lagging_put(status, MEMORY_ARRIVING | (status->not_asked > 0 ? 0 : older));
     return err;
 }
 
@@ -149,7 +161,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     if (err == OK) err = buf_result(&status.rows);
     if (err == OK) {
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
-                     KEY("reason", status.reason),
+                     KEY_IF(status.not_asked > 0, KEY("nodes_not_asked", status.not_asked)), KEY("reason", status.reason),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),
                      KEY("since_ms", status.since_ms), KEY("waiting", status.waiting));
         server_document(client, frame->tag, &body);
