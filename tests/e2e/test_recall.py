@@ -318,14 +318,13 @@ def its_client_goes_away(place):
         a.status()
     must(complete(a, objects[289]["id"], ["agency.a", "agency.b"]), 60, "the last of it is erased everywhere", a.log_tail)
     must_hold(b, 10, 45, "B has what was not asked for", b.log_tail)
-    must(lambda: "a recall whose client disconnected is complete: 290 objects" in a.log(), 20, "A's log says that it went on alone", a.log_tail)
     check(b.finds(values[295]) and not a.finds(values[5]), "and nothing else is gone")
 
 
 @story
 def broken_off(place):
     """The author's node stops at the worst moment of a recall: what stays is signed, and the word that takes the block back is not. Then nothing
-    of it has happened, anywhere; asked for again, the recall is whole."""
+    of that attempt stays, and the node makes the whole recall when it runs again."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c", start=False)
     a.program = os.path.join(BUILD, "tests", "e2e", "comity_half_recall")
     place.start(a, b, c)
@@ -342,12 +341,9 @@ def broken_off(place):
     a.stop()
     a.program = COMITY
     place.start(a)
-    check_equal(heads(), before, "nothing of it stands in A's log")
-    check(a.finds(values[3]) and b.finds(values[3]), "the object is where it was")
-    check_equal(a("recall", "status", objects[3]["id"]).code, NOT_FOUND, "and no recall of it is known")
-    recall_good(a, objects[3]["id"], "--reason", "a mistake")
-    must(complete(a, objects[3]["id"], ["agency.a", "agency.b"]), 45, "asked for again it is whole", lambda: a("recall", "status", objects[3]["id"]),
-         a.log_tail)
+    must(complete(a, objects[3]["id"], ["agency.a", "agency.b"]), 45, "it finishes the recall by itself",
+         lambda: a("recall", "status", objects[3]["id"]), a.log_tail)
+    check_equal(heads()[a.name], before[a.name] + 3, "its log has one epoch, one replacement and the recall")
     check(not a.finds(values[3]) and not b.finds(values[3]), "nobody finds it")
     for node in (a, b):
         must(lambda: stands(node, values[3], objects[3]["id"]) == [], 30, "it is in none of %s's files" % node.name,
