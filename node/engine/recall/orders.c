@@ -64,7 +64,9 @@ static bool over(const void *context, struct bytes value) {
 }
 
 static enum err keep(struct engine *engine, struct store_batch *batch, size_t at, const struct order *order) {
-    const struct records_cause cause = {engine->agency_id, over, NULL};
+    /* Orders are carried out from the oldest, so if that one must stay, a search for another is in vain. */
+    const bool room = orders(engine)->count > 0 && over(NULL, records_at(orders(engine), 0));
+    const struct records_cause cause = {engine->agency_id, room ? over : NULL, NULL};
     recalls_of(engine)->orders_due = recalls_of(engine)->orders_told = true;
     const uint64_t mark = store_id_mark(engine->store, order->object_id);
     const enum err err = records_keep(orders(engine), batch, at, order_schema(), order, &cause);
