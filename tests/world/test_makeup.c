@@ -303,6 +303,20 @@ static void test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got(void **st
     world_close(world);
 }
 
+static void test_a_reader_gets_what_was_sealed_to_it_just_after_it_left(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 23);
+    publish(world, A, VERSION("1", "coral.example"), "--tlp amber --to b");
+    world_stop(world, B);
+    publish(world, A, VERSION("2", "shoal.example"), "--tlp amber --to b");
+    for (size_t i = 0; i < 8; i++) world_sleep(world, 10 * DAY);
+    world_start(world, B);
+    world_run(world, 3 * MINUTE);
+    assert_true(world_finds(world, B, "shoal.example"));
+    assert_false(world_finds(world, B, "coral.example"));
+    world_close(world);
+}
+
 /* --- retired nodes and restored readers --- */
 
 static void retire(struct world *world, size_t by, size_t node) {
@@ -457,6 +471,7 @@ int main(void) {
         world_test(test_a_correction_reaches_the_readers_of_each_form),
         world_test(test_a_reader_that_may_not_have_the_new_version_loses_the_old_one),
         world_test(test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got),
+        world_test(test_a_reader_gets_what_was_sealed_to_it_just_after_it_left),
         world_test(test_a_sibling_serves_what_a_retired_node_published),
         world_test(test_a_restored_node_says_what_it_lacks),
         world_test(test_the_history_of_a_retired_node_is_not_lost),

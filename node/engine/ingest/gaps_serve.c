@@ -62,7 +62,7 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
 static void expired_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
     struct serving *serving = context;
     struct engine *engine = serving->engine;
-    if (body->expires_ms > engine_wall_ms(engine) || !sent_to_node(&address_of(engine, node_id, seq)->readers, serving->heir))
+    if (publisher_fetchable(engine, body->expires_ms) || !sent_to_node(&address_of(engine, node_id, seq)->readers, serving->heir))
         return;
     if (recall_place_find(engine, node_id, seq, &serving->place))
         makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id, true);
@@ -79,7 +79,7 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
     serving.agency = engine_agency(engine, log.agency_id);
     if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
     const struct agency_node *self = agency_node_find(own, engine->node_id);
-    if (self && since_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine))
+    if (self && !publisher_fetchable(engine, since_ms + PUBLISHER_EXPIRE_MS))
         (void)makeup_blocks(engine, self, since_ms, expired_serve, &serving);
     for (serving.retired = own->nodes; serving.retired < own->nodes + own->node_count; serving.retired++) {
         if (!serving.retired->revoked) continue;

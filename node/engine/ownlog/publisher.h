@@ -282,9 +282,11 @@ void publisher_known_none(struct engine *engine);
 void publisher_known_free(struct engine *engine);
 /* publisher_same finds this node's stored items with the same content as `item`. publisher_reads then checks whether `node_id` is a
    reader of one of those items; with `copies`, it considers only copies that were sealed later for agencies that lacked the
-   object. */
+   object, and that can still be fetched. */
 void publisher_same(struct engine *engine, const struct item *item);
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies);
+/* Can a reader that is just back still fetch a payload that expires at this time? */
+bool publisher_fetchable(const struct engine *engine, uint64_t expires_ms);
 /* Call when stored blocks have gained readers. */
 void publisher_readers_forget(struct engine *engine);
 /* The same as publisher_reads for any node of the agency. */

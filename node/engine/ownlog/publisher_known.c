@@ -10,6 +10,8 @@
 
 /* Checks whether an object was published before, and which agencies have it. */
 
+#define FETCH_MS (3600ull * 1000) /* the time that a reader needs for what it has missed */
+
 void publisher_known_free(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
     free(publisher->hits_all);
@@ -135,10 +137,20 @@ void publisher_same(struct engine *engine, const struct item *item) {
     }
 }
 
+bool publisher_fetchable(const struct engine *engine, uint64_t expires_ms) {
+    return expires_ms > engine_wall_ms(engine) + FETCH_MS;
+}
+
+static bool is_fresh_copy(struct engine *engine, uint64_t cursor) {
+    struct page_head head;
+    return owed_is_copy(engine, cursor) && store_page_head(engine->store, cursor, &head) == OK &&
+           publisher_fetchable(engine, head.expires_ms);
+}
+
 bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies) {
     const struct publisher *publisher = publisher_of(engine);
     for (size_t at = publisher->same.size; at > 0; at -= 16) {
-        if (copies && !owed_is_copy(engine, get_be64(publisher->same.data + at - 16))) continue;
+        if (copies && !is_fresh_copy(engine, get_be64(publisher->same.data + at - 16))) continue;
         size_t place = readers_of(engine, get_be64(publisher->same.data + at - 8));
         struct bytes ids = place == SIZE_MAX ? bytes_of(NULL, 0) : bytes_of_buf(&publisher->readers[place].node_ids);
         for (size_t i = 0; i + NODE_ID_BYTES <= ids.size; i += NODE_ID_BYTES)

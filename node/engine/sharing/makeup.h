@@ -70,7 +70,8 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
    its valid entries are not here, or cannot be read. */
 typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);
 bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context);
-/* Queues what went to an agency without its node `node_id`, whose keys had lapsed after `since_ms`. */
+/* For a node that was last online at `since_ms`, and whose keys have lapsed since: queues what went to its agency without it, and
+   what it can no longer fetch. */
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* Queues the objects of one of the agency's blocks. `anew`: also for the nodes that the block itself was sealed to. */

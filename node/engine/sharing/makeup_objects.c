@@ -336,11 +336,11 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     struct returned *returned = context;
     struct engine *engine = returned->engine;
     const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
-    (void)body;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    if (!sent_to_agency(engine, readers, returned->agency_id) || sent_to_node(readers, returned->node_id)) return;
+    const bool sealed = sent_to_node(readers, returned->node_id);
+    if (!sent_to_agency(engine, readers, returned->agency_id) || (sealed && publisher_fetchable(engine, body->expires_ms))) return;
     if (recall_place_find(engine, node_id, seq, &returned->place) && !(own && owed_is_copy(engine, returned->place.cursor)))
-        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id, false);
+        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id, sealed);
 }
 
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,

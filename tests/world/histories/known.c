@@ -54,7 +54,7 @@ const struct known known_histories[] = {
     {"a sibling's erasure that has to wait",
      "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 amber group plain; settle; erase a2 o0 first", CURED},
     {"a revocation that a reader misses for months",
-     "publish b1 o0 green cd plain; settle; stop c1; publish b1 o0 green cd revoked; days 76", OPEN},
+     "publish b1 o0 green cd plain; settle; stop c1; publish b1 o0 green cd revoked; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
