@@ -132,8 +132,8 @@ only_in() {
 } >"$found"
 verdict "stored objects are read by a walk, and judged by a sight"
 
-# --- planted bugs (make mutants, policy-mutants, engine-mutants) ------------------------------------------------------------
-for script in tests/mutants/sim_mutants.py tests/mutants/policy_mutants.py tests/mutants/engine_mutants.py; do
+# --- planted bugs (make mutants, policy-mutants, engine-mutants, history-mutants) -------------------------------------------
+for script in tests/mutants/*_mutants.py; do
     /usr/bin/python3 -B "$script" --texts 2>&1 | sed "s,\$,   ($script: give it the text that stands there now),"
 done >"$found"
 verdict "planted bugs name code that stands exactly once"

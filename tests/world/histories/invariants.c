@@ -166,6 +166,8 @@ static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) ||
         mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0)
         return;
+    world_run(run->world, SECOND); /* a checkpoint may have been on its way */
+    if (mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
     const char *reasons = strstr(world_said(run->world), "\"reasons\"");
     run_fault(run, FAULT_VERIFY, "%s with %c: %s", slot_names[slot], 'a' + whom, reasons ? reasons : world_blamed(run->world));
 }
