@@ -58,8 +58,8 @@ def hunt(mutant, base, known, options):
     sources = glob.glob("tests/world/histories/*.c", root_dir=engine_mutants.ROOT)
     parts = [plain + ".o"] + [os.path.join(options.build, source[:-1] + "o") for source in sources]
     archives = [os.path.join(options.build, name) for name in ("node.a", "gossip.a", "crypto.a")]
-    built = engine_mutants.done(["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags + [base + ".c"] + parts + world + archives + libs +
-                                ["-lcmocka", "-o", base])
+    compiler = ["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags
+    built = engine_mutants.done(compiler + [base + ".c"] + parts + world + archives + libs + ["-lcmocka", "-o", base])
     if built.returncode != 0:
         return False, "%s: cannot be built: %s" % (wrong, built.stdout.decode()[-1500:])
     for first in range(1, options.seeds + 1, SEEDS_AT_ONCE):

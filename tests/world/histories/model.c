@@ -1,10 +1,12 @@
 /* The model's second half: what each act does to the claims. */
 #include "tests/world/histories/model.h"
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): the first argument is the name of the loop's variable */
 #define EACH_AGENCY(agency)        for (unsigned agency = 0; agency < AGENCIES; agency++)
 #define EACH_OBJECT(object, model) for (struct object *object = (model)->objects; object < (model)->objects + OBJECTS; object++)
 #define EACH_VERSION(version, object)                                                                                              \
     for (struct version *version = (object)->versions; version < (object)->versions + (object)->count; version++)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 static struct version *newest(struct object *object) { return &object->versions[object->count - 1]; }
 static unsigned topic_of(const struct model *model, const struct object *object) { return (unsigned)(object - model->objects); }
@@ -105,6 +107,7 @@ void model_publish(struct model *model, unsigned slot, unsigned number, const st
     struct version *version = append(model, slot, object, draft);
     address(model, slot, version->fact, version, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     enum exemption doubt = informed(model, BIT(slot), object) ? version->claims[object->author].unsure : EXEMPT_RACE;
+    if (version->how == HOW_TIED) doubt = EXEMPT_SAME_DATE;
     for (struct version *older = object->versions; older < version; older++) EACH_AGENCY(agency) {
             struct claim *claim = &older->claims[agency];
             if (!version->claims[agency].ways) end(claim, END_NARROWED, claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : doubt);
@@ -227,10 +230,7 @@ void model_recall(struct model *model, unsigned slot, unsigned number, bool sure
         known = known || seen(model, version->fact, slot);
         version->recalled |= known && sure;
         EACH_AGENCY(agency)
-        end(&version->claims[agency], END_RECALLED,
-            !sure   ? EXEMPT_UNANSWERED
-            : known ? EXEMPT_NONE
-                    : EXEMPT_RACE);
+        end(&version->claims[agency], END_RECALLED, !sure ? EXEMPT_UNANSWERED : known ? EXEMPT_NONE : EXEMPT_RACE);
     }
     object->taken_back = true;
     (void)model_fact(model, slot, number, false);

@@ -16,6 +16,7 @@
     X(UNANSWERED, "unanswered")       /* a command failed midway */                                                                \
     X(LATE_NODE, "late-node")         /* an added node lacks what was sent before the sender knew it */                            \
     X(PASSED_ON, "passed-on")         /* a copy from `comity share` depends on the agency that passed it on */                     \
+    X(SAME_DATE, "same-date")         /* a version with the `modified` of the one before recalls nothing */                        \
     X(UNPINNED, "unpinned")           /* a group's object or a correction, while its reader was not pinned */                      \
     X(REMOVAL, "removal")             /* a group's object that had not arrived when its reader or author was removed */            \
     X(TWO_AUDIENCES, "two-audiences") /* a closed group's object that was also sent to others */                                   \

@@ -32,7 +32,11 @@ static struct MHD_Daemon server;
 
 struct MHD_Daemon *MHD_start_daemon(unsigned flags, uint16_t port, MHD_AcceptPolicyCallback accept, void *accept_context,
                                     MHD_AccessHandlerCallback handle, void *context, ...) {
-    (void)flags, (void)port, (void)accept, (void)accept_context, (void)context;
+    (void)flags;
+    (void)port;
+    (void)accept;
+    (void)accept_context;
+    (void)context;
     server.handle = handle;
     return &server;
 }

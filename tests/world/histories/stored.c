@@ -84,7 +84,8 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
 
 static bool entry_count(void *count, uint64_t seq, bool verified, struct bytes bytes) {
     struct entry entry;
-    (void)seq, (void)verified;
+    (void)seq;
+    (void)verified;
     if (entry_parse(&entry, bytes) != OK || entry.type == ENTRY_BLOCK || entry.type == ENTRY_RECALL) ++*(unsigned *)count;
     return true;
 }
