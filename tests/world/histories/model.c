@@ -56,7 +56,7 @@ static enum exemption group_doubt(const struct model *model, unsigned slot) {
 static void address(struct model *model, unsigned slot, size_t fact, struct version *version, unsigned to, enum exemption doubt) {
     unsigned author = agency_of(slot), way = to == TO_GROUP ? WAY_GROUP : to == TO_ALL ? WAY_ALL : WAY_NAMED;
     model->facts[fact].far = to == TO_GROUP && relayed(model, author);
-    EACH_AGENCY(agency) {
+    EACH_AGENCY (agency) {
         enum belief pinned = model_belief(model, slot, TOPIC_PIN(author, agency)), named = HAS(to, agency) ? SURELY_ON : SURELY_OFF;
         enum exemption exemption = doubt;
         if (to == TO_ALL) named = pinned;
@@ -72,10 +72,10 @@ static void address(struct model *model, unsigned slot, size_t fact, struct vers
 
 /* A closed group's objects end everywhere. */
 static void close_over(const struct model *model, struct object *object) {
-    EACH_VERSION(version, object) {
+    EACH_VERSION (version, object) {
         unsigned ways = version->claims[object->author].ways;
         if (!model_is(model, TOPIC_CLOSED) || !(ways & WAY_GROUP)) continue;
-        EACH_AGENCY(agency) {
+        EACH_AGENCY (agency) {
             struct claim *claim = &version->claims[agency];
             end(claim, END_CLOSED,
                 ways != WAY_GROUP         ? EXEMPT_TWO_AUDIENCES
@@ -94,9 +94,9 @@ static struct version *append(struct model *model, unsigned slot, struct object 
     version->slot = slot;
     bool racing = (object->taken_back && !informed(model, BIT(slot), object)) ||
                   !model_informed(model, slots_of(object->author), TOPIC_ERASURE(number), object->author);
-    EACH_AGENCY(agency)
-    if (racing || !model_informed(model, slots_of(agency), TOPIC_ERASURE(number), agency))
-        version->claims[agency].may_end = EXEMPT_RACE;
+    EACH_AGENCY (agency)
+        if (racing || !model_informed(model, slots_of(agency), TOPIC_ERASURE(number), agency))
+            version->claims[agency].may_end = EXEMPT_RACE;
     version->fact = model_fact(model, slot, number, true);
     return version;
 }
@@ -108,7 +108,8 @@ void model_publish(struct model *model, unsigned slot, unsigned number, const st
     address(model, slot, version->fact, version, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     enum exemption doubt = informed(model, BIT(slot), object) ? version->claims[object->author].unsure : EXEMPT_RACE;
     if (version->how == HOW_TIED) doubt = EXEMPT_SAME_DATE;
-    for (struct version *older = object->versions; older < version; older++) EACH_AGENCY(agency) {
+    for (struct version *older = object->versions; older < version; older++)
+        EACH_AGENCY (agency) {
             struct claim *claim = &older->claims[agency];
             if (!version->claims[agency].ways) end(claim, END_NARROWED, claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : doubt);
         }
@@ -122,7 +123,7 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
     bool knows = informed(model, BIT(slot), object), current = version == newest(object);
     enum exemption doubt = !sure ? EXEMPT_UNANSWERED : !current ? EXEMPT_RACE : version->claims[object->author].may_end;
     address(model, slot, model_fact(model, slot, number, true), version, to, doubt);
-    EACH_AGENCY(agency) {
+    EACH_AGENCY (agency) {
         struct claim *claim = &version->claims[agency];
         bool has_newer = false;
         for (const struct version *newer = version + 1; newer <= newest(object); newer++)
@@ -144,7 +145,7 @@ void model_again(struct model *model, unsigned slot, unsigned number, unsigned t
     version->again = true;
     version->slot = slot;
     address(model, slot, version->fact, &fresh, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
-    EACH_AGENCY(agency) {
+    EACH_AGENCY (agency) {
         struct claim *claim = &version->claims[agency];
         if (claim->erased) fresh.claims[agency].may_end = EXEMPT_NOT_SHOWN;
         if (!fresh.claims[agency].ways) fresh.claims[agency] = (struct claim){.may_end = fresh.claims[agency].may_end};
@@ -160,7 +161,7 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
     struct version *wrong = newest(object), *version = append(model, slot, object, draft), members = {0};
     bool grouped = wrong->claims[object->author].ways & WAY_GROUP;
     if (grouped) address(model, slot, version->fact, &members, TO_GROUP, EXEMPT_NONE);
-    EACH_AGENCY(agency) {
+    EACH_AGENCY (agency) {
         struct claim *old = &wrong->claims[agency], *member = &members.claims[agency];
         enum exemption exemption = !sure ? EXEMPT_UNANSWERED : old->unsure ? old->unsure : old->may_end;
         if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
@@ -177,7 +178,7 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
 static void offer(struct model *model, size_t fact, struct object *object, unsigned whom, unsigned way, enum exemption doubt) {
     unsigned senders = slots_of(object->author) | (way == WAY_GROUP ? slots_of(model->group.admin) : 0);
     bool all_know = informed(model, senders, object);
-    EACH_VERSION(version, object) {
+    EACH_VERSION (version, object) {
         const struct claim *own = &version->claims[object->author];
         bool current = version == newest(object);
         if (!(own->ways & way) || (!current && all_know)) continue;
@@ -191,12 +192,12 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
 }
 
 void model_again_to(struct model *model, unsigned slot, unsigned whom, bool sure) {
-    EACH_OBJECT(object, model) {
+    EACH_OBJECT (object, model) {
         if (object->count == 0 || object->author != agency_of(slot)) continue;
         enum exemption doubt = !sure ? EXEMPT_UNANSWERED : newest(object)->slot != slot ? EXEMPT_OTHER_NODE : EXEMPT_NONE;
         if (!informed(model, BIT(slot), object)) doubt = EXEMPT_RACE;
         unsigned ways = 0;
-        EACH_VERSION(version, object) ways |= version->claims[object->author].ways;
+        EACH_VERSION (version, object) ways |= version->claims[object->author].ways;
         if (!(ways & WAY_ALL)) continue;
         size_t fact = model_fact(model, slot, topic_of(model, object), true);
         offer(model, fact, object, whom, WAY_ALL, doubt);
@@ -229,8 +230,8 @@ void model_recall(struct model *model, unsigned slot, unsigned number, bool sure
         struct version *version = &object->versions[index];
         known = known || seen(model, version->fact, slot);
         version->recalled |= known && sure;
-        EACH_AGENCY(agency)
-        end(&version->claims[agency], END_RECALLED, !sure ? EXEMPT_UNANSWERED : known ? EXEMPT_NONE : EXEMPT_RACE);
+        enum exemption exemption = !sure ? EXEMPT_UNANSWERED : known ? EXEMPT_NONE : EXEMPT_RACE;
+        EACH_AGENCY (agency) end(&version->claims[agency], END_RECALLED, exemption);
     }
     object->taken_back = true;
     (void)model_fact(model, slot, number, false);
@@ -264,13 +265,14 @@ void model_erase(struct model *model, unsigned slot, unsigned number, unsigned v
 
 /* What has not arrived when its reader or author is removed need not arrive. */
 static void cross(const struct model *model, struct object *object, unsigned removed) {
-    EACH_VERSION(version, object)
-    EACH_AGENCY(agency) {
-        struct claim *claim = &version->claims[agency];
-        if (!(claim->ways & WAY_GROUP) || agency == object->author || (agency != removed && object->author != removed)) continue;
-        claim->slots &= model->facts[claim->sent].seen;
-        claim->unsure = EXEMPT_REMOVAL;
-    }
+    EACH_VERSION (version, object)
+        EACH_AGENCY (agency) {
+            struct claim *claim = &version->claims[agency];
+            if (!(claim->ways & WAY_GROUP) || agency == object->author || (agency != removed && object->author != removed))
+                continue;
+            claim->slots &= model->facts[claim->sent].seen;
+            claim->unsure = EXEMPT_REMOVAL;
+        }
 }
 
 /* A new member gets the history, if the group has one, and perhaps what is on its way. */
@@ -279,7 +281,7 @@ static void welcome(struct model *model, size_t fact, struct object *object, uns
     if (whom == object->author) return;
     if (model->group.history)
         offer(model, fact, object, whom, WAY_GROUP, model_is(model, TOPIC_MEMBER(object->author)) ? EXEMPT_NONE : EXEMPT_REMOVAL);
-    EACH_VERSION(version, object) {
+    EACH_VERSION (version, object) {
         const struct claim *own = &version->claims[object->author];
         unsigned has = model->facts[own->sent].seen;
         if ((own->ways & WAY_GROUP) && ((passers & ~has) || !(has & ~slots_of(object->author))))
@@ -295,7 +297,7 @@ void model_member(struct model *model, unsigned slot, unsigned whom, bool on) {
         if (!HAS(model->living, each) || !model_informed(model, model->living, TOPIC_NODE(each), agency_of(each)))
             model->facts[fact].audience &= ~BIT(each);
     if (!on) model->group.removed |= BIT(whom);
-    EACH_OBJECT(object, model) {
+    EACH_OBJECT (object, model) {
         if (on) welcome(model, fact, object, whom);
         if (!on) cross(model, object, whom);
         close_over(model, object);
@@ -304,7 +306,7 @@ void model_member(struct model *model, unsigned slot, unsigned whom, bool on) {
 
 void model_close(struct model *model, unsigned slot) {
     (void)model_fact(model, slot, TOPIC_CLOSED, true);
-    EACH_OBJECT(object, model) close_over(model, object);
+    EACH_OBJECT (object, model) close_over(model, object);
 }
 
 /* --- nodes --- */
@@ -316,18 +318,18 @@ void model_add(struct model *model, unsigned slot, unsigned from, bool copy) {
         fact->seen |= BIT(slot);
         fact->audience |= BIT(slot);
     }
-    EACH_OBJECT(object, model)
-    EACH_VERSION(version, object) {
-        struct claim *claim = &version->claims[agency_of(slot)];
-        if (copy && HAS(claim->slots, from) && seen(model, claim->sent, from)) claim->slots |= BIT(slot);
-    }
+    EACH_OBJECT (object, model)
+        EACH_VERSION (version, object) {
+            struct claim *claim = &version->claims[agency_of(slot)];
+            if (copy && HAS(claim->slots, from) && seen(model, claim->sent, from)) claim->slots |= BIT(slot);
+        }
     model->living |= BIT(slot);
     (void)model_fact(model, slot, TOPIC_NODE(slot), true);
 }
 
 /* Does a node besides the lost one surely have this version? */
 static bool survives(const struct model *model, const struct version *version) {
-    EACH_AGENCY(agency) {
+    EACH_AGENCY (agency) {
         const struct claim *claim = &version->claims[agency];
         if (claim->owed && !claim->ended && !claim->may_end && (claim->slots & model->living & slots_of(agency))) return true;
     }
@@ -340,19 +342,19 @@ void model_restore(struct model *model, unsigned slot) {
     bool only = !(model->living & slots_of(agency));
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++)
         fact->seen &= ~BIT(slot) | fact->backed_up;
-    EACH_OBJECT(object, model)
-    EACH_VERSION(version, object) {
-        struct claim *claim = &version->claims[agency];
-        bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
-        bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
-        bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
-        if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
-            reopen(claim, EXEMPT_ONLY_NODE);
-        if (!missing || !(removed || lost || passed)) continue;
-        claim->slots &= ~BIT(slot);
-        claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : EXEMPT_PASSED_ON;
-        if (own) model->facts[version->fact].audience &= ~BIT(slot);
-    }
+    EACH_OBJECT (object, model)
+        EACH_VERSION (version, object) {
+            struct claim *claim = &version->claims[agency];
+            bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
+            bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
+            bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
+            if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
+                reopen(claim, EXEMPT_ONLY_NODE);
+            if (!missing || !(removed || lost || passed)) continue;
+            claim->slots &= ~BIT(slot);
+            claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : EXEMPT_PASSED_ON;
+            if (own) model->facts[version->fact].audience &= ~BIT(slot);
+        }
     model->living |= BIT(slot);
 }
 
