@@ -1,5 +1,5 @@
 /* standing: which version of an object counts, decided from a set of facts alone. An object is its author's agency and its id. The
-   facts are its versions and its ends. Recall, erasure, expiry, narrowing and the closing of a group only add facts, and their order
+   facts are its versions and its ends. Recall, erasure, expiry, narrowing and the closing of a group only add facts; their order
    does not matter. Pure. */
 #ifndef NODE_STANDING_H
 #define NODE_STANDING_H
