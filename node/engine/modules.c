@@ -131,6 +131,7 @@ static const struct module list[] = {
      .matters = memory_sync_matters},
     {.name = "withdraw",
      STATE(recalls),
+     .load = recall_due_load,
      .work = withdraw_pump,
      .stored = withdraw_stored,
      .free = recalls_free,

@@ -239,7 +239,6 @@ enum err recalls_load_again(struct engine *engine, const uint8_t node_id[static 
 
 enum err recalls_load(struct engine *engine) {
     enum err err = store_meta_each(engine->store, META_RECALL, row_load, engine);
-    if (err == OK) err = recall_due_load(engine);
     if (err == OK) err = holds_load(engine);
     return err == OK ? notices_load(engine) : err;
 }
