@@ -178,8 +178,7 @@ def single_keys(pairs):
         raise ValueError("a key stands twice")
     return dict(pairs)
 
-def withheld(line):
-    """The exporter says that it may not see the details. Only acts and disclosures can name a case."""
+def withheld(line):  # the exporter says that it may not see the details; only acts and disclosures can name a case
     return line.get("withheld") is True and line["packed"] is None and line["kind"] in ("act", "out")
 
 def unexplained(rows, since, until):
