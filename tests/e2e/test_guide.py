@@ -167,6 +167,8 @@ class Scene:
             self.place.path("cert.example/policy.yaml", "version: 1\n")
         if command == "rebuild":
             self.own.stop()
+        if command == "scrub" and not self.own.process:
+            self.own.start()
         return self.own.dir
 
     def hits_allow(self):

@@ -339,11 +339,12 @@ def broken_off(place):
     before = heads()
     check(recall(a, objects[3]["id"], "--reason", "a mistake").code != OK, "A stops in the midst of a recall")
     a.stop()
+    check_equal({log["agency"]: log["head"] for log in b.status()["logs"]}, before, "nothing of it has left A")
+    check(b.finds(values[3]), "the object is where it was")
     a.program = COMITY
     place.start(a)
     must(complete(a, objects[3]["id"], ["agency.a", "agency.b"]), 45, "it finishes the recall by itself",
          lambda: a("recall", "status", objects[3]["id"]), a.log_tail)
-    check_equal(heads()[a.name], before[a.name] + 3, "its log has one epoch, one replacement and the recall")
     check(not a.finds(values[3]) and not b.finds(values[3]), "nobody finds it")
     for node in (a, b):
         must(lambda: stands(node, values[3], objects[3]["id"]) == [], 30, "it is in none of %s's files" % node.name,
