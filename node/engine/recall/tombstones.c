@@ -67,12 +67,19 @@ static void ends_put(struct store_batch *batch, uint64_t first, uint64_t last) {
     meta_numbers_put(batch, META_TOMBSTONE_RANGE, (uint64_t[]){first, last}, 2);
 }
 
+/* Rows of an earlier life stay until they are pruned, but no position among them is valid. */
+static void first_set(struct tombstones *gone, uint64_t first) {
+    const uint64_t life_first = gone->last / LIFE_ROWS * LIFE_ROWS + 1;
+    gone->first = first > life_first ? first : life_first;
+}
+
 enum err tombstones_load(struct engine *engine) {
     struct tombstones *gone = tombstones_of(engine);
     struct buf value = {0};
     uint64_t ends[2] = {1, 0};
     enum err err = meta_numbers(engine->store, META_TOMBSTONE_RANGE, ends, 2);
-    *gone = (struct tombstones){.first = ends[0], .last = ends[1], .next = ends[1] + 1};
+    *gone = (struct tombstones){.last = ends[1], .next = ends[1] + 1};
+    first_set(gone, ends[0]);
     if (err == OK || err == ERR_NOT_FOUND) err = store_meta(engine->store, META_FENCES, &value);
     if (err == OK && (value.size % 8 != 0 || value.size > sizeof gone->fences)) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < value.size / 8; i++) gone->fences[i] = get_be64(value.data + 8 * i);
@@ -346,7 +353,7 @@ void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
         if (!good) engine_notice(engine, "the withdrawal list cannot be read: it is damaged on disk");
         return;
     }
-    gone->first = pruning.until + 1;
+    first_set(gone, pruning.until + 1);
     ends_put(pruning.batch, gone->first, gone->last);
     store_batch_erase_between(pruning.batch, pruning.first, pruning.last);
     store_commit(engine->store, pruning.batch, 0);
