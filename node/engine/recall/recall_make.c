@@ -408,8 +408,9 @@ static enum err block_recall(struct engine *engine, struct recall_task *task, si
     for (size_t i = task->at; i < until; i++)
         if (index_of(&making->place, task->items[i].index, &walk, &index)) recall_mark(&making->recall, index);
     err = body_read(making);
-    /* A block that has expired as a whole needs no recall: every node drops it. */
-    bool whole = err == OK && task->cause == RECALL_BY_EXPIRY && making->body.expires_ms <= engine_wall_ms(engine);
+    /* Items that expire by their own date need no recall once their payload has expired: every node drops them. An older version
+       that ends with a newer one has no such date. */
+    bool whole = err == OK && task == &recalls_of(engine)->expired && making->body.expires_ms <= engine_wall_ms(engine);
     if (err != OK || whole || gossip_recalled(engine->gossip, engine->node_id, making->block)) goto out;
     err = items_sort(making);
     if (err == OK) err = store_read_since(engine->store, mark); /* what cannot be read must not be recalled with the rest */
