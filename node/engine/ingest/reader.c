@@ -160,7 +160,9 @@ static void refuse(struct engine *engine, uint64_t ticket) {
 /* Stores one payload in one batch: the bytes as received, and the items if this node is a reader. */
 static void payload_write(struct engine *engine, uint64_t ticket, const uint8_t *node_id, uint64_t seq,
                           const struct block_body *body, struct bytes payload, const struct epoch *epoch) {
-    if (gossip_recalled(engine->gossip, node_id, seq)) { /* recalled meanwhile */
+    struct gossip_log_view log;
+    /* It may have been recalled meanwhile. If its author was unpinned meanwhile, the core no longer knows. */
+    if (!gossip_log_find(engine->gossip, node_id, &log) || gossip_recalled(engine->gossip, node_id, seq)) {
         refuse(engine, ticket);
         return;
     }

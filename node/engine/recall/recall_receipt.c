@@ -15,6 +15,7 @@
 /* A receipt's key: the first bytes of the block's node 4, the block 6, the first bytes of the reader 12, the index 2. */
 #define BLOCK_BYTES 10
 #define HEIR_MS     (24ull * 3600 * 1000) /* for how long after a restore partners may still seal to the lost node alone */
+#define UNSENT_MS   (24ull * 3600 * 1000) /* for how long a receipt may have waited for a link when its author was unpinned */
 
 /* The value. Its first fields only rise, so that the greater of two values is the one that has come further. */
 struct kept_receipt {
@@ -221,4 +222,9 @@ void recall_receipts_again(struct engine *engine, struct store_batch *batch, con
     prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = 0;
     if (store_meta_each(engine->store, prefix, row_repeat, &repeating) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
+}
+
+void recall_receipts_pinned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t last_seq) {
+    const uint64_t heard_ms = object_written_ms(engine, node_id, last_seq, 0);
+    recall_receipts_again(engine, NULL, node_id, node_id, heard_ms > UNSENT_MS ? heard_ms - UNSENT_MS : 0);
 }
