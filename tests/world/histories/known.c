@@ -55,6 +55,15 @@ const struct known known_histories[] = {
      "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 amber group plain; settle; erase a2 o0 first", CURED},
     {"a revocation that a reader misses for months",
      "publish b1 o0 green cd plain; settle; stop c1; publish b1 o0 green cd revoked; days 76", CURED},
+    {"a follower of a lost node, after the old withdrawals are pruned",
+     "group a1 plain; admit a1 b; admit a1 c; settle; publish a2 o2 amber group plain; publish a1 o2 green b plain; settle; "
+     "backup a1; publish b1 o1 green group plain; settle; poll; lose a1; publish b1 o1 amber group plain", CURED},
+    {"a version that ends when the older one's payload has expired",
+     "publish b1 o0 green c plain; poll; publish b1 o0 green all retained; days 76", CURED},
+    {"a recall that arrives while its author is being unpinned",
+     "group a1 plain; admit a1 b; wait 250; publish b1 o0 amber group value; unpin a1 b; recall b1 o0 value", CURED},
+    {"two restores from one backup",
+     "backup b1; lose b1; restore b1; settle; publish a1 o0 green all value; lose b1", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
