@@ -185,7 +185,6 @@ MUTANTS = [
     ("world/test_matters", "a thief's acknowledgements stay", "if (first) acknowledgements_void(engine);", ""),
     ("world/test_matters", "a warning's acknowledgement covers the alarm", "known->seen != matter_seen(matter)", "false"),
     ("world/test_grants", "a planted introducer's partners stay", "news && introduced_attribute(engine, node_id)", "false"),
-     "buf_clear(&sending->publication.owing);"),
     ("world/test_makeup", "a version that leaves somebody out ends nothing",
      "if (!holders_agency(later, older->agencies.data + at)) return true;", ";"),
     ("world/test_makeup", "history ignores exclusions", "&& exclusion_lets(row.word, queue->agency_id)", ""),
