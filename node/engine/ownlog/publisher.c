@@ -30,8 +30,14 @@ void publisher_free(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
     for (size_t i = 0; i < PUBLISHER_DRAFTS_MAX; i++) {
         struct draft *draft = &publisher->drafts[i];
-        buf_free(&draft->entry), buf_free(&draft->payload), buf_free(&draft->readers), buf_free(&draft->recipients);
-        buf_free(&draft->withheld), buf_free(&draft->effects), buf_free(&draft->moved), buf_free(&draft->away);
+        buf_free(&draft->entry);
+        buf_free(&draft->payload);
+        buf_free(&draft->readers);
+        buf_free(&draft->recipients);
+        buf_free(&draft->withheld);
+        buf_free(&draft->effects);
+        buf_free(&draft->moved);
+        buf_free(&draft->away);
         block_free(draft->block);
     }
     for (size_t i = 0; i < publisher->pool_count; i++) block_free(publisher->pool[i]);
@@ -81,8 +87,14 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
     memcpy(fields.agency_id, engine->agency_id, AGENCY_ID_BYTES);
     memcpy(fields.node_id, engine->node_id, NODE_ID_BYTES);
     memcpy(fields.previous, publisher->head_id, HASH_BYTES);
-    buf_clear(&draft->entry), buf_clear(&draft->payload), buf_clear(&draft->readers), buf_clear(&draft->recipients);
-    buf_clear(&draft->withheld), buf_clear(&draft->effects), buf_clear(&draft->moved), buf_clear(&draft->away);
+    buf_clear(&draft->entry);
+    buf_clear(&draft->payload);
+    buf_clear(&draft->readers);
+    buf_clear(&draft->recipients);
+    buf_clear(&draft->withheld);
+    buf_clear(&draft->effects);
+    buf_clear(&draft->moved);
+    buf_clear(&draft->away);
     if (entry_write(&draft->entry, &fields) != OK || entry_parse_draft(&entry, bytes_of_buf(&draft->entry)) != OK) return NULL;
     draft->seq = fields.seq;
     draft->type = type;
@@ -268,14 +280,18 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
         struct builder *builder = &publication->builders[carriage];
         for (size_t at = 0; at < builder->recent.size; at += 8)
             inflight_remove(&publisher_of(engine)->inflight, get_be64(builder->recent.data + at));
-        buf_free(&builder->recent), buf_free(&builder->effects), buf_free(&builder->moved);
+        buf_free(&builder->recent);
+        buf_free(&builder->effects);
+        buf_free(&builder->moved);
         publisher_block_give(engine, builder->block);
     }
     audience_free(&publication->audience);
     buf_free(&publication->agencies);
     buf_free(&publication->withheld);
     buf_free(&publication->box);
-    buf_free(&publication->away), buf_free(&publication->lacks), buf_free(&publication->owing);
+    buf_free(&publication->away);
+    buf_free(&publication->lacks);
+    buf_free(&publication->owing);
     buf_free(&publication->answers_told);
     *publication = (struct publication){0};
 }
