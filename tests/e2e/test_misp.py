@@ -369,6 +369,8 @@ def feeds(place):
     must(lambda: not a.finds("wrong.example.net") and not a.finds("other.example.net"), 30, "also at A", a.log_tail)
     check_equal(feed_of(), (REFUSED, 0, 1), "an empty feed recalls nothing without a word")
     check_equal(b("publish", small, "--misp-feed", "--to", "agency.a", "--recall-missing", "--json").value["withdrawn"], 1, "and all of it with one")
+    listed = b("publish", "-", "--tlp", "green", "--to", "agency.a", "--recall-missing", input=b"listed.example.net\n")
+    check(listed.code == OK and b"stays published" in listed.err, "for a list, the option says that it does nothing", listed)
 
 
 @story

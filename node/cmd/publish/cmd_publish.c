@@ -329,6 +329,10 @@ static enum outcome settle(struct work *work) {
                      "note: %s/misp-events cannot be written (%s): attributes deleted from these events before they are published "
                      "again will not be recalled",
                      work->invocation->dir, err_text(err));
+    if (work->task->recall_missing && work->format != INTAKE_MISP)
+        command_fail(work->invocation, OUTCOME_SUCCESS,
+                     "note: --recall-missing works for MISP events and feeds only. What has left this input stays published: "
+                     "`comity recall VALUE` ends it");
     if (outcome == OUTCOME_SUCCESS && work->folder && !work->lint && work->counts.refused == 0) misp_folder_remember(work->folder);
     return outcome;
 }
