@@ -145,7 +145,9 @@ static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
         const struct bytes cell = csvrow_field(row, status->field);
         if (cell.size == 0 || !rowstatus_objects(status->reading, cell)) continue;
         char why[160];
-        snprintf(why, sizeof why, "the table says that this row is no indicator; --column %zu=none disregards that. If it was published before, recall it",
+        snprintf(why, sizeof why,
+                 "the table says that this row is no indicator; --column %zu=none disregards that. If it was published before, "
+                 "recall it",
                  status->field + 1);
         return csvsource_refuse(reader, status->field, cell, why);
     }

@@ -156,7 +156,8 @@ const char *foreign_text(struct bytes head) {
     bool more;
     if (foreign_mail(head, &more)) return "this is a mail, and no list: `comity extract` takes the indicators out of it";
     if (sigma(head))
-        return "this is a Sigma rule, whose values may be its exceptions, so nothing of it is published: --file shares it as a file";
+        return "this is a Sigma rule, whose values may be its exceptions, so nothing of it is published: --file shares it as a "
+               "file";
     while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
     if (opens_any(head, programs))
         return "this is a program, so nothing of it is published; if it is a list, say so with --format list";

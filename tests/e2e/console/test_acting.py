@@ -190,6 +190,9 @@ def requests(page, node, police):
     made = asked("In words? " + MARKUP)
     page.judge("request")
     page.click("Answer in words")
+    page.fill("Your answer", "Rented since October. " * 30 + "Do NOT contact the provider.")
+    page.click("Send")
+    page.sees("longer than 512 bytes")
     page.fill("Your answer", HOSTILE)
     page.click("Send")
     must(lambda: (request_of(police, made).get("state"), request_of(police, made)["reason"]) == ("answered", HOSTILE), 20,
@@ -209,6 +212,9 @@ def requests(page, node, police):
     page.click("New request")
     page.fill("Agency to ask", police.name)
     page.fill("About", HOSTILE)
+    page.fill("Question", "q" * 2001)
+    check_equal(page.driver.execute_script("return [...document.querySelectorAll('dialog :invalid:is(textarea)')]"
+                                           ".map((each) => each.value.length)"), [2001], "a long text is not cut, and not sent")
     page.fill("Question", HOSTILE)
     page.judge("request-new")
     page.click("Send")

@@ -183,6 +183,7 @@ words({
   "cancel": ["Cancel", "Abbrechen"],
   "cancelled": ["Cancelled.", "Abgebrochen."],
   "close": ["Close", "Schließen"],
+  "too.long": ["This is too long. Shorten it to {count} characters.", "Das ist zu lang. Kürzen Sie es auf {count} Zeichen."],
   "menu": ["Menu", "Menü"],
   "section.share": ["Exchange", "Austausch"],
   "section.agency": ["Agency", "Behörde"],

@@ -12,6 +12,7 @@ import { t } from "./words.js";
 
 const RECALL_BY_AUTHOR = 1; // enum recall_cause
 const SIGHTINGS = ["seen", "false_positive", "expired"]; // in the order of enum sighting_kind
+const CONTAINERS = ["report", "grouping"];
 const ONE_VALUE = /^(\[[a-z0-9-]+:[A-Za-z0-9_.'-]+ = ')((?:[^'\\]|\\.)*)('\])$/;
 
 const unescaped = (text) => text.replace(/\\(.)/g, "$1");
@@ -29,6 +30,7 @@ export async function recall(objects, page) {
   const fields = [
     single && el("p", {}, el("strong", {}, foreign(objects[0].title, 160))),
     el("p", {}, t("recall.note")),
+    objects.some((object) => CONTAINERS.includes(object.type)) && el("p", { class: "problem" }, t("recall.parts")),
     single ? reach_picture(t("reach"), holders(await reach_told(objects[0], page))) : null,
     field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note")),
   ];

@@ -21,6 +21,11 @@ words({
     "Every recipient's node erases all versions and confirms it. This cannot be undone.",
     "Der Knoten jedes Empfängers löscht alle Fassungen und bestätigt es. Das lässt sich nicht rückgängig machen.",
   ],
+  "recall.parts": [
+    "A report or grouping is recalled alone. Its indicators and other parts stay with the recipients: recall them under Sent.",
+    "Ein Bericht oder eine Gruppierung wird allein zurückgerufen. Indikatoren und andere Teile bleiben bei den Empfängern: " +
+      "Rufen Sie sie unter „Gesendet“ zurück.",
+  ],
   "recall.reason.note": ["The recipients read it.", "Die Empfänger lesen ihn."],
   "correct.title": ["Correct {name}", "{name} berichtigen"],
   "correct.value": ["Value", "Wert"],

@@ -8,11 +8,19 @@ import { t } from "./words.js";
 const labelled = (label, control, note) =>
   el("label", { class: "field" }, el("span", {}, label), control, note ? el("small", {}, note) : null);
 
+// A browser cuts pasted text at `maxlength` without a word. Here the text stays whole, and the form cannot be sent.
+function entry(tag, /** @type {Props} */ { maxlength = Infinity, ...props }) {
+  const node = el(tag, props);
+  const judge = () => node.setCustomValidity(node.value.length > maxlength ? t("too.long", { count: maxlength }) : "");
+  node.addEventListener("input", judge);
+  return node;
+}
+
 /** @param {Content} label @param {Props} props of the input @param {Content} [note] */
-export const field = (label, props, note) => labelled(label, el("input", props), note);
+export const field = (label, props, note) => labelled(label, entry("input", props), note);
 
 /** @param {Content} label @param {Props} props of the text area @param {Content} [note] */
-export const area = (label, props, note) => labelled(label, el("textarea", { rows: 4, ...props }), note);
+export const area = (label, props, note) => labelled(label, entry("textarea", { rows: 4, ...props }), note);
 
 /** @param {Content} label @param {string} name @param {string[][]} options [value, text] @param {string} [chosen] */
 export const choice = (label, name, options, chosen, /** @type {Content} */ note = null) =>

@@ -82,7 +82,7 @@ function words_dialog(title, label, text, submit, more = null) {
     if (new TextEncoder().encode(values.reason).length > WORDS_BYTES_MAX) throw new Error(t("requests.too.long"));
     return submit(values.reason, values);
   };
-  return dialog(title, [more, area(label, { name: "reason", required: true, maxlength: WORDS_BYTES_MAX })], text, send);
+  return dialog(title, [more, area(label, { name: "reason", required: true })], text, send);
 }
 
 function request_buttons(row, page) {
