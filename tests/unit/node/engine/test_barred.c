@@ -5,6 +5,7 @@
 #include "tests/unit/support/fixture_engine.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/objects/ends.h"
+#include "node/engine/memory/memory.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,6 +38,7 @@ static int teardown(void **state) {
     (void)state;
     ends_free(&engine);
     settle();
+    memory_free(&engine);
     fixture_teardown(&fixture);
     fixture_engine_end(&engine);
     return 0;
@@ -45,6 +47,7 @@ static int teardown(void **state) {
 static void restart(void) {
     settle();
     ends_free(&engine);
+    memory_free(&engine);
     fixture_close(&fixture);
     fixture_open(&fixture);
     engine.store = fixture.store;
