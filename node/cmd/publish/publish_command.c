@@ -1,0 +1,154 @@
+/* The command lines of `comity publish` and `comity lint`: their options, and the questions that make them run again.
+   cmd_publish.c reads the file and talks to the engine. */
+#include "node/cmd/publish/cmd_publish.h"
+
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/file_parts.h"
+#include "node/cmd/cli/history.h"
+#include "node/cmd/publish/follow.h"
+#include "node/cmd/publish/forked_again.h"
+#include "node/cmd/publish/lint_alone.h"
+#include "node/cmd/publish/lint_policy.h"
+#include "node/cmd/publish/marking_options.h"
+#include "node/cmd/publish/publish_questions.h"
+#include "node/cmd/publish/still_recalled.h"
+#include "node/cmd/publish/table_options.h"
+
+/* Is nothing to be published? */
+static bool rehearses(const struct invocation *invocation) {
+    return invocation->command == &cmd_lint || command_has(invocation, "dry-run");
+}
+
+/* --again-to takes no file and no recipients: both are those of what was published for everybody. */
+static enum outcome run_again(const struct invocation *invocation) {
+    bool others = invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all");
+    if (others || rehearses(invocation))
+        return command_usage(invocation,
+                             "--again-to NAME takes no other options: it sends NAME the objects published for everybody before");
+    return history_run(invocation, command_value(invocation, "again-to"));
+}
+
+/* Neither does --again-forked: they are named by the log that was forked. */
+static enum outcome run_forked(const struct invocation *invocation) {
+    if (invocation->argument_count > 0 || command_has(invocation, "to") || command_has(invocation, "to-all"))
+        return command_usage(invocation, "--again-forked takes no other options: the objects go to their original readers");
+    return forked_again(invocation, !rehearses(invocation));
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    struct audience_request request;
+    struct marking_talk talk;
+    struct marks marks;
+    if (command_has(invocation, "again-to")) return run_again(invocation);
+    if (command_has(invocation, "again-forked")) return run_forked(invocation);
+    if (invocation->argument_count == 0)
+        return command_usage(invocation, "an argument is missing: comity %s %s", invocation->command->name,
+                             invocation->command->synopsis);
+    bool policy = command_has(invocation, "policy");
+    if (invocation->command == &cmd_lint && !policy && lint_alone_asked(invocation)) return lint_alone(invocation);
+    enum outcome outcome = audience_options(invocation, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    marks.personal = outcome == OUTCOME_SUCCESS && (marks.personal || command_has(invocation, "about"));
+    if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
+    request.lint = rehearses(invocation);
+    uint64_t sourceless = 0, missing = 0;
+    char source[AUDIENCE_SOURCE_BYTES + 1];
+    struct publish_task task = {.request = &request,
+                                .marks = &marks,
+                                .path = invocation->arguments[0],
+                                .sourceless = &sourceless,
+                                .talk = &talk,
+                                .strict = command_has(invocation, "strict"),
+                                .recall_missing = command_has(invocation, "recall-missing"),
+                                .missing = &missing};
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
+    struct buf file = {0};
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, &file);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    task.data = bytes_of_buf(&file);
+    outcome = marking_talk_open(&talk, invocation);
+    if (outcome == OUTCOME_SUCCESS) {
+        outcome = publish_run(invocation, &task);
+        if (outcome == OUTCOME_REFUSED && publish_source_asked(invocation, &task, source)) {
+            request.own_source = source;
+            marking_questions_free(&talk.questions);
+            talk.objects = 0;
+            outcome = publish_run(invocation, &task);
+        }
+        if (outcome == OUTCOME_REFUSED && publish_missing_asked(invocation, &task)) {
+            task.recall_missing = true;
+            marking_questions_free(&talk.questions);
+            talk.objects = 0;
+            outcome = publish_run(invocation, &task);
+        }
+        outcome = publish_markings_settle(invocation, &task, outcome);
+    }
+    marking_talk_close(&talk);
+    buf_free(&file);
+    return outcome;
+}
+
+static const struct command_option options_known[] = {
+    {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label applies if it is stricter"},
+    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( )"},
+    {"to-all", NULL, "all agencies that are pinned now"},
+    {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
+    {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
+    {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
+    {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
+    FOLLOW_OPTION,
+    FILE_LINK_OPTIONS("with --file, "),
+    TABLE_OPTIONS,
+    {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
+    {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
+    {"recall-missing", NULL, "recall everything that is now missing from MISP events or a feed, even if little or nothing is left"},
+    {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
+    MARKING_OPTIONS,
+    EXCEPTION_OPTION,
+    ANSWER_OPTIONS,
+    STILL_RECALLED_OPTION,
+    {"strict", NULL,
+     "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
+    {"dry-run", NULL, "show the recipients, and for each object whether it may go and by which rule; change nothing"},
+    {"verbose", NULL, "list all refusals, not just 20"},
+    {"quiet", NULL, "print no progress and no notes"},
+    {0},
+};
+
+const struct command cmd_publish = {
+    .name = "publish",
+    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|--to-all [--format stix|misp|list|csv|auto] [--follow] "
+                "| --again-to NAME | --again-forked",
+    .summary = "publish the objects of a file; returns when they are on disk",
+    .details =
+        "FILE is STIX 2.0 or 2.1, a MISP event, a list, CSV or .xlsx; - is standard input. Objects without their own label\n"
+        "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
+        "objects are not duplicated.\n"
+        "An object may have 1,000 KiB, and must fit into 256 KiB when compressed: a report may list about 12,000 objects.\n"
+        "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
+        "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
+        "counts the objects that stay recalled. Exit 3 when anything was refused.\n"
+        "If an agency was offline for so long that nothing can be sealed to it, the command names it. That agency receives the\n"
+        "objects when it is back.",
+    .arguments_min = 0,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = options_known,
+    .run = run,
+};
+
+const struct command cmd_lint = {
+    .name = "lint",
+    .synopsis = "FILE|- [--tlp LABEL] [--to NAME[,NAME...]|--to-all] [--format stix|misp|list|csv|auto] [--policy FILE]",
+    .summary = "check whether each object of a file could be published, and by which rule; publishes nothing",
+    .details =
+        "The command takes the options of `comity publish` and runs the same checks in the running node, which uses the policy\n"
+        "that it read at its start. With --policy FILE, that file decides instead, before any node uses it; a node's groups,\n"
+        "agreements and objects are then ignored. Without --to and --to-all no node is asked either: the command shows how each\n"
+        "column of a table is read, and the errors in each line. Exit 3 when anything would be refused.",
+    .arguments_min = 0,
+    .arguments_max = 1,
+    .prints_json = true,
+    .options = options_known,
+    .run = run,
+};
