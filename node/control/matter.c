@@ -1,8 +1,11 @@
 #include "node/control/matter.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+
+#define SENTENCE_BYTES 1024 /* room for a cause before it is cut to MATTER_CAUSE_BYTES */
 
 static const char *const kinds[MATTER_KIND_END] = {
 #define MATTER_KIND_ROW(name, word) [MATTER_##name] = (word),
@@ -47,9 +50,47 @@ void matter_id(struct matter *matter, enum matter_kind kind, const char *format,
     va_end(arguments);
 }
 
-void matter_cause(struct matter *matter, const char *format, ...) {
+void matter_value(struct matter *matter, const char *format, ...) {
+    char *value = matter->values + matter->values_size;
     va_list arguments;
+    if (matter->values_size == sizeof matter->values) return;
     va_start(arguments, format);
+    text_put(value, sizeof matter->values - matter->values_size, format, arguments);
+    va_end(arguments);
+    matter->values_size = (uint16_t)(matter->values_size + strlen(value) + 1);
+    matter->value_count++;
+}
+
+/* Prints the first `size` characters of the format, and returns the length of the result. */
+static size_t start_put(char out[static SENTENCE_BYTES], size_t size, const char *format, va_list arguments)
+    __attribute__((format(printf, 3, 0)));
+static size_t start_put(char out[static SENTENCE_BYTES], size_t size, const char *format, va_list arguments) {
+    char start[SENTENCE_BYTES];
+    va_list copy;
+    assert(size < sizeof start);
+    memcpy(start, format, size);
+    start[size] = 0;
+    va_copy(copy, arguments);
+    text_put(out, SENTENCE_BYTES, start, copy);
+    va_end(copy);
+    return strlen(out);
+}
+
+void matter_cause(struct matter *matter, const char *id, const char *format, ...) {
+    char sentence[SENTENCE_BYTES];
+    va_list arguments;
+    assert(!strpbrk(id, " %"));
+    matter->cause_id = id;
+    matter->values_size = matter->value_count = 0;
+    va_start(arguments, format);
+    /* A value is what its conversion adds to the sentence. So printf alone reads the arguments, whatever their types. */
+    for (const char *at = strchr(format, '%'), *end; at; at = strchr(end, '%')) {
+        end = strpbrk(at + 1, "%cdfgisuxX") + 1;
+        if (at[1] == '%') continue;
+        const size_t before = start_put(sentence, (size_t)(at - format), format, arguments);
+        const size_t after = start_put(sentence, (size_t)(end - format), format, arguments);
+        matter_value(matter, "%s", after > before ? sentence + before : "");
+    }
     text_put(matter->cause, sizeof matter->cause, format, arguments);
     va_end(arguments);
 }

@@ -9,6 +9,7 @@
 
 #define MATTER_ID_BYTES      48
 #define MATTER_CAUSE_BYTES   360
+#define MATTER_VALUES_BYTES  480
 #define MATTER_COMMAND_BYTES 200
 #define MATTER_TEXT_BYTES    800
 
@@ -55,6 +56,10 @@ struct matter {
     uint64_t since_ms, deadline_ms;     /* when the matter began (0: unknown), and its deadline (0: none), by the wall clock */
     char cause[MATTER_CAUSE_BYTES];     /* one human-readable sentence, without a final full stop */
     char command[MATTER_COMMAND_BYTES]; /* the command that settles the matter, ready to type */
+    /* What the console needs to say the cause in another language: the sentence's id, and its values, each ended by a zero. */
+    const char *cause_id;
+    char values[MATTER_VALUES_BYTES];
+    uint16_t values_size, value_count;
     /* The beginning of a text that a partner wrote; or else `text_cursor` is the cursor of the object whose description is that
        text. Only the console shows it. */
     char text[MATTER_TEXT_BYTES];
@@ -80,7 +85,11 @@ uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matte
 
 /* Set a matter's id, cause and command, like printf. A text that does not fit is truncated at a character boundary. */
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
-void matter_cause(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* `id` names the sentence, such as "alert.urgent": a literal, or a choice of literals. Each conversion of the format is one of its
+   values. node/web/console/assets/causes.de.js has a row for each id. */
+void matter_cause(struct matter *matter, const char *id, const char *format, ...) __attribute__((format(printf, 3, 4)));
+/* Adds a value that the English sentence has only inside a clause. Call it after matter_cause. */
+void matter_value(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void matter_command(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void matter_text(struct matter *matter, struct bytes text); /* a text that does not fit ends with an ellipsis */
 /* Is this partner's text safe in a command that is copied into a shell? It may have letters, digits, . _ : and a non-leading -. */

@@ -114,7 +114,7 @@ static void room_matter(struct engine *engine, const struct matter_visitor *visi
     hex_encode(hex, bytes_of(id, 8));
     memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_DELIVERY, "room%d-%s", percent < 75 ? 50 : percent < 90 ? 75 : 90, hex);
-    matter_cause(&matter,
+    matter_cause(&matter, "allowance.room",
                  "%s has used %" PRIu64 " %% of its share of the disk, at whose end its new objects are not fetched. If it goes on "
                  "growing, raise %s in comity.yaml and restart this node",
                  engine_agency_name(engine, id), percent, of_disk > of_quota ? "allowance.disk" : "payload_quota");
@@ -139,7 +139,11 @@ void allowances_matters(struct engine *engine, const struct matter_visitor *visi
         hex_encode(hex, bytes_of(id, 8));
         memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_DELIVERY, "allowance-%s", hex);
-        matter_cause(&matter, "%s has used up %s. Ask its operators why, or raise %s in comity.yaml and restart this node",
+        matter_cause(&matter,
+                     account.entries_spent ? "allowance.entries"
+                     : account.work_spent  ? "allowance.work"
+                                           : "allowance.disk",
+                     "%s has used up %s. Ask its operators why, or raise %s in comity.yaml and restart this node",
                      engine_agency_name(engine, id), effect, setting);
         matter_command(&matter, "comity peers --accounts");
         visitor->visit(visitor->context, &matter);

@@ -31,7 +31,8 @@ static void web_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
     if (ends_ms == 0 || ends_ms > visitor->now_ms + WEB_WARNING_MS) return;
     end_text(end, ends_ms, visitor->now_ms);
     matter_id(&matter, MATTER_CERTIFICATE, "web");
-    matter_cause(&matter, "the web certificate %s, and tools refuse an expired one: replace it, and restart the node", end);
+    matter_cause(&matter, matter.urgent ? "certificate.web.ended" : "certificate.web.ends",
+                 "the web certificate %s, and tools refuse an expired one: replace it, and restart the node", end);
     matter_command(&matter, "comity check-config");
     visitor->visit(visitor->context, &matter);
 }
@@ -42,7 +43,7 @@ static void web_early_tell(const struct matter_visitor *visitor, uint64_t begins
     if (begins_ms <= visitor->now_ms) return;
     moment_text(moment, begins_ms);
     matter_id(&matter, MATTER_CERTIFICATE, "web-early");
-    matter_cause(&matter,
+    matter_cause(&matter, "certificate.web.early",
                  "the web certificate is not valid before %s, and tools refuse it until then: check the clock, or replace it and "
                  "restart the node",
                  moment);
@@ -56,12 +57,12 @@ static void authority_tell(const struct matter_visitor *visitor, const struct en
     matter_id(&matter, MATTER_CERTIFICATE, settings->web_unlimited ? "web-authority" : "web-name");
     if (settings->web_unlimited)
         matter_cause(
-            &matter,
+            &matter, "certificate.web.unlimited",
             "whoever has this node's web key can pose as any site to the browsers and tools that trust its web certificate. "
             "Make a limited one, restart the node, and give it to them in place of the old one");
     else
         matter_cause(
-            &matter,
+            &matter, "certificate.web.name",
             "the web certificate is not for %s, so tools that call the node by that name refuse it. Make a new one, restart "
             "the node, and give it to them",
             settings->web_lacking);
@@ -76,7 +77,7 @@ static void self_tell(const struct matter_visitor *visitor, uint64_t ends_ms) {
     end_text(end, ends_ms, visitor->now_ms);
     matter_id(&matter, MATTER_CERTIFICATE, "node");
     matter_cause(
-        &matter,
+        &matter, matter.deadline_ms <= visitor->now_ms ? "certificate.own.ended" : "certificate.own.ends",
         "the node certificate %s, and this node has not been able to renew it: that takes the current ops.key and a correct "
         "clock. Partners refuse an expired certificate",
         end);
@@ -91,7 +92,7 @@ static void sibling_tell(const struct matter_visitor *visitor, const struct agen
     end_text(end, ends_ms, visitor->now_ms);
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     matter_id(&matter, MATTER_CERTIFICATE, "node-%.16s", hex);
-    matter_cause(&matter,
+    matter_cause(&matter, matter.deadline_ms <= visitor->now_ms ? "certificate.sibling.ended" : "certificate.sibling.ends",
                  "the certificate of this agency's node %.8s %s, and no node has renewed it. Renew it, or revoke the node if it is "
                  "out of service",
                  hex, end);
@@ -111,7 +112,7 @@ static void silence_tell(const struct engine *engine, const struct matter_visito
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     moment_text(moment, newest->created_ms);
     matter_id(&matter, MATTER_PROBLEM, "silent-%.16s", hex);
-    matter_cause(&matter,
+    matter_cause(&matter, "node.silent",
                  "this agency's node %.8s has no link to this one, and its last prekey is of %.10s: start it, or revoke it", hex,
                  moment);
     matter_command(&matter, "comity peers");

@@ -129,7 +129,7 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
     if (refusing == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "not-admitted");
     matter_cause(
-        &matter,
+        &matter, "node.refused",
         "this node has no link, and is refused by %zu node%s whose data it holds: it was revoked (a node is not told that), "
         "or it is new to them, or they removed this agency. What it publishes reaches nobody. The agency's newest card, from "
         "another of its nodes, shows a revocation",

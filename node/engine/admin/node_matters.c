@@ -32,27 +32,31 @@ static void clocks(struct engine *engine, const struct matter_visitor *visitor) 
     if (!check->clocks.confirmed && check->clocks.differ > 0) {
         matter_id(&matter, MATTER_CLOCK, "here");
         matter_cause(
-            &matter,
+            &matter, check->clocks.why == CLOCKS_APART ? "clock.apart" : "clock.unconfirmed",
             "this node's clock may be wrong: %s. Nothing expired is erased until the wrong clock is corrected, here or there",
             check->reason);
+        matter_value(&matter, "%u", check->clocks.differ);
+        matter_value(&matter, "%u", check->clocks.told);
         tell(visitor, &matter);
     }
     clock_wrong_text(engine, wrong, sizeof wrong);
     if (!wrong[0]) return;
     matter_id(&matter, MATTER_CLOCK, "partners");
-    matter_cause(&matter, "by this node's clock, which is confirmed, a partner's clock is wrong: %s. Tell them", wrong);
+    matter_cause(&matter, "clock.partners", "by this node's clock, which is confirmed, a partner's clock is wrong: %s. Tell them",
+                 wrong);
     tell(visitor, &matter);
 }
 
 /* --- problems --- */
 
-static void problem(const struct matter_visitor *visitor, const char *which, uint64_t count, const char *text,
-                    const char *command) {
+static void hooks(struct engine *engine, const struct matter_visitor *visitor) {
+    const struct hook_desk *desk = hook_desk_of(engine);
     struct matter matter = {.source = secrecy_of_agency()};
-    if (count == 0) return;
-    matter_id(&matter, MATTER_PROBLEM, "%s", which);
-    matter_cause(&matter, "%llu %s", (unsigned long long)count, text);
-    matter_command(&matter, "%s", command);
+    if (desk->failing == 0) return;
+    matter_id(&matter, MATTER_PROBLEM, "hooks");
+    matter_cause(&matter, "hooks.failed", "%llu of %llu hooks failed in their last run", (unsigned long long)desk->failing,
+                 (unsigned long long)desk->count);
+    matter_command(&matter, "comity hook list");
     tell(visitor, &matter);
 }
 
@@ -65,7 +69,7 @@ static void forked(struct engine *engine, const struct matter_visitor *visitor) 
     if (count == 0) return;
     if (matter_sees(visitor, secrecy_unknown())) snprintf(number, sizeof number, "%llu", (unsigned long long)count);
     matter_id(&matter, MATTER_PROBLEM, "forked");
-    matter_cause(&matter,
+    matter_cause(&matter, matter_sees(visitor, secrecy_unknown()) ? "log.forked" : "log.forked.some",
                  "%s objects that this node acknowledged are after the fork of its earlier log, and partners accept none of them",
                  number);
     matter_command(&matter, "comity publish --again-forked");
@@ -80,7 +84,8 @@ static void recalls_overdue(struct engine *engine, const struct matter_visitor *
         if (recall_overdue(&recalls->due[i], visitor->now_ms)) count += matter_count(visitor, &matter, recalls->due[i].source, 1);
     if (count == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "recalls");
-    matter_cause(&matter, "%llu recalled blocks are not erased by all readers after a day", (unsigned long long)count);
+    matter_cause(&matter, "recall.unerased", "%llu recalled blocks are not erased by all readers after a day",
+                 (unsigned long long)count);
     matter_command(&matter, "comity recall status");
     tell(visitor, &matter);
 }
@@ -94,7 +99,7 @@ static void splits(const struct engine *engine, const struct matter_visitor *vis
         hex_encode(hex, bytes_of(id, 8));
         memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "split-%s", hex);
-        matter_cause(&matter,
+        matter_cause(&matter, "trust.two-chains",
                      "the root keys of %s signed two chains that contradict each other: nothing is sealed to it. Compare its card "
                      "with that agency again",
                      engine_agency_name(engine, id));
@@ -115,7 +120,7 @@ static void forks(const struct engine *engine, const struct matter_visitor *visi
         memcpy(matter.agency_id, log.agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "fork-%.16s", hex);
         matter_cause(
-            &matter,
+            &matter, "trust.two-histories",
             "node %.8s of %s wrote two histories: nothing new from it is accepted until its agency revokes it. Call its operators",
             hex, engine_agency_name(engine, log.agency_id));
         matter_command(&matter, "comity peers");
@@ -128,7 +133,8 @@ static void disk(const struct engine *engine, const struct matter_visitor *visit
     struct matter matter = {.source = secrecy_of_agency(), .urgent = room->full};
     if (!room->full && !room->low) return;
     matter_id(&matter, MATTER_PROBLEM, "disk");
-    matter_cause(&matter, "only %llu MiB are free on the store's file system: %s", (unsigned long long)(room->free_bytes >> 20),
+    matter_cause(&matter, room->full ? "disk.full" : "disk.low", "only %llu MiB are free on the store's file system: %s",
+                 (unsigned long long)(room->free_bytes >> 20),
                  room->full ? "publications are refused, and payloads wait" : "free some space, or publications will be refused");
     matter_command(&matter, "comity status");
     tell(visitor, &matter);
@@ -144,9 +150,7 @@ void node_matters(struct engine *engine, const struct matter_visitor *visitor) {
     second_person_matters(engine, visitor);
     forked(engine, visitor);
     recalls_overdue(engine, visitor);
-    char hooks[64];
-    snprintf(hooks, sizeof hooks, "of %llu hooks failed in their last run", (unsigned long long)hook_desk_of(engine)->count);
-    problem(visitor, "hooks", hook_desk_of(engine)->failing, hooks, "comity hook list");
+    hooks(engine, visitor);
 }
 
 /* --- delivery --- */
@@ -161,7 +165,7 @@ static void history(struct engine *engine, const struct matter_visitor *visitor)
     hex_encode(hex, bytes_of(holder, NODE_ID_BYTES));
     if (until_ms != UINT64_MAX) moment_text(moment, until_ms);
     matter_id(&matter, MATTER_DELIVERY, "history");
-    matter_cause(&matter,
+    matter_cause(&matter, "node.added-later",
                  "objects from before %s are not at this node: it was added later. Node %.8s of this agency has them, and so has a "
                  "node restored from its backup",
                  moment, hex);
@@ -199,7 +203,8 @@ static void away(struct engine *engine, const struct matter_visitor *visitor, co
     hex_encode(hex, bytes_of(list->agency_id, 8));
     memcpy(matter.agency_id, list->agency_id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_DELIVERY, "%s", hex);
-    matter_cause(&matter, "%s%llu objects wait for %s, and nothing can be sealed to it now: %s",
+    matter_cause(&matter, matter_sees(visitor, secrecy_unknown()) ? "delivery.waits" : "delivery.waits.least",
+                 "%s%llu objects wait for %s, and nothing can be sealed to it now: %s",
                  matter_sees(visitor, secrecy_unknown()) ? "" : "at least ", (unsigned long long)count, name, why);
     matter_command(&matter, "comity peers");
     tell(visitor, &matter);
@@ -214,7 +219,8 @@ void delivery_matters(struct engine *engine, const struct matter_visitor *visito
     struct matter matter = {.source = secrecy_of_agency()};
     if (engine->counters.blocks_bad == 0) return;
     matter_id(&matter, MATTER_DELIVERY, "unread");
-    matter_cause(&matter, "%llu payloads addressed to this node cannot be read", (unsigned long long)engine->counters.blocks_bad);
+    matter_cause(&matter, "delivery.unreadable", "%llu payloads addressed to this node cannot be read",
+                 (unsigned long long)engine->counters.blocks_bad);
     matter_command(&matter, "comity verify --with NAME");
     tell(visitor, &matter);
 }

@@ -73,7 +73,7 @@ void root_keys_matters(struct engine *engine, const struct matter_visitor *visit
     }
     if (!keys->paths[0][0] || !keys->paths[1][0]) return;
     matter_id(&matter, MATTER_PROBLEM, "root-keys");
-    matter_cause(&matter,
+    matter_cause(&matter, "trust.root-keys-here",
                  "both root keys, " DIR_ROOT_KEY " and " DIR_ROOT_NEXT ", are in or below this node's directory: whoever steals "
                  "both keeps the agency for good. Move them off this machine, to two media that are kept in two places. The node "
                  "runs without them");

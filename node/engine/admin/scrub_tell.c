@@ -32,28 +32,28 @@ void scrub_matters(struct engine *engine, const struct matter_visitor *visitor) 
     store_damage(engine->store, &known);
     if (known.count > 0) {
         damage_text(&text, &known, 3);
-        matter_cause(&matter,
+        matter_cause(&matter, "damage.store",
                      "the store is damaged: %.*s. Answers that need that data fail. Check the disk, stop the node and repair it",
                      (int)text.size, (const char *)text.data);
         tell(visitor, &matter, "damage", "comity rebuild");
     }
     if (scrub->files.size > 0) {
         matter_cause(
-            &matter,
+            &matter, "damage.files",
             "key files or cards are damaged: %.*s. Put sound copies in their place; a partner without its card receives nothing",
             (int)(scrub->files.size < 200 ? scrub->files.size : 200), (const char *)scrub->files.data);
         tell(visitor, &matter, "files", "comity scrub");
     }
     if (own_entries_lost(engine) > 0) {
         matter_cause(
-            &matter,
+            &matter, "damage.own-log",
             "%llu entries of this node's own log were lost, and it signs nothing until a peer has sent them back. If none has "
             "them, give the node a new key",
             (unsigned long long)own_entries_lost(engine));
         tell(visitor, &matter, "own-log", "comity node add");
     }
     if (scrub->aside) {
-        matter_cause(&matter,
+        matter_cause(&matter, "damage.kept",
                      "a repair has kept the damaged store in store.damaged, in the node's directory. Nothing counts as erased "
                      "while it is there: remove it once the lost data is back or given up");
         tell(visitor, &matter, "aside", "rm -r " DIR_STORE STORE_ASIDE_SUFFIX);

@@ -394,8 +394,8 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));
-    matter_cause(&matter, "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name, act.about[0] ? " " : "",
-                 act.about);
+    matter_cause(&matter, "act.waits", "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name,
+                 act.about[0] ? " " : "", act.about);
     matter_command(&matter, "comity matter confirm %s", matter.id);
     visitor->visit(visitor->context, &matter);
     return true;

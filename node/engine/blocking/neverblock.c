@@ -288,8 +288,9 @@ void neverblock_matters(struct engine *engine, const struct matter_visitor *visi
     struct matter matter = {.source = secrecy_of_agency()};
     if (skipped->size == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "never-block");
-    matter_cause(&matter, "a part of the never-block list was skipped, and protects nothing until you correct it: %.*s",
-                 (int)skipped->size, (const char *)skipped->data);
+    matter_cause(&matter, "never-block.skipped",
+                 "a part of the never-block list was skipped, and protects nothing until you correct it: %.*s", (int)skipped->size,
+                 (const char *)skipped->data);
     matter_command(&matter, "comity never-block reload");
     visitor->visit(visitor->context, &matter);
 }

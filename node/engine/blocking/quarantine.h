@@ -151,6 +151,8 @@ void quarantine_matters(struct engine *engine, const struct matter_visitor *visi
 /* One sentence for people that explains why an object or value is held back. */
 #define QUARANTINE_WHY_BYTES 250
 void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_BYTES], const struct quarantine_verdict *verdict);
+/* The value of an entry that a list has flagged, as text; empty for other entries. */
+void quarantine_value_text(char *out, size_t size, const struct quarantine_entry *entry);
 
 /* --- quarantine_decide.c --- */
 enum quarantine_decision { QUARANTINE_RELEASE, QUARANTINE_RELEASE_ALWAYS, QUARANTINE_REFUSE, QUARANTINE_UNDO };

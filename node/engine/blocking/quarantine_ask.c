@@ -25,7 +25,7 @@
 
 /* --- reasons --- */
 
-static void value_text(char *out, size_t size, const struct quarantine_entry *entry) {
+void quarantine_value_text(char *out, size_t size, const struct quarantine_entry *entry) {
     struct buf text = {0};
     const struct observable value = {.kind = (enum observable_kind)entry->kind,
                                      .value = bytes_of(entry->value, entry->value_bytes)};
@@ -37,7 +37,7 @@ static void value_text(char *out, size_t size, const struct quarantine_entry *en
 void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_BYTES], const struct quarantine_verdict *verdict) {
     const struct quarantine_entry *entry = verdict->entry;
     char value[QUARANTINE_VALUE_BYTES_MAX + 1] = "";
-    if (entry) value_text(value, sizeof value, entry);
+    if (entry) quarantine_value_text(value, sizeof value, entry);
     switch (verdict->reason) {
     case QUARANTINE_JUMP:
         snprintf(out, QUARANTINE_WHY_BYTES, "%.64s published far more than ever before; a usual day has at most %u values",
@@ -126,7 +126,7 @@ static void entry_put(struct engine *engine, struct buf *out, const struct quara
     if (entry->state != QUARANTINE_ALWAYS && entry->reason == QUARANTINE_SOURCES) examples_ends(engine, entry, &examples);
     if (entry->state != QUARANTINE_ALWAYS && entry->kind != 0) examples_value(engine, entry, &examples);
     quarantine_why(engine, why, &verdict);
-    value_text(value, sizeof value, entry);
+    quarantine_value_text(value, sizeof value, entry);
     document_map(out, KEY_HEX("agency_id", entry->agency_id, AGENCY_ID_BYTES), KEY("decided_ms", entry->decided_ms),
                  KEY("entry", entry->number), KEY("examples", ((struct schema_list){examples.count, bytes_of_buf(&examples.rows)})),
                  KEY("from", engine_agency_name(engine, entry->agency_id)), KEY("list", entry->list),

@@ -74,6 +74,14 @@ struct quarantine_seen quarantine_seen_by(struct engine *engine, struct quaranti
 
 /* --- matters --- */
 
+/* Whoever is told of the entry may see an object with its value. */
+static void flagged_say(struct matter *matter, const struct quarantine_entry *entry, const char *author) {
+    char value[QUARANTINE_VALUE_BYTES_MAX + 1];
+    quarantine_value_text(value, sizeof value, entry);
+    matter_cause(matter, "held.flagged", "the list %s flags %.150s, which %s published: it is quarantined from blocking exports",
+                 entry->list, value[0] ? value : "a value", author);
+}
+
 static void entry_tell(struct engine *engine, const struct matter_visitor *visitor, const struct quarantine_entry *entry) {
     const struct quarantine_census *census = &entry->census;
     const char *name = engine_agency_name(engine, entry->agency_id);
@@ -85,8 +93,9 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
         objects += matter_count(visitor, &matter, census->parts[i].source, census->parts[i].objects);
     if (sees_all && !counted) secrecy_join(&matter.source, secrecy_unknown());
     if (!sees_all && objects == 0) return;
-    snprintf(count, sizeof count, "%s%llu", sees_all || counted ? "" : "at least ",
-             (unsigned long long)(sees_all ? entry->objects : objects));
+    const bool exact = sees_all || counted;
+    if (sees_all) objects = entry->objects;
+    snprintf(count, sizeof count, "%s%llu", exact ? "" : "at least ", (unsigned long long)objects);
     if (entry->reason == QUARANTINE_JUMP)
         snprintf(why, sizeof why, "%s published far more than ever before", name);
     else if (entry->reason == QUARANTINE_ERRORS && sees_all)
@@ -95,11 +104,16 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
         quarantine_errors_why(engine, why, sizeof why, entry);
     else
         snprintf(why, sizeof why, "many reports that %s published are known to be false", name);
-    if (entry->reason == QUARANTINE_FLAGGED)
-        matter_cause(&matter, "the list %s flags a value that %s published: it is quarantined from blocking exports", entry->list,
-                     name);
-    else
-        matter_cause(&matter, "%s: %s objects are quarantined from blocking exports", why, count);
+    if (entry->reason == QUARANTINE_FLAGGED) {
+        flagged_say(&matter, entry, name);
+    } else {
+        matter_cause(&matter,
+                     entry->reason == QUARANTINE_JUMP ? (exact ? "held.jump" : "held.jump.least")
+                                                      : (exact ? "held.errors" : "held.errors.least"),
+                     "%s: %s objects are quarantined from blocking exports", why, count);
+        matter_value(&matter, "%s", name);
+        matter_value(&matter, "%llu", (unsigned long long)objects);
+    }
     memcpy(matter.agency_id, entry->agency_id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_HELD, "%u", (unsigned)entry->number);
     matter_command(&matter, "comity held release %u", (unsigned)entry->number);

@@ -198,7 +198,7 @@ void case_sync_matters(struct engine *engine, const struct matter_visitor *visit
         matter.source.closed |= SECRECY_OWN_RECORD;
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "cases-%s", hex);
-        matter_cause(&matter, "this agency's node %s %s", hex,
+        matter_cause(&matter, older ? "sibling.cases.older" : "sibling.cases.unlinked", "this agency's node %s %s", hex,
                      older ? "runs an older release, and gets no cases and own records until it is upgraded"
                            : "may lack changes to cases and own records: they need a direct link to it");
         matter_command(&matter, "comity peers");

@@ -330,8 +330,8 @@ static void matter_tell(struct engine *engine, const struct matter_visitor *visi
     case_name_quoted(name, file.name);
     memcpy(matter.agency_id, group->author, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_CASE, "%s", hex);
-    matter_cause(&matter, "%zu object%s of %s %s a value or person of the case %s", objects, objects == 1 ? "" : "s",
-                 engine_agency_name(engine, group->author), objects == 1 ? "has" : "have", name);
+    matter_cause(&matter, objects == 1 ? "case.met.one" : "case.met", "%zu object%s of %s %s a value or person of the case %s",
+                 objects, objects == 1 ? "" : "s", engine_agency_name(engine, group->author), objects == 1 ? "has" : "have", name);
     matter_command(&matter, "comity case show %s", name);
     visitor->visit(visitor->context, &matter);
 }

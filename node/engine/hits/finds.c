@@ -202,7 +202,8 @@ static void pair_matter(struct engine *engine, const struct matter_visitor *visi
     hex_encode(ids[1], bytes_of(pair->agency_id, 4));
     memcpy(matter.agency_id, pair->agency_id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_HIT, "%s-%s", ids[0], ids[1]);
-    matter_cause(&matter, "%s has a case on %llu subject%s of case %s too%s", engine_agency_name(engine, pair->agency_id),
+    matter_cause(&matter, best == COMPARISON_NAME_AND_YEAR ? "hit.perhaps" : "hit.found",
+                 "%s has a case on %llu subject%s of case %s too%s", engine_agency_name(engine, pair->agency_id),
                  (unsigned long long)count, count == 1 ? "" : "s", name,
                  best == COMPARISON_NAME_AND_YEAR ? ", unless it is chance: only name and year of birth agree" : "");
     matter_command(&matter, "comity hit found %s", name);

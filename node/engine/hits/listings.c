@@ -202,7 +202,7 @@ void listings_matters(struct engine *engine, const struct matter_visitor *visito
         hex_encode(agency_hex, bytes_of(partner->agency_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "unlisted-%s-%s-%llu", case_hex, agency_hex, (unsigned long long)partner->refused);
         matter_cause(
-            &matter,
+            &matter, "hit.refused",
             "no partner gets a hit on %llu of the records of the listed case %.*s, because the rule %s refuses them for %s",
             (unsigned long long)partner->refused, (int)file.name.size, (const char *)file.name.data, verdict.rule,
             engine_agency_name(engine, partner->agency_id));

@@ -174,12 +174,12 @@ void gaps_matters(struct engine *engine, const struct matter_visitor *visitor) {
         memcpy(matter.agency_id, id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_DELIVERY, "retired-%s", hex);
         if (gap == GAP_CERTAIN)
-            matter_cause(&matter,
+            matter_cause(&matter, "restored.lacks",
                          "this restored node lacks objects that a retired node of %s sent since the backup: ask that agency "
                          "to publish them again",
                          name);
         else
-            matter_cause(&matter,
+            matter_cause(&matter, "restored.may-lack",
                          "this restored node may lack objects that a retired node of %s sent since the backup: no other "
                          "node of that agency has told it so far",
                          name);

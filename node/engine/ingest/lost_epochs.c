@@ -134,8 +134,9 @@ void lost_epochs_matters(struct engine *engine, const struct matter_visitor *vis
     struct matter matter = {.source = secrecy_of_agency(), .since_ms = lost->since_ms};
     if (!lost->lacking || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
     matter_id(&matter, MATTER_DELIVERY, "lost");
-    matter_cause(&matter, "some objects that this agency's lost node published have not been recovered: their readers are offline, "
-                          "run an earlier version, or have not confirmed this node");
+    matter_cause(&matter, "restored.lost-node",
+                 "some objects that this agency's lost node published have not been recovered: their readers are offline, "
+                 "run an earlier version, or have not confirmed this node");
     matter_command(&matter, "comity peers");
     visitor->visit(visitor->context, &matter);
 }

@@ -41,12 +41,19 @@ static void row_put(struct engine *engine, const struct client *client, struct b
     const bool user = (client->principal.role & BY_USERS) != 0;
     if (user) text_read(engine, client, &shown);
     bool about = memcmp(matter->agency_id, none, AGENCY_ID_BYTES) != 0;
+    struct buf values = {0};
+    for (size_t at = 0; user && at < matter->values_size; at += strlen(matter->values + at) + 1)
+        pack_write_str(&values, bytes_of_text(matter->values + at));
     document_map(out, KEY("acknowledged_by", row->acknowledged.by), KEY("acknowledged_ms", row->acknowledged.at_ms),
                  KEY("agency", about ? engine_agency_name(engine, matter->agency_id) : ""), KEY("cause", matter->cause),
-                 KEY("command", matter->command), KEY("deadline_ms", matter->deadline_ms), KEY("due", row->due),
-                 KEY("id", matter->id), KEY("kind", matter_kind_name(matter->kind)), KEY("note", row->acknowledged.note),
+                 KEY_IF(user, KEY("cause_id", matter->cause_id ? matter->cause_id : "")), KEY("command", matter->command),
+                 KEY("deadline_ms", matter->deadline_ms), KEY("due", row->due), KEY("id", matter->id),
+                 KEY("kind", matter_kind_name(matter->kind)), KEY("note", row->acknowledged.note),
                  KEY("since_ms", matter->since_ms), KEY_IF(user, KEY("text", matter->text)),
-                 KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent));
+                 KEY("tlp", tlp_name(matter->source.tlp)), KEY("urgent", matter->urgent),
+                 KEY_IF(user, KEY("values", ((struct schema_list){matter->value_count, bytes_of_buf(&values)}))));
+    out->failed |= values.failed;
+    buf_free(&values);
 }
 
 /* --- list --- */

@@ -329,13 +329,13 @@ void memory_sync_matters(struct engine *engine, const struct matter_visitor *vis
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "memory-%s", hex);
         if (over)
-            matter_cause(&matter, "this agency's node %s has sent more facts than a day allows; revoke it if it may be stolen",
-                         hex);
+            matter_cause(&matter, "sibling.flood",
+                         "this agency's node %s has sent more facts than a day allows; revoke it if it may be stolen", hex);
         else if (sibling_lacks(engine, node_id, FEATURE_MEMORY))
-            matter_cause(&matter,
+            matter_cause(&matter, "sibling.memory.older",
                          "this agency's node %s runs an older release, and does not learn what the others sent or recalled", hex);
         else
-            matter_cause(&matter,
+            matter_cause(&matter, "sibling.memory.unlinked",
                          "this agency's node %s may not know what the others sent or recalled: that needs a direct link to it",
                          hex);
         matter_command(&matter, "comity peers");

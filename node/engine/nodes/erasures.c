@@ -287,7 +287,7 @@ void erasures_matters(const struct engine *engine, const struct erasures *erasur
         if (count == 0) continue;
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_id(&matter, MATTER_DELIVERY, "erasure-%s", hex);
-        matter_cause(&matter,
+        matter_cause(&matter, "sibling.erasure",
                      "this agency's node %s has not yet erased the data that `comity ledger erase` removed here (%u erasures): it "
                      "does so when it runs and is linked",
                      hex, count);

@@ -143,7 +143,7 @@ void awaited_matters(struct engine *engine, const struct matter_visitor *visitor
         if (count == 0) continue;
         hex_encode(hex, bytes_of(node->id, 4));
         matter_id(&matter, MATTER_DELIVERY, "recall-%s", hex);
-        matter_cause(&matter,
+        matter_cause(&matter, "sibling.recall",
                      "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have its "
                      "copies; it does so when it runs and is linked",
                      hex, (unsigned long long)count, count == 1 ? "" : "s");

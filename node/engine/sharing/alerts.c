@@ -201,15 +201,15 @@ static void alert_tell(struct engine *engine, const struct matter_visitor *visit
     matter.text_cursor = view->cursor;
     memcpy(matter.agency_id, view->author, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_ALERT, "%llu", (unsigned long long)view->cursor);
-    matter_cause(&matter, "%s sent an%s alert that nobody here has seen", engine_agency_name(engine, view->author),
-                 presses ? " urgent" : "");
+    matter_cause(&matter, presses ? "alert.urgent" : "alert.unseen", "%s sent an%s alert that nobody here has seen",
+                 engine_agency_name(engine, view->author), presses ? " urgent" : "");
     if (matter_word_good(id) && id.size < 100)
         matter_command(&matter, "comity alert show %.*s", (int)id.size, (const char *)id.data);
     else
         matter_command(&matter, "comity alert list");
     if (bytes_equal_text(view->item.type, TASK_TYPE)) {
         const struct group_known *group = groups_find(engine, matter.source.group_id);
-        matter_cause(&matter, "%s has a task for this agency, or a time of action, in the group %s",
+        matter_cause(&matter, "alert.task", "%s has a task for this agency, or a time of action, in the group %s",
                      engine_agency_name(engine, view->author), group ? group_name(group) : "that it belongs to");
         matter_command(&matter, "comity group %s %s", group ? "plan" : "list", group ? group_name(group) : "");
     }

@@ -204,13 +204,14 @@ void corrections_free(struct engine *engine) { records_free(&corrections_of(engi
 static void onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     const char *author = AGENCY(engine, row->author), *reader = AGENCY(engine, row->reader);
     if (row->taken_back)
-        matter_cause(matter,
+        matter_cause(matter, "correction.recalled",
                      "%s has corrected an object that this agency passed on to %s. The correction could not follow, so the wrong "
                      "version was recalled there",
                      author, reader);
     else
-        matter_cause(matter, "%s has changed an object that this agency passed on to %s, which still has the earlier version",
-                     author, reader);
+        matter_cause(matter, "correction.changed",
+                     "%s has changed an object that this agency passed on to %s, which still has the earlier version", author,
+                     reader);
     matter_command(matter, "comity %s %.*s --to %s --from %s", row->permitted ? "share" : "permission ask", (int)row->id.size,
                    (const char *)row->id.data, reader, author);
 }
@@ -224,7 +225,8 @@ void corrections_matters(struct engine *engine, const struct matter_visitor *vis
         struct matter matter = {.source = row.secrecy, .since_ms = row.since_ms, .once = true};
         memcpy(matter.agency_id, row.author, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_CORRECTION, "%llu", (unsigned long long)rows->rows[i].number);
-        matter_cause(&matter, "%s has corrected personal data: correct whatever this agency has copied or concluded from it",
+        matter_cause(&matter, "correction.personal",
+                     "%s has corrected personal data: correct whatever this agency has copied or concluded from it",
                      AGENCY(engine, row.author));
         matter_command(&matter, "comity correct show %.*s", (int)row.id.size, (const char *)row.id.data);
         if (row.kind == CORRECTION_ONWARD) onward_words(engine, &matter, &row);

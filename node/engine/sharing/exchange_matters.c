@@ -43,7 +43,8 @@ static void permission_tell(struct engine *engine, const struct matter_visitor *
     matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)number);
     const char *reader = engine_agency(engine, row->permit.reader) ? engine_agency_name(engine, row->permit.reader)
                                                                    : "an agency that is not pinned here";
-    matter_cause(&matter, "%s asks whether it may pass an object of this agency%s%s on to %s%s%.*s",
+    matter_cause(&matter, codes ? "permission.coded" : "permission.asked",
+                 "%s asks whether it may pass an object of this agency%s%s on to %s%s%.*s",
                  engine_agency_name(engine, row->head.other), codes ? " with the handling code " : "", permission_codes_text(codes),
                  reader, row->permit.reason.size > 0 ? ": " : "", (int)row->permit.reason.size,
                  row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "");
@@ -69,11 +70,13 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
     if (row->head.of_us) {
         matter.urgent = inquiry->urgency != INQUIRY_NORMAL;
         matter_text(&matter, inquiry->text);
-        matter_cause(&matter, "%s asks for information (%s)%s%.*s", other, inquiry_kind_name(inquiry->kind),
-                     about.size > 0 ? " about " : "", (int)about.size, about.size > 0 ? (const char *)about.data : "");
+        matter_cause(&matter, about.size > 0 ? "request.about" : "request.asked", "%s asks for information (%s)%s%.*s", other,
+                     inquiry_kind_name(inquiry->kind), about.size > 0 ? " about " : "", (int)about.size,
+                     about.size > 0 ? (const char *)about.data : "");
         matter_command(&matter, "comity request answer %s FILE --tlp %s", id, tlp_name(inquiry_row_tlp(row)));
     } else {
-        matter_cause(&matter, "%s has not %s this agency's request for information in time", other,
+        matter_cause(&matter, row->head.state > INQUIRY_SENT ? "request.unanswered" : "request.unreceived",
+                     "%s has not %s this agency's request for information in time", other,
                      row->head.state > INQUIRY_SENT ? "answered" : "received");
         matter_command(&matter, "comity request show %s", id);
     }

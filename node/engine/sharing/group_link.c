@@ -90,7 +90,7 @@ void group_link_matter(const struct engine *engine, const struct matter_visitor 
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_AGREEMENT, "group-%s", hash);
     matter_cause(
-        &matter,
+        &matter, "agreement.ended.group",
         "the agreement \"%.*s\" has ended, and the group %s that belongs to it is still active: close it, or link it to another",
         (int)agreement->agreement.title.size, (const char *)agreement->agreement.title.data, group_name(known));
     matter_command(&matter, "comity group close %s", group_name(known));

@@ -153,7 +153,8 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
     secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_SIGNATURE, "%s", hash);
-    matter_cause(&matter, "%s made this agency a member of the group %s: agree, or leave by `comity group leave %s`",
+    matter_cause(&matter, "group.joined",
+                 "%s made this agency a member of the group %s: agree, or leave by `comity group leave %s`",
                  engine_agency_name(engine, known->introducer), group_name(known), group_name(known));
     matter_command(&matter, "comity group join %s", group_name(known));
     visitor->visit(visitor->context, &matter);

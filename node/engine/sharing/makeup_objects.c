@@ -148,8 +148,8 @@ void makeup_matters(struct engine *engine, const struct matter_visitor *visitor)
             hex_encode(agency, bytes_of(list->agency_id, 4));
             memcpy(matter.agency_id, list->agency_id, AGENCY_ID_BYTES);
             matter_id(&matter, MATTER_DELIVERY, "group-%s-%s", group, agency);
-            matter_cause(&matter, "earlier objects of the group %s wait for its new member %s: %s", group_name(known),
-                         engine_agency_name(engine, list->agency_id), why);
+            matter_cause(&matter, "delivery.history", "earlier objects of the group %s wait for its new member %s: %s",
+                         group_name(known), engine_agency_name(engine, list->agency_id), why);
             matter_command(&matter, "comity peers");
             visitor->visit(visitor->context, &matter);
         }

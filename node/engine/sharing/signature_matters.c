@@ -23,13 +23,13 @@ static void agreement_tell(const struct engine *engine, const struct matter_visi
     if (ends) {
         matter.deadline_ms = agreement->until_ms;
         matter_id(&matter, MATTER_AGREEMENT, "%s", id);
-        matter_cause(&matter, "the agreement \"%.*s\" ends, and sharing under it is refused after that", (int)agreement->title.size,
-                     (const char *)agreement->title.data);
+        matter_cause(&matter, "agreement.ends", "the agreement \"%.*s\" ends, and sharing under it is refused after that",
+                     (int)agreement->title.size, (const char *)agreement->title.data);
         matter_command(&matter, "comity agreement show %s", id);
     } else {
         matter_id(&matter, MATTER_SIGNATURE, "%s", id);
-        matter_cause(&matter, "the agreement \"%.*s\" waits for this agency's signature", (int)agreement->title.size,
-                     (const char *)agreement->title.data);
+        matter_cause(&matter, "agreement.to-sign", "the agreement \"%.*s\" waits for this agency's signature",
+                     (int)agreement->title.size, (const char *)agreement->title.data);
         matter_command(&matter, "comity agreement sign %s", id);
     }
     visitor->visit(visitor->context, &matter);
@@ -66,10 +66,10 @@ static void version_tell(const struct engine *engine, const struct matter_visito
     matter_command(&matter, "%s", command);
     matter.once = group_version_signed(version, engine->agency_id);
     if (matter.once)
-        matter_cause(&matter, "this agency's change \"%.250s\" lapsed, as another admin's came first: make it again, or leave it",
-                     words);
+        matter_cause(&matter, "group.lapsed",
+                     "this agency's change \"%.250s\" lapsed, as another admin's came first: make it again, or leave it", words);
     else
-        matter_cause(&matter, "%s proposes to %.250s, which waits for this agency's signature",
+        matter_cause(&matter, "group.to-sign", "%s proposes to %.250s, which waits for this agency's signature",
                      engine_agency_name(engine, version->signers[0]), words);
     visitor->visit(visitor->context, &matter);
 }
@@ -120,7 +120,8 @@ void ended_agreements_matters(struct engine *engine, const struct matter_visitor
         if (!ended_agreements_has(engine, known, visitor->now_ms) || followed(engine, agreement, visitor->now_ms)) continue;
         hex_encode(id, bytes_of(known->id, 4));
         matter_id(&matter, MATTER_AGREEMENT, "%s", id);
-        matter_cause(&matter, "the agreement \"%.*s\" has ended, and sharing under it is refused until a new one is signed",
+        matter_cause(&matter, "agreement.ended",
+                     "the agreement \"%.*s\" has ended, and sharing under it is refused until a new one is signed",
                      (int)agreement->title.size, (const char *)agreement->title.data);
         matter_command(&matter, "comity agreement show %s", id);
         visitor->visit(visitor->context, &matter);

@@ -70,7 +70,7 @@ void standings_matters(struct engine *engine, const struct matter_visitor *visit
         if (!ignores(engine, &own->nodes[i])) continue;
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
         matter_id(&matter, MATTER_TRUST, "standings-%s", hex);
-        matter_cause(&matter,
+        matter_cause(&matter, "sibling.standings",
                      "this agency's node %s runs an earlier release, which treats suspended partners and third countries as "
                      "members. Upgrade or stop it",
                      hex);

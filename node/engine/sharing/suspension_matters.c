@@ -32,7 +32,7 @@ static void grants_tell(const struct engine *engine, const struct matter_visitor
         hex_encode(node, bytes_of(suspension.origin.node_id, 4));
         origin_grant_name(name, engine, suspension.kind, suspension.key);
         matter_id(&matter, MATTER_TRUST, "suspended-%s", id);
-        matter_cause(&matter,
+        matter_cause(&matter, "theft.suspended",
                      "%s %s: what the stolen node %s granted is suspended. Check it in `comity grant list`. %s%s` refuses it",
                      origin_kind_name(suspension.kind), name, node,
                      suspension.kind == ACCESS_PIN ? "`comity trust remove " : "`comity grant discard ",
@@ -45,8 +45,9 @@ static void grants_tell(const struct engine *engine, const struct matter_visitor
 static void key_tell(const struct matter_visitor *visitor, const struct theft *theft, const char *service, const char *steps) {
     struct matter matter = urgent_matter(true);
     matter_id(&matter, MATTER_TRUST, "%s-key-%s-%s", service, theft->stolen, theft->here);
-    matter_cause(&matter, "the stolen node %s may have a copy of this node's %s key, and can pose as this node to tools. %s",
-                 theft->stolen, service, steps);
+    matter_cause(&matter, strcmp(service, "live") == 0 ? "theft.key.live" : "theft.key.web",
+                 "the stolen node %s may have a copy of this node's %s key, and can pose as this node to tools. %s", theft->stolen,
+                 service, steps);
     matter_command(&matter, "comity matter acknowledge %s", matter.id);
     visitor->visit(visitor->context, &matter);
 }
@@ -67,7 +68,8 @@ static void secrets_tell(const struct engine *engine, const struct matter_visito
         hex_encode(hex, bytes_of(agency_id, 4));
         memcpy(matter.agency_id, agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "psk-%s-%s-%s", hex, theft->stolen, theft->here);
-        matter_cause(&matter, "the stolen node %s may have the pre-shared key %s %s. Replace it, then acknowledge this matter",
+        matter_cause(&matter, i > 0 ? "theft.preshared" : "theft.preshared.own",
+                     "the stolen node %s may have the pre-shared key %s %s. Replace it, then acknowledge this matter",
                      theft->stolen, i > 0 ? "with" : "of the nodes of", name);
         matter_command(&matter, "comity trust psk %s --create FILE", name);
         visitor->visit(visitor->context, &matter);
@@ -87,7 +89,7 @@ static void logins_tell(struct engine *engine, const struct matter_visitor *visi
     if (codes_kept(engine)) {
         struct matter matter = urgent_matter(true);
         matter_id(&matter, MATTER_TRUST, "codes-%s-%s", theft->stolen, theft->here);
-        matter_cause(&matter,
+        matter_cause(&matter, "theft.codes",
                      "the stolen node %s may have the secrets of users' one-time codes. Run `comity user reset NAME` for each user "
                      "who has codes, then acknowledge this matter",
                      theft->stolen);
@@ -97,7 +99,7 @@ static void logins_tell(struct engine *engine, const struct matter_visitor *visi
     if (provider && provider->client_secret_file[0]) {
         struct matter matter = urgent_matter(true);
         matter_id(&matter, MATTER_TRUST, "sso-secret-%s-%s", theft->stolen, theft->here);
-        matter_cause(&matter,
+        matter_cause(&matter, "theft.sso",
                      "the stolen node %s may have the client secret of single sign-on. Replace it at the provider and in the file "
                      "that sso.yaml names, and restart this node",
                      theft->stolen);
@@ -112,7 +114,7 @@ static void unreviewed_tell(const struct matter_visitor *visitor, const struct t
     hex_encode(hex, bytes_of(node->id, 4));
     matter_id(&matter, MATTER_TRUST, "unreviewed-%s-%s", theft->stolen, hex);
     matter_cause(
-        &matter,
+        &matter, "theft.sibling",
         "this agency's node %s has not suspended the grants of the stolen node %s. If it runs an earlier release, it still "
         "sends objects to suspended partners, and may have tokens, clients and users from the thief: check them there, and upgrade "
         "or stop it",
@@ -134,7 +136,7 @@ static void introduced_tell(const struct engine *engine, const struct matter_vis
         memcpy(matter.agency_id, partner->agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "unchecked-%s-%s", theft->stolen, hex);
         matter_cause(
-            &matter,
+            &matter, "theft.pinned",
             "the policy file pinned %s before the theft of node %s was known. It is NOT suspended, because this node has no record "
             "that the thief "
             "planted its introducer or the rule: check the partner, then use `comity trust remove` or `comity trust accept`",
@@ -165,7 +167,7 @@ static void passed_on_tell(const struct engine *engine, const struct matter_visi
     hex_encode(hex, bytes_of(node->id, 4));
     origin_grant_name(name, engine, row.change.kind, row.change.key);
     matter_id(&matter, MATTER_TRUST, "passed-on-%s-%s-%llx", theft->stolen, hex, (unsigned long long)row.at_ms);
-    matter_cause(&matter,
+    matter_cause(&matter, "theft.passed-on",
                  "%zu grant%s (the latest: %s %s) came from this agency's node %s, which may only have passed on what the stolen "
                  "node %s granted. This is NOT suspended: check each grant of that node, and remove those that nobody wanted",
                  count, count == 1 ? "" : "s", origin_kind_name(row.change.kind), name, hex, theft->stolen);
@@ -188,7 +190,7 @@ static void deeds_tell(const struct engine *engine, const struct matter_visitor 
         matter.since_ms = row.at_ms;
         matter_id(&matter, MATTER_TRUST, "deed-%s-%s-%s", theft->stolen, theft->here, hex);
         matter_cause(
-            &matter,
+            &matter, "theft.used",
             "%s had rights from the stolen node %s, and used `%.*s` at this node. That is NOT taken back: check it in the ledger",
             row.origin.by, theft->stolen, (int)row.change.key.size, (const char *)row.change.key.data);
         matter_command(&matter, "comity ledger show --kind act");

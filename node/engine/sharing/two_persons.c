@@ -110,7 +110,7 @@ void two_persons_matters(struct engine *engine, const struct matter_visitor *vis
     }
     hex_encode(node, bytes_of(engine->node_id, 4));
     matter_id(&matter, MATTER_SIGNATURE, "two-persons-%s", node);
-    matter_cause(&matter,
+    matter_cause(&matter, "policy.two-persons",
                  DIR_POLICY " lacks two_persons: [%s], which stays in force at this node until two persons end it. Until then, "
                             "changes of this file are not sent to the agency's other nodes",
                  list);

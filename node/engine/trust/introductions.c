@@ -184,8 +184,9 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
         agency_fingerprint(fingerprint, newcomer.agency_id);
         memcpy(matter.agency_id, newcomer.agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "introduced-%.9s", fingerprint);
-        matter_cause(&matter, "%s %s %s%s%s", newcomer.names, strchr(newcomer.names, ',') ? "introduce" : "introduces",
-                     newcomer.name, newcomer.note[0] ? ": " : "", newcomer.note);
+        matter_cause(&matter, newcomer.note[0] ? "trust.introduced.note" : "trust.introduced", "%s %s %s%s%s", newcomer.names,
+                     strchr(newcomer.names, ',') ? "introduce" : "introduces", newcomer.name, newcomer.note[0] ? ": " : "",
+                     newcomer.note);
         matter_command(&matter, "comity trust accept %s", fingerprint);
         visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);

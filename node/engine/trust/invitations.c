@@ -343,7 +343,8 @@ void invitation_matters(struct engine *engine, const struct matter_visitor *visi
     matter.deadline_ms = invitation->ends_wall_ms;
     memcpy(matter.agency_id, invitation->guest.card.agency.id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_TRUST, "invitation-%.4s", fingerprint);
-    matter_cause(&matter, "%s (%s) used the code of an invitation and waits to be pinned", invitation->name, fingerprint);
+    matter_cause(&matter, "trust.invited", "%s (%s) used the code of an invitation and waits to be pinned", invitation->name,
+                 fingerprint);
     matter_command(&matter, "comity invite accept");
     visitor->visit(visitor->context, &matter);
 }

@@ -33,9 +33,10 @@ void preshared_matters(struct engine *engine, const struct matter_visitor *visit
         memcpy(matter.agency_id, told->agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "preshared-%.9s", fingerprint);
         if (preshared_with(engine, told->agency_id))
-            matter_cause(&matter, "the pre-shared key with %s differs from theirs: it is not used", name);
+            matter_cause(&matter, "preshared.differs", "the pre-shared key with %s differs from theirs: it is not used", name);
         else
-            matter_cause(&matter, "%s has a pre-shared key for this agency, and this node does not: it is not used", name);
+            matter_cause(&matter, "preshared.theirs-only",
+                         "%s has a pre-shared key for this agency, and this node does not: it is not used", name);
         matter_command(&matter, "comity trust psk %s --file FILE", name);
         visitor->visit(visitor->context, &matter);
     }

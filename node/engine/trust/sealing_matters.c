@@ -27,12 +27,13 @@ static void partner_look(struct engine *engine, const struct matter_visitor *vis
     struct matter matter = matter_about(agency_id, "keyless");
     memcpy(matter.agency_id, agency_id, AGENCY_ID_BYTES);
     if (here) {
-        matter_cause(&matter, "the pre-shared key is missing at %s: %s until the key is installed there", nodes,
+        matter_cause(&matter, required ? "preshared.missing.required" : "preshared.missing",
+                     "the pre-shared key is missing at %s: %s until the key is installed there", nodes,
                      required ? "no object goes to that agency" : "it protects no object for that agency");
         matter_command(&matter, "comity trust psk");
     } else {
-        matter_cause(&matter, "the policy file requires a pre-shared key for %s, and this node has none: no object goes there",
-                     name);
+        matter_cause(&matter, "preshared.required",
+                     "the policy file requires a pre-shared key for %s, and this node has none: no object goes there", name);
         matter_command(&matter, "comity trust psk %s --file FILE", name);
     }
     visitor->visit(visitor->context, &matter);
@@ -44,7 +45,7 @@ static void own_nodes_look(struct engine *engine, const struct matter_visitor *v
     char nodes[SEALING_NAMES_BYTES];
     if ((weakened & STRENGTH_ML_KEM) && sealing_weak_nodes(engine, engine->agency_id, STRENGTH_ML_KEM, nodes)) {
         struct matter matter = matter_about(engine->agency_id, "ml-kem");
-        matter_cause(&matter,
+        matter_cause(&matter, "sealing.no-ml-kem",
                      "ML-KEM does not protect what this agency publishes, because there is no ML-KEM key of %s: upgrade and start "
                      "such a node, or revoke it",
                      nodes);
@@ -53,7 +54,7 @@ static void own_nodes_look(struct engine *engine, const struct matter_visitor *v
     }
     if ((required || (weakened & STRENGTH_PRESHARED)) && sealing_weak_nodes(engine, engine->agency_id, STRENGTH_PRESHARED, nodes)) {
         struct matter matter = matter_about(engine->agency_id, "keyless");
-        matter_cause(&matter,
+        matter_cause(&matter, required ? "preshared.secret.required" : "preshared.secret",
                      "%s, because this node's " AGENCY_SECRET_FILE " is missing at %s: upgrade such a node if it runs an earlier "
                      "release, bring it the file by other means than the mesh, and run the command there",
                      required ? "no object goes to partners that require a pre-shared key" : "pre-shared keys protect nothing",
@@ -73,7 +74,7 @@ static void policy_look(struct engine *engine, const struct matter_visitor *visi
         if (!setting) continue;
         struct matter matter = matter_about(own->id, "policy-keys");
         hex_encode(hex, bytes_of(own->nodes[i].id, 4));
-        matter_cause(&matter,
+        matter_cause(&matter, "sibling.policy",
                      "node %s of this agency runs an earlier release, which does not know `%s`: it does not get this "
                      "policy file, and publishes under its old one until it is upgraded",
                      hex, setting);

@@ -9,7 +9,7 @@ static void foreign_tell(const struct matter_visitor *visitor, const struct fore
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true, .once = true, .since_ms = record->heard_ms};
     matter_id(&matter, MATTER_TRUST, "record-%u", (unsigned)record->index);
     matter_cause(
-        &matter,
+        &matter, "trust.foreign-record",
         "record %u of this agency's own trust chain was not made at this node: it %s. If no colleague made it at another node, "
         "somebody else has the agency's ops.key",
         (unsigned)record->index, record->text);
@@ -28,7 +28,7 @@ static void node_tell(const struct engine *engine, const struct matter_visitor *
     hex_encode(hex, bytes_of(node->id, NODE_ID_BYTES));
     memcpy(matter.agency_id, agency->id, AGENCY_ID_BYTES);
     matter_id(&matter, MATTER_TRUST, "node-%s", hex);
-    matter_cause(&matter, "%s has a new node, %.8s at %s%s", name, hex,
+    matter_cause(&matter, waits ? "trust.new-node.waits" : "trust.new-node", "%s has a new node, %.8s at %s%s", name, hex,
                  node->endpoint_count > 0 ? node->endpoints[0].text : "no address",
                  waits ? "; nothing is sealed to it before somebody here confirms it. Ask them" : "");
     matter_command(&matter, "comity trust confirm %s", name);

@@ -1,39 +1,38 @@
-// causes: a matter's sentence in the user's language. The node writes it in English, from a format with values in it. This file
-// finds the format again, and fills the German one with the same values. A sentence that it does not know stays English.
-import { formats } from "./causes.de.js";
-import { el, foreign } from "./show.js";
-import { language, t } from "./words.js";
-
-// "{}" stands for a value, such as a name; "{*}" for a clause that is translated as well.
-const matcher = (format) =>
-  new RegExp(
-    "^" +
-      format
-        .split(/\{\*?\}/)
-        .map((piece) => piece.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"))
-        .join("(.*?)") +
-      "$",
-    "s",
-  );
-const known = language === "de" ? formats.map(([english, german]) => ({ english, german, pattern: matcher(english) })) : [];
+// causes: a matter's sentence in the user's language. The node sends it in English, and beside it the sentence's id and values.
+// In a sentence of causes.de.js, {2} is the second value: the format's conversions count first, then each matter_value.
+// {2:day}, {2:by}, {2:often} and {2:en} show it as `kinds` says; {2:request.kind} as the word "request.kind.VALUE".
+import "./matter_deeds.words.js";
+import "./requests.words.js";
+import { often, sentences } from "./causes.de.js";
+import { date, el, foreign, person } from "./show.js";
+import { has, language, t } from "./words.js";
 
 // The node puts a command between backticks.
 const with_commands = (text, draw) =>
   text.split(/`(comity [^`]*)`/).map((piece, at) => (at % 2 === 0 ? draw(piece) : el("code", {}, draw(piece))));
+const as_it_is = (text) => foreign(text, 400);
+const english = (text) => el("span", { lang: "en" }, with_commands(text, as_it_is));
 
-function translated(text, depth) {
-  const found = depth < 4 && known.find((each) => each.pattern.test(text));
-  const as_it_is = (piece) => foreign(piece, 400);
-  if (!found) return el("span", { lang: "en" }, with_commands(text, as_it_is));
-  const values = found.pattern.exec(text).slice(1),
-    kinds = found.english.match(/\{\*?\}/g);
-  const value = (at) => (kinds[at] === "{*}" ? translated(values[at], depth + 1) : as_it_is(values[at]));
-  const filled = (format) => format.split(/\{(\d)\}/).map((piece, at) => (at % 2 === 0 ? piece : value(Number(piece) - 1)));
-  return with_commands(found.german, filled);
+const kinds = {
+  day: (days) => date(Number(days) * 86400e3), // since 1970
+  by: person,
+  often: (step) => often[step],
+  en: english, // a technical detail that the node has only in English
+};
+
+function shown(value = "", kind = "") {
+  if (kind in kinds) return kinds[kind](value);
+  return has(kind + "." + value) ? t(kind + "." + value) : as_it_is(value);
 }
 
-/** @param {string} text a sentence of the node, of at most a few hundred characters */
-export function cause(text) {
-  const named = text.replace(/^login (\d+)(?= asks for ")/, (_, name) => t("by.login", { name }));
-  return translated(named, 0);
+/** @param {{cause: string, cause_id?: string, values?: string[]}} matter a row of api/matters */
+export function cause({ cause, cause_id, values }) {
+  if (language === "en" && cause_id === "act.waits") return [person(values[0]), english(cause.slice(values[0].length))];
+  if (language !== "de" || !Object.hasOwn(sentences, cause_id)) return english(cause);
+  const filled = (text) =>
+    text.split(/\{([^}]+)\}/).map((piece, at) => {
+      const [number, kind] = piece.split(":");
+      return at % 2 === 0 ? piece : shown(values[Number(number) - 1], kind);
+    });
+  return with_commands(sentences[cause_id], filled);
 }

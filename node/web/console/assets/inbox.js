@@ -6,7 +6,7 @@ import { matter } from "./matter.js";
 import { address, badge, date, el, empty, foreign, head, line, picture, put, section, svg, table, tlp, when } from "./show.js";
 import { subject_list, subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
-import { locale, number, t } from "./words.js";
+import { locale, number, sentence, t } from "./words.js";
 
 const RISING_LEAST = 10; // objects in a period, below which nothing is called rising
 const MATTERS_SHOWN = 8;
@@ -25,11 +25,14 @@ function last_visit(user) {
 // Nodes of partners without a link, as matters are shown.
 function unlinked({ peers, links }) {
   const reasons = new Map(links.unlinked.map((each) => [each.node, each.why]));
-  const cause = (each) => each.agency + " is not linked" + (reasons.get(each.node) ? ": " + reasons.get(each.node) : "");
+  const said = ({ agency, node }) => [
+    sentence("matter.unlinked", { name: foreign(agency, 80) }),
+    reasons.get(node) && [": ", el("span", { lang: "en" }, foreign(reasons.get(node), 400))],
+  ];
   const link = () => el("a", { href: address("partners") }, t("page.partners"));
   return peers.nodes
     .filter((each) => each.state === "not linked")
-    .map((each) => ({ id: "link-" + each.node, kind: "link", cause: cause(each), tlp: "none", link: link() }));
+    .map((each) => ({ id: "link-" + each.node, kind: "link", said: said(each), tlp: "none", link: link() }));
 }
 
 function waiting({ rows, counts }, mesh, page) {

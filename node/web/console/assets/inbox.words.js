@@ -30,6 +30,7 @@ words({
     "{count} weniger dringende Aufgaben erscheinen, wenn diese erledigt sind.",
   ],
   "matter.urgent": ["urgent", "dringend"],
+  "matter.unlinked": ["{name} is not linked", "{name} ist nicht verbunden"],
   "matter.link": ["link", "Verbindung"],
   "matter.acknowledged": ["seen by {name}", "gesehen von {name}"],
   "matter.shell": ["In the shell:", "In der Shell:"],

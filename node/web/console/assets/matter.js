@@ -10,7 +10,7 @@ import { sentence, t, t_or } from "./words.js";
 const LONG = 160; // characters from which a cause is a paragraph, and no heading
 
 /**
- * @param {any} each a row of api/matters; or a page's own row, which nobody can settle and which has a `link` in place of buttons
+ * @param {any} each a row of api/matters; or a page's own row, with `said` for its cause and a `link` for its buttons
  * @param {import("./app.js").Page} page
  */
 export function matter(each, page) {
@@ -27,7 +27,7 @@ export function matter(each, page) {
       class: "matter" + (seen ? " seen" : each.urgent ? " urgent" : each.due ? " due" : ""),
       "data-key": each.id + (seen ? "!" : ""),
     },
-    el("p", { class: each.cause.length > LONG ? null : "cause" }, cause(each.cause)),
+    el("p", { class: each.cause?.length > LONG ? null : "cause" }, each.said ?? cause(each)),
     each.text && el("blockquote", {}, each.text.length > 400 ? foreign(each.text, 400) : markdown(each.text)),
     el(
       "p",

@@ -41,7 +41,7 @@ async function second_person(matter, verb, page) {
 async function acknowledge(matter, page) {
   const note = field(t("settle.note"), { name: "note", maxlength: 120 }, t("settle.note.note"));
   const submit = (values) => request("matter acknowledge", { name: matter.id, note: values.note });
-  const fields = [el("p", {}, cause(matter.cause)), note];
+  const fields = [el("p", {}, cause(matter)), note];
   if (await dialog(t("settle.acknowledge"), fields, t("settle.acknowledge"), submit)) await page.reload();
 }
 

@@ -230,10 +230,18 @@ static void texts(void **state) {
     for (size_t i = 0; i + 1 < sizeof longer; i += 2) memcpy(longer + i, "\xc3\xa9", 2);
     longer[sizeof longer - 1] = 0;
     for (int shift = 0; shift < 2; shift++) {
-        matter_cause(&matter, "%s%s", shift ? "x" : "", longer);
+        matter_cause(&matter, "long", "%s%s", shift ? "x" : "", longer);
         size_t size = strlen(matter.cause);
         assert_true(size > MATTER_CAUSE_BYTES - 5 && (size - (size_t)shift) % 2 == 0);
     }
+    assert_true(matter.value_count == 2 && matter.values_size <= sizeof matter.values && strlen(matter.values + 2) % 2 == 0);
+    matter_cause(&matter, "mixed", "%s has 5 %% of %.*s%s: %llu", "a %s b", 3, "abcdef", "", 1ull << 40);
+    matter_value(&matter, "%d", -1);
+    assert_string_equal(matter.cause, "a %s b has 5 % of abc: 1099511627776");
+    static const char values[] = "a %s b\0abc\0\0"
+                                 "1099511627776\0-1";
+    assert_true(matter.value_count == 5 && matter.values_size == sizeof values);
+    assert_memory_equal(matter.values, values, sizeof values);
     assert_true(matter_word_good(bytes_of_text("indicator--11111111-1111-4111-8111-111111111111")));
     assert_false(matter_word_good(bytes_of_text("x;reboot")) || matter_word_good(bytes_of_text("$(x)")));
     assert_false(matter_word_good(bytes_of_text("--dir")) || matter_word_good(bytes_of_text("")));
