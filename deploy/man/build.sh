@@ -11,6 +11,7 @@ rm -f "$folder"/comity*.[0-9]
 
 # Pages written by hand, with @DATE@ in them; alone on a line, @COMMANDS@ is the list of commands, @SETTINGS@ that of comity.yaml,
 # @MARKDOWN FILE@ a manual of this tree, and @MARKDOWN FILE HEADING@ its section whose heading begins so.
+# @PAGES FILE...@ is several manuals, which may be given by a pattern: each after the first is a section under its title.
 for page in "$here"/comity.1.in "$here"/*.[578].in; do
     page=$(basename "$page" .in)
     awk -v date="$date" -v comity="$comity" -v deploy="$deploy" -v here="$here" '
@@ -23,6 +24,11 @@ for page in "$here"/comity.1.in "$here"/*.[578].in; do
             sub(/^[^ ]* [^ ]* ?/, "", heading)
             section = "awk -v heading=\"" heading "\" -f \"" here "/section.awk\" \"" deploy "/../" $2 "\""
             run(section " | sed -f \"" here "/installed.sed\" | awk -f \"" here "/markdown.awk\"")
+            next
+        }
+        /^@PAGES .*@$/ {
+            gsub(/^@PAGES |@$/, "")
+            run("(cd \"" deploy "/..\" && LC_ALL=C sh -c \"cat " $0 "\") | sed -f \"" here "/installed.sed\" | awk -f \"" here "/markdown.awk\"")
             next
         }
         { gsub(/@DATE@/, date); print }' "$here/$page.in" >"$folder/$page"

@@ -14,6 +14,8 @@ s,\([a-z./]*/\)\{0\,1\}PUBLISH\.md,comity-publishing(7),g
 s,\([a-z./]*/\)\{0\,1\}SEARCH\.md,comity-searching(7),g
 s,\([a-z./]*/\)\{0\,1\}POLICE\.md,comity-police(7),g
 s,\([a-z./]*/\)\{0\,1\}GROUPS\.md,comity-groups(7),g
+s,\([a-z./]*/\)\{0\,1\}tools/hooks\.md,comity-hooks(5),g
+s,\([a-z./]*/\)\{0\,1\}tools/[a-z-]*\.md,comity-tools(7),g
 s,\([a-z./]*/\)\{0\,1\}TOOLS\.md,comity-tools(7),g
 s,\([a-z./]*/\)\{0\,1\}KEYS\.md,comity-keys(7),g
 s,\([a-z./]*/\)\{0\,1\}INCIDENTS\.md,comity-incidents(7),g

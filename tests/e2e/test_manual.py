@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """Manual pages and completion tell what the program does: all of it, and nothing else."""
 import os
+import pathlib
 import re
 import shutil
 import subprocess
@@ -109,12 +110,12 @@ def files(place):
     templates = os.path.join(ROOT, "deploy", "man")
     for template in sorted(os.listdir(templates)):
         with open(os.path.join(templates, template), encoding="utf-8") as file:
-            found = re.search(r"^@MARKDOWN (deploy/manual/\S+) ?(.*)@$", file.read(), re.MULTILINE)
+            found = re.search(r"^@(?:MARKDOWN|PAGES)((?: deploy/manual/\S+)+) ?(.*)@$", file.read(), re.MULTILINE)
         if not found:
             continue
-        name, source = template.removesuffix(".in"), found[1]
-        with open(os.path.join(ROOT, source), encoding="utf-8") as file:
-            manual = re.sub(r"```.*?```", "", file.read(), flags=re.DOTALL)
+        name, source = template.removesuffix(".in"), found[1].strip()
+        manual = "".join(path.read_text("utf-8") for pattern in source.split() for path in pathlib.Path(ROOT).glob(pattern))
+        manual = re.sub(r"```.*?```", "", manual, flags=re.DOTALL)
         if found[2]:
             manual = re.split(r"(?m)^## [A-Z]", re.split(r"(?m)^#+ " + re.escape(found[2]), manual)[1])[0]
         text = shown(name)

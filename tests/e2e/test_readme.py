@@ -98,12 +98,12 @@ def taxii(place):
     place.start(b, link=False)
     place.link(a, b)
     a.publish_good([indicator("shown.example")], "TLP:GREEN", [b])
-    lines = [shlex.split(line, comments=True) for line in block("deploy/manual/TOOLS.md", "### The operator creates a token").splitlines()]
+    lines = [shlex.split(line, comments=True) for line in block("deploy/manual/tools/tokens.md", "## The operator creates a token").splitlines()]
     result = a(*next(words[1:] for words in lines if words[:4] == ["comity", "token", "add", "soc"]))
     check_equal(result.code, OK, "the manual's token")
     fill = {"HOST:PORT": "127.0.0.1:%d" % a.web_port, "TOKEN": result.out.decode().strip()}
     asked = 0
-    for words in (shlex.split(line) for line in block("deploy/manual/TOOLS.md", "### Try it by hand").splitlines()):
+    for words in (shlex.split(line) for line in block("deploy/manual/tools/tokens.md", "## Try it by hand").splitlines()):
         for name, value in fill.items():
             words = [word.replace(name, value) for word in words]
 
