@@ -55,7 +55,7 @@ enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static A
 
 /* --- gaps_serve.c: at a partner --- */
 /* Queues for the agency of `heir` what this agency's retired nodes have sealed to the lost node since `since_ms`, and
-   what this node has sealed to it in payloads that have expired. Then answers. */
+   what the secrets of epochs cannot give it (makeup_returned). Then answers. */
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms);
 
 #endif

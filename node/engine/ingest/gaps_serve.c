@@ -58,16 +58,6 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 
-/* The secret of an own epoch is of no use once the payloads have expired. */
-static void expired_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
-    struct serving *serving = context;
-    struct engine *engine = serving->engine;
-    if (publisher_fetchable(engine, body->expires_ms) || !sent_to_node(&address_of(engine, node_id, seq)->readers, serving->heir))
-        return;
-    if (recall_place_find(engine, node_id, seq, &serving->place))
-        makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id, true);
-}
-
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct serving serving = {.engine = engine, .batch = batch, .heir = heir};
@@ -77,10 +67,10 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
     uint32_t features;
     if (!gossip_log_find(engine->gossip, heir, &log)) return;
     serving.agency = engine_agency(engine, log.agency_id);
-    if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
-    const struct agency_node *self = agency_node_find(own, engine->node_id);
-    if (self && !publisher_fetchable(engine, since_ms + PUBLISHER_EXPIRE_MS))
-        (void)makeup_blocks(engine, self, since_ms, expired_serve, &serving);
+    if (!serving.agency) return;
+    /* The secrets do not open what went to its agency without the lost node, and are of no use once the payloads have expired. */
+    makeup_returned(engine, batch, serving.agency, heir, since_ms);
+    if (serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
     for (serving.retired = own->nodes; serving.retired < own->nodes + own->node_count; serving.retired++) {
         if (!serving.retired->revoked) continue;
         serving.uncopied = 0;
