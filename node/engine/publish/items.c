@@ -61,7 +61,8 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     if (publisher_of(engine)->hit_count < 1u + stored || (flags & CONTROL_ITEM_GENERATED)) return;
     if (!stored && (verdict->err != OK || (flags & CONTROL_ITEM_AGAIN))) return;
     const struct successors newest = successors_of(engine, item, NULL);
-    if (newest.newest == 0 || (!stored && (newest.same_date || restates(engine, item, flags, newest.newest)))) return;
+    if (newest.newest == 0 || (newest.same_date && !newest.restricts)) return;
+    if (!stored && (newest.same_date || restates(engine, item, flags, newest.newest))) return;
     publication->unmarked = false;
     for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;

@@ -316,7 +316,9 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
-    if (!later.restricts || due)
+    /* Of two versions with one date, the copy that is sealed last would count. */
+    const bool outranked = later.same_date && (later.read != 0 || owed_has(engine, sending->agency_id, later.newest));
+    if (due || !(later.restricts || outranked))
         err = copy_send(engine, &item, encoded, cursor);
     else if (later.read == 0 && !owed_has(engine, sending->agency_id, later.newest))
         held_back_count(engine, &item, later.newest);

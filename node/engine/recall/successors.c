@@ -45,6 +45,11 @@ bool successors_restricts(const struct item *earlier, const struct item *later) 
     return false;
 }
 
+/* Of two items with one date: is it the same publication, or a copy of it? */
+static bool alike(const struct item *one, const struct item *other) {
+    return one->tlp == other->tlp && bytes_equal(one->marks, other->marks) && bytes_equal(one->text, other->text);
+}
+
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
     const struct held_versions held = held_versions(engine, item->id);
     struct successors found = {0};
@@ -56,11 +61,10 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         const struct held_version *version = &held.list[i];
         const bool same_date = version->version.modified_ms == item->modified_ms;
         if (!holders_own(engine, version) || store_item(engine->store, version->cursor, &head, &other, &encoded) != OK) continue;
-        const bool less = successors_restricts(item, &other), later = less || !same_date;
-        if (found.newest == 0 && !owed_is_copy(engine, version->cursor)) {
-            if (!later) return (struct successors){0};
-            found = (struct successors){version->cursor, less, same_date, found.read};
-        }
+        const bool later = !same_date || !alike(item, &other), original = !owed_is_copy(engine, version->cursor);
+        if (original && !later) break;
+        if (original && found.newest == 0)
+            found = (struct successors){version->cursor, successors_restricts(item, &other), same_date, found.read};
         if (later && agency && found.read == 0 && sealed_to(engine, version->node_id, version->seq, agency))
             found.read = version->cursor;
         if (found.newest != 0 && (!agency || found.read != 0)) break;
@@ -68,9 +72,9 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
     return found.newest != 0 ? found : (struct successors){0};
 }
 
-/* Looks at the version that this agency stored last. True if it has the same date as the item, and stricter terms. Usually this
+/* Looks at the version that this agency stored last. True if it has the same date as the item, and other terms. Usually this
    reads one item, however many versions there are. */
-static bool last_restricts(struct engine *engine, const struct item *item) {
+static bool last_differs(struct engine *engine, const struct item *item) {
     struct item last;
     uint64_t *cursors = NULL;
     size_t count = 0;
@@ -84,13 +88,12 @@ static bool last_restricts(struct engine *engine, const struct item *item) {
                 bytes_equal(last.id, item->id) && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     }
     free(cursors);
-    return found && last.modified_ms == item->modified_ms && successors_restricts(item, &last);
+    return found && last.modified_ms == item->modified_ms && !alike(item, &last);
 }
 
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
-    if (!last_restricts(engine, item)) return false;
-    const struct successors later = successors_of(engine, item, NULL);
-    if (!later.restricts || !later.same_date) return false;
+    if (!last_differs(engine, item)) return false;
+    if (!successors_of(engine, item, NULL).same_date) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;

@@ -16,11 +16,11 @@ struct successors {
 /* Does `later` take something back: is it revoked, does it lack a value, or has it a stricter label or marks? */
 bool successors_restricts(const struct item *earlier, const struct item *later);
 
-/* Looks for later versions of a stored item. The same version counts as later if it was published again under stricter terms.
+/* Looks for later versions of a stored item. The same version counts as later if it was published again under other terms.
    `agency` may be null. `item` must point into the caller's memory, because other pages are read. */
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
 
-/* Have all agencies that read the item in `block` been sent the same version under stricter terms? Sealing the item again could
+/* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could
    then only undo those terms. */
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
 
