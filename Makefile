@@ -227,7 +227,8 @@ WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
 WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c)))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
-$(B)/tests/world/test_unreadable: private WORLD_WRAPS += $(call wrapped,pages_from pages_at pages_head_from index_find index_find_observable)
+$(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_WRAPS += \
+    $(call wrapped,pages_from pages_at pages_head_from index_find index_find_observable)
 $(B)/tests/world/test_guards: private WORLD_WRAPS += $(call wrapped,ending_notice)
 $(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
 $(B)/tests/world/test_histories: $(call objects,$(wildcard tests/world/histories/*.c))

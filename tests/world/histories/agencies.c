@@ -46,7 +46,7 @@ bool step_member(struct run *run, const struct step *step) {
 
 bool step_close(struct run *run, const struct step *step) {
     if (!knows_roster(run, step->slot) || agency_of(step->slot) != run->model.group.admin) return false;
-    if (mesh_ready(run, step->slot) && done(run, mesh_ask(run, step->slot, "group close ring")))
+    if (mesh_ready(run, step->slot) && done(run, guarded_ask(run, step->slot, "group close ring")))
         model_close(&run->model, step->slot);
     return true;
 }
@@ -73,6 +73,7 @@ bool step_pin(struct run *run, const struct step *step) {
     bool on = step->kind == STEP_PIN;
     if (!HAS(mesh_running(run), step->slot) || by == step->whom) return false;
     if (model_belief(&run->model, step->slot, topic) != (on ? SURELY_OFF : SURELY_ON)) return false;
+    if (!on && model_was(&run->model, TOPIC_SUSPENDED(by, step->whom))) return false;
     if (on) pin(run, step->slot, step->whom);
     if (!on) mesh_must(run, step->slot, "trust remove %c", 'a' + step->whom);
     (void)model_fact(&run->model, step->slot, topic, on);
@@ -88,10 +89,20 @@ static void lines_heal(struct run *run) {
 
 static void start_all(struct run *run, unsigned slots) {
     for (unsigned slot = 0; slot < SLOTS; slot++) {
+        (void)step_mend(run, &(struct step){.slot = slot});
         if (!HAS(slots & run->model.living, slot)) continue;
         if (mesh_node(run, slot)->crashed) world_crash(run->world, run->places[slot].node);
         mesh_start(run, slot);
     }
+}
+
+/* A sibling does not renew the certificate of a node that seems dead, so its operator does. True: it was necessary. */
+static bool renewed(struct run *run, unsigned slot) {
+    if (run->world->now_ms < 60 * DAY || !HAS(mesh_running(run), slot) || mesh_links(run, slot)) return false;
+    (void)mesh_look(run, slot, "matter list --json");
+    if (!mesh_said(run, "comity node renew")) return false;
+    mesh_must(run, slot, "node renew --key %s/%c.root.key", run->world->dir, slot_names[slot][0]);
+    return true;
 }
 
 void run_calm(struct run *run) {
@@ -99,6 +110,8 @@ void run_calm(struct run *run) {
     lines_heal(run);
     start_all(run, run->model.living);
     mesh_settle(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (renewed(run, slot)) mesh_settle(run);
     for (unsigned slot = 0; slot < SLOTS; slot++)
         for (unsigned whom = 0; whom < AGENCIES; whom++)
             pinned |= step_pin(run, &(struct step){.kind = STEP_PIN, .slot = slot, .whom = whom});
@@ -144,7 +157,7 @@ static void from_backup(struct run *run, unsigned slot, const char *name) {
 
 bool step_add(struct run *run, const struct step *step) {
     unsigned slot = step->slot, agency = agency_of(slot), from = chain_keeper(run, agency, SLOTS);
-    if (run->places[slot].used || from == SLOTS || has_lost(run, slots_of(agency))) return false;
+    if (run->places[slot].used || from == SLOTS || disk_harmed(run, from) || has_lost(run, slots_of(agency))) return false;
     mesh_start(run, from); /* cancels a crash */
     if (!mesh_ready(run, from)) return true;
     if (step->how == HOW_COPY) {
@@ -172,9 +185,12 @@ static void node_lose(struct run *run, unsigned slot) {
     run->model.living &= ~BIT(slot);
 }
 
-static void node_revoke(struct run *run, unsigned slot, const char *id) {
-    mesh_must(run, slot, "node revoke %s --key %s/%c.root.key", id, run->world->dir, slot_names[slot][0]);
+static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
+    bool stolen = HAS(run->planted, revoked);
+    mesh_must(run, slot, "node revoke %s %s --key %s/%c.root.key", run->places[revoked].id, stolen ? "--stolen" : "",
+              run->world->dir, slot_names[slot][0]);
     chain_changed(run, slot);
+    if (stolen) theft_review(run, slot, revoked);
 }
 
 /* One of the agency's first nodes stays, for an added one lacks the earlier objects. */
@@ -182,13 +198,13 @@ bool step_revoke(struct run *run, const struct step *step) {
     unsigned others = run->model.living & slots_of(agency_of(step->slot)) & ~BIT(step->slot) & ~BIT(A3) & ~BIT(B2);
     if (!HAS(run->model.living, step->slot) || !others || has_lost(run, BIT(SLOTS) - 1)) return false;
     node_lose(run, step->slot);
-    node_revoke(run, first_of(others), run->places[step->slot].id);
+    node_revoke(run, first_of(others), step->slot);
     return true;
 }
 
 bool step_backup(struct run *run, const struct step *step) {
     struct place *place = &run->places[step->slot];
-    if (!HAS(mesh_running(run), step->slot) || place->backed_up) return false;
+    if (!HAS(mesh_running(run), step->slot) || place->backed_up || disk_harmed(run, step->slot)) return false;
     place->backed_up = true;
     mesh_start(run, step->slot);
     mesh_must(run, step->slot, "backup %s/%s.kept", run->world->dir, slot_names[step->slot]);
@@ -220,6 +236,7 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
+    if (only) guards_restored(run, slot);
     mesh_settle(run);
     for (int i = 0; !mesh_ready(run, slot); i++)
         if (i == 20) {
@@ -227,6 +244,6 @@ bool step_restore(struct run *run, const struct step *step) {
             return true;
         }
     mesh_settle(run);
-    node_revoke(run, slot, place->id);
+    node_revoke(run, slot, slot);
     return true;
 }

@@ -82,14 +82,46 @@ static bool step_poll(struct run *run, const struct step *step) {
 }
 
 static step_function *const functions[STEP_KIND_COUNT] = {
-    [STEP_PUBLISH] = step_publish, [STEP_RESEND] = step_resend, [STEP_CORRECT] = step_correct, [STEP_RECALL] = step_recall,
-    [STEP_ERASE] = step_erase,     [STEP_SHARE] = step_share,   [STEP_HOLD] = step_hold,       [STEP_AGAIN_TO] = step_again_to,
-    [STEP_GROUP] = step_group,     [STEP_ADMIT] = step_member,  [STEP_REMOVE] = step_member,   [STEP_LEAVE] = step_member,
-    [STEP_CLOSE] = step_close,     [STEP_UNPIN] = step_pin,     [STEP_PIN] = step_pin,         [STEP_ADD] = step_add,
-    [STEP_REVOKE] = step_revoke,   [STEP_BACKUP] = step_backup, [STEP_LOSE] = step_lose,       [STEP_RESTORE] = step_restore,
-    [STEP_RELOAD] = step_reload,   [STEP_STOP] = step_down,     [STEP_CRASH] = step_down,      [STEP_START] = step_start,
-    [STEP_CUT] = step_line,        [STEP_HEAL] = step_line,     [STEP_SLOW] = step_slow,       [STEP_WAIT] = step_time,
-    [STEP_DAYS] = step_time,       [STEP_SETTLE] = step_time,   [STEP_POLL] = step_poll,       [STEP_REQUEST] = step_request,
+    [STEP_PUBLISH] = step_publish,
+    [STEP_RESEND] = step_resend,
+    [STEP_CORRECT] = step_correct,
+    [STEP_RECALL] = step_recall,
+    [STEP_ERASE] = step_erase,
+    [STEP_SHARE] = step_share,
+    [STEP_HOLD] = step_hold,
+    [STEP_AGAIN_TO] = step_again_to,
+    [STEP_GROUP] = step_group,
+    [STEP_ADMIT] = step_member,
+    [STEP_REMOVE] = step_member,
+    [STEP_LEAVE] = step_member,
+    [STEP_CLOSE] = step_close,
+    [STEP_UNPIN] = step_pin,
+    [STEP_PIN] = step_pin,
+    [STEP_ADD] = step_add,
+    [STEP_REVOKE] = step_revoke,
+    [STEP_BACKUP] = step_backup,
+    [STEP_LOSE] = step_lose,
+    [STEP_RESTORE] = step_restore,
+    [STEP_RELOAD] = step_reload,
+    [STEP_STOP] = step_down,
+    [STEP_CRASH] = step_down,
+    [STEP_START] = step_start,
+    [STEP_CUT] = step_line,
+    [STEP_HEAL] = step_line,
+    [STEP_SLOW] = step_slow,
+    [STEP_WAIT] = step_time,
+    [STEP_DAYS] = step_time,
+    [STEP_SETTLE] = step_time,
+    [STEP_POLL] = step_poll,
+    [STEP_REQUEST] = step_request,
+    [STEP_SUSPEND] = step_suspend,
+    [STEP_RESUME] = step_suspend,
+    [STEP_AGREE] = step_agree,
+    [STEP_TERMINATE] = step_terminate,
+    [STEP_TWO_PERSONS] = step_two_persons,
+    [STEP_PLANT] = step_plant,
+    [STEP_UNREADABLE] = step_unreadable,
+    [STEP_MEND] = step_mend,
 };
 
 static void announce(const struct run *run, const struct step *step) {
@@ -141,4 +173,10 @@ void run_history(struct run *run, const struct history *history) {
         if (step_restore(run, &(struct step){.slot = slot})) run_calm(run);
     judge(run);
     run->outcome->digest = run->world->digest;
+    /* One node is enough, in thousands of histories: the last that a step names besides a1. */
+    unsigned slot = A1;
+    for (size_t i = 0; i < history->count; i++)
+        if (history->steps[i].slot != A1) slot = history->steps[i].slot;
+    while (!HAS(run->model.living, slot)) slot = (slot + 1) % SLOTS;
+    if (!run->outcome->faults && !HAS(run->ignored, FAULT_DERIVED)) derived_check(run, slot);
 }

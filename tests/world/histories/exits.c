@@ -47,6 +47,18 @@ static const char *get(struct run *run, unsigned slot, unsigned level, const cha
     return body;
 }
 
+bool exits_admit(struct run *run, unsigned slot, const char *token_file) {
+    struct site_answer answer;
+    struct buf token = {0};
+    enum err err = dir_read(&token, run->world->dir, token_file, 128);
+    assert(err == OK);
+    buf_put_u8(&token, 0);
+    site_get(mesh_node(run, slot), (const char *)token.data, "/lists/all.txt", NULL, NULL, &answer);
+    buf_free(&token);
+    buf_free(&answer.body);
+    return answer.status != 401;
+}
+
 void exits_poll(struct run *run, unsigned slot) {
     struct place *place = &run->places[slot];
     char line[160];

@@ -149,6 +149,21 @@ static void pins(struct generator *g) {
     if (chance(g, 60)) later(g, turns + 1, STEP_AGAIN_TO, node_of(g, by))->whom = whom;
 }
 
+static void suspension(struct generator *g) {
+    unsigned by = ONE_OF(g, 0, 0, 1, 2), whom = other_than(g, BIT(by)), turns = soon(g);
+    now(g, STEP_SUSPEND, node_of(g, by))->whom = whom;
+    later(g, turns, STEP_RESUME, node_of(g, by))->whom = whom;
+}
+
+static void agreement(struct generator *g) {
+    unsigned by = ONE_OF(g, 0, 0, 1), whom = other_than(g, BIT(by)), turns = 2 * soon(g);
+    now(g, STEP_AGREE, node_of(g, by))->whom = whom;
+    if (chance(g, 50))
+        later(g, turns, STEP_TERMINATE, node_of(g, by))->whom = whom;
+    else
+        later(g, turns, STEP_TERMINATE, node_of(g, whom))->whom = by;
+}
+
 static void add(struct generator *g) {
     struct step *step = now(g, STEP_ADD, ONE_OF(g, A3, B2));
     step->how = ONE_OF(g, HOW_EMPTY, HOW_EMPTY, HOW_COPY);
@@ -163,6 +178,23 @@ static void restore(struct generator *g) {
     (void)now(g, STEP_BACKUP, slot);
     (void)later(g, turns, STEP_LOSE, slot);
     (void)later(g, turns + below(g, 4), STEP_RESTORE, slot);
+}
+
+/* The stolen node is revoked by a sibling, or replaced from a backup, which may have the thief's grants. */
+static void theft(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), turns = soon(g);
+    bool replaced = !(g->slots & slots_of(agency_of(slot)) & ~BIT(slot)) || chance(g, 40), backed_up_first = chance(g, 50);
+    if (replaced && backed_up_first) (void)now(g, STEP_BACKUP, slot);
+    (void)now(g, STEP_PLANT, slot);
+    if (replaced && !backed_up_first) (void)now(g, STEP_BACKUP, slot);
+    (void)later(g, turns, replaced ? STEP_LOSE : STEP_REVOKE, slot);
+    if (replaced) (void)later(g, turns, STEP_RESTORE, slot);
+}
+
+static void unreadable(struct generator *g) {
+    unsigned slot = member_of(g, g->slots), how = ONE_OF(g, HOW_PAGES, HOW_SOME, HOW_INDEX);
+    now(g, STEP_UNREADABLE, slot)->how = how;
+    (void)later(g, soon(g), STEP_MEND, slot);
 }
 
 static void down(struct generator *g) {
@@ -201,10 +233,11 @@ static const struct theme {
     void (*make)(struct generator *g);
     unsigned weight, percent; /* how often it comes in a history that has it; the share of histories that have it */
 } themes[] = {
-    {publish, 6, 100}, {poll, 3, 100},   {version, 10, 75}, {ending, 3, 50},  {tie, 2, 30},     {correct, 4, 60},
-    {resend, 4, 60},   {recall, 6, 60},  {erase, 3, 50},    {hold, 1, 30},    {share, 5, 50},   {roster, 6, 50},
-    {pins, 4, 50},     {add, 2, 40},     {revoke, 1, 40},   {restore, 3, 40}, {down, 7, 60},    {cut, 4, 40},
-    {slow, 2, 30},     {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},  {request, 2, 25},
+    {publish, 6, 100},  {poll, 3, 100},   {version, 10, 75},   {ending, 3, 50},  {tie, 2, 30},     {correct, 4, 60},
+    {resend, 4, 60},    {recall, 6, 60},  {erase, 3, 50},      {hold, 1, 30},    {share, 5, 50},   {roster, 6, 50},
+    {pins, 4, 50},      {add, 2, 40},     {revoke, 1, 40},     {restore, 3, 40}, {down, 7, 60},    {cut, 4, 40},
+    {slow, 2, 30},      {absence, 1, 30}, {list, 2, 50},       {reload, 1, 30},  {request, 2, 25}, {suspension, 3, 30},
+    {agreement, 2, 20}, {theft, 2, 20},   {unreadable, 4, 25},
 };
 #define THEMES (sizeof themes / sizeof *themes)
 
@@ -226,6 +259,7 @@ void history_generate(struct history *history, uint64_t seed) {
     random_init_seed(&g->random, bytes);
     history->count = 0;
     g->admin = ONE_OF(g, 0, 0, 1);
+    if (chance(g, 15)) (void)now(g, STEP_TWO_PERSONS, node_of(g, ONE_OF(g, 0, 0, 1)));
     for (size_t i = 0; i < THEMES; i++) {
         weights[i] = chance(g, themes[i].percent) ? themes[i].weight : 0;
         sum += weights[i];

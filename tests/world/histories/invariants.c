@@ -182,6 +182,7 @@ void check_at_rest(struct run *run) {
         for (unsigned other = 0; other < slot; other++)
             if (HAS(run->model.living & slots_of(agency_of(slot)), other)) check_siblings(run, slot, other);
         for (unsigned whom = 0; whom < AGENCIES; whom++) check_verify(run, slot, whom);
+        theft_check(run, slot);
         for (unsigned number = 0; number < OBJECTS; number++) {
             if (run->model.objects[number].count == 0) continue;
             check_model(run, slot, number);

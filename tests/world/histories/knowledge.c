@@ -27,6 +27,12 @@ bool model_is(const struct model *model, unsigned topic) {
     return false;
 }
 
+bool model_was(const struct model *model, unsigned topic) {
+    for (size_t i = 0; i < model->fact_count; i++)
+        if (model->facts[i].topic == topic && model->facts[i].on) return true;
+    return false;
+}
+
 /* The last state that it surely knows, or any later one. */
 enum belief model_belief(const struct model *model, unsigned slot, unsigned topic) {
     unsigned states = SURELY_OFF;
@@ -43,6 +49,43 @@ bool model_informed(const struct model *model, unsigned slots, unsigned topic, u
 
 bool model_apart(const struct model *model, unsigned agency, unsigned other) {
     return !model_is(model, TOPIC_PIN(agency, other)) || !model_is(model, TOPIC_PIN(other, agency));
+}
+
+enum belief model_barred(const struct model *model, unsigned slot, unsigned whom, unsigned label) {
+    enum belief suspended = model_belief(model, slot, TOPIC_SUSPENDED(agency_of(slot), whom));
+    enum belief agreed = label > AMBER ? model_belief(model, slot, TOPIC_AGREED(agency_of(slot), whom)) : SURELY_OFF;
+    return suspended == SURELY_ON || agreed == SURELY_ON ? SURELY_ON : (enum belief)(suspended | agreed);
+}
+
+/* May a node on the way from the author keep this version from the agency? In a hidden group the way leads through the admin,
+   whose agreement with the author forbids passing on under any label. */
+bool model_may_bar(const struct model *model, const struct version *version, unsigned whom, unsigned way) {
+    unsigned author = agency_of(version->slot), admin = model->group.admin;
+    bool through = (way & WAY_GROUP) && model->group.hidden && author != admin, barred = false;
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(model->living, slot) || (agency_of(slot) != author && !(through && agency_of(slot) == admin))) continue;
+        barred |= model_barred(model, slot, whom, version->label) != SURELY_OFF;
+        barred |= through && model_barred(model, slot, admin, whom == admin ? version->label : RED) != SURELY_OFF;
+    }
+    return barred && whom != author;
+}
+
+bool model_was_barred(const struct model *model, unsigned by, unsigned whom, unsigned label) {
+    return model_was(model, TOPIC_SUSPENDED(by, whom)) || (label > AMBER && model_was(model, TOPIC_AGREED(by, whom)));
+}
+
+void model_bar(struct model *model, unsigned by, unsigned whom, unsigned label) {
+    for (struct object *object = model->objects; object < model->objects + OBJECTS; object++)
+        for (struct version *version = object->versions; version < object->versions + object->count; version++)
+            for (unsigned agency = 0; agency < AGENCIES; agency++) {
+                struct claim *claim = &version->claims[agency];
+                bool relayed = (claim->ways & WAY_GROUP) && model->group.hidden;
+                bool from = object->author == by || (claim->ways & WAY_SHARE) || (relayed && model->group.admin == by);
+                bool to = agency == whom ? version->label >= label : relayed && model->group.admin == whom;
+                if (!claim->ways || agency == object->author || !from || !to) continue;
+                claim->slots &= model->facts[claim->sent].seen;
+                claim->unsure = EXEMPT_BARRED;
+            }
 }
 
 /* Only a direct link to a node of the fact's agency counts: relays may bring it sooner. */

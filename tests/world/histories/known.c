@@ -63,7 +63,12 @@ const struct known known_histories[] = {
     {"a recall that arrives while its author is being unpinned",
      "group a1 plain; admit a1 b; wait 250; publish b1 o0 amber group value; unpin a1 b; recall b1 o0 value", CURED},
     {"two restores from one backup",
-     "backup b1; lose b1; restore b1; settle; publish a1 o0 green all value; lose b1", OPEN},
+     "backup b1; lose b1; restore b1; settle; publish a1 o0 green all value; lose b1", CURED},
+    {"copies of two versions with one date",
+     "publish c1 o0 amber+strict ab plain; publish c1 o0 green all tied; settle; days 76", CURED},
+    {"a stolen node, two persons and an agreement",
+     "two-persons a1; agree a1 b; settle; publish a1 o0 red b plain; publish a1 o1 green bc plain; settle; suspend a2 c; "
+     "erase a2 o1 newest; plant a1; revoke a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -10,8 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MADE_MS     1790000000000ull /* in September 2026 */
-#define FIRST_SLOTS (BIT(A1) | BIT(A2) | BIT(B1) | BIT(C1) | BIT(D1))
+#define MADE_MS 1790000000000ull /* in September 2026 */
 
 static void world_begin(struct run *run, const char *name, uint64_t seed, uint64_t start_ms) {
     run->world = world_new(seed, start_ms);
@@ -59,7 +58,9 @@ static int ask_once(struct run *run, unsigned slot, const char *line) {
     world->give_up_ms = world->now_ms + 2 * MINUTE;
     int code = world_ask(world, run->places[slot].node, "%s", line);
     world->give_up_ms = 0;
-    bool reads = strncmp(line, "feed", 4) == 0 || strncmp(line, "status", 6) == 0 || strncmp(line, "card", 4) == 0;
+    static const char *const looks[] = {"feed", "status", "card", "export", "search", "get", "user list"};
+    bool reads = code == 0 && strncmp(line, "verify", 6) == 0;
+    for (size_t i = 0; i < sizeof looks / sizeof *looks; i++) reads |= code < 2 && strncmp(line, looks[i], strlen(looks[i])) == 0;
     if (run->trace > (reads ? 999 : 0))
         printf("      %s$ %s -> %d %.*s%.*s\n", slot_names[slot], line, code, run->trace, world_said(world), run->trace,
                world_blamed(world));
@@ -142,13 +143,17 @@ static bool all_linked(const struct run *run) {
 void mesh_settle(struct run *run) {
     unsigned links[SLOTS];
     uint64_t slowest_ms = 0;
+    if (run->mended_ms > run->world->now_ms) world_run(run->world, run->mended_ms - run->world->now_ms);
     for (int i = 0; i < 90 && !all_linked(run); i++) world_run(run->world, SECOND);
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         links[slot] = mesh_links(run, slot);
         if (links[slot] && mesh_node(run, slot)->slow_ms > slowest_ms) slowest_ms = mesh_node(run, slot)->slow_ms;
     }
     world_run(run->world, 6 * SECOND + 30 * slowest_ms);
-    for (unsigned slot = 0; slot < SLOTS; slot++) links[slot] &= mesh_links(run, slot);
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        links[slot] &= disk_harmed(run, slot) ? 0 : mesh_links(run, slot);
+        for (unsigned other = 0; other < SLOTS; other++) links[slot] &= ~(disk_harmed(run, other) ? BIT(other) : 0);
+    }
     model_settled(&run->model, links);
 }
 

@@ -62,7 +62,9 @@ static void address(struct model *model, unsigned slot, size_t fact, struct vers
         if (to == TO_ALL) named = pinned;
         if (to == TO_GROUP) named = member_for(model, slot, agency);
         if (agency == author) named = SURELY_ON;
-        if (named == SURELY_OFF) continue;
+        bool direct = !model->facts[fact].far || agency == model->group.admin;
+        if (named == SURELY_OFF || (direct && model_barred(model, slot, agency, version->label) == SURELY_ON)) continue;
+        if (!exemption && model_may_bar(model, version, agency, way)) exemption = EXEMPT_BARRED;
         if (!exemption && to == TO_GROUP) exemption = group_doubt(model, slot);
         if (!exemption && to == TO_GROUP && pinned != SURELY_ON) exemption = EXEMPT_UNPINNED;
         if (!exemption && named == EITHER) exemption = EXEMPT_RACE;
@@ -139,7 +141,7 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
 
 void model_again(struct model *model, unsigned slot, unsigned number, unsigned to, bool sure) {
     struct object *object = &model->objects[number];
-    struct version *version = newest(object), fresh = {0};
+    struct version *version = newest(object), fresh = {.label = version->label, .slot = slot};
     version->fact = model_fact(model, slot, number, true);
     version->recalled = false;
     version->again = true;
@@ -158,7 +160,8 @@ void model_again(struct model *model, unsigned slot, unsigned number, unsigned t
 /* A correction goes to those that got the wrong version; whoever cannot get it loses that version. */
 void model_correct(struct model *model, unsigned slot, unsigned number, const struct version *draft, bool sure) {
     struct object *object = &model->objects[number];
-    struct version *wrong = newest(object), *version = append(model, slot, object, draft), members = {0};
+    struct version *wrong = newest(object), *version = append(model, slot, object, draft),
+                   members = {.label = draft->label, .slot = slot};
     bool grouped = wrong->claims[object->author].ways & WAY_GROUP;
     if (grouped) address(model, slot, version->fact, &members, TO_GROUP, EXEMPT_NONE);
     EACH_AGENCY (agency) {
@@ -167,6 +170,7 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
         if (old->ways & WAY_SHARE) exemption = EXEMPT_PASSED_ON;
         if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
+        if (model_may_bar(model, version, agency, old->ways)) exemption = EXEMPT_BARRED;
         if (old->ways || member->ways) send(model, version->fact, &version->claims[agency], old->ways | member->ways, exemption);
         if (old->ways) version->claims[agency].slots &= old->slots;
         end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
@@ -186,6 +190,7 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
                                    : own->ways != way ? EXEMPT_TWO_AUDIENCES
                                    : own->unsure      ? own->unsure
                                                       : own->may_end;
+        if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
         if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);
     }
@@ -350,9 +355,13 @@ void model_restore(struct model *model, unsigned slot) {
             bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
             if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);
-            if (!missing || !(removed || lost || passed)) continue;
+            bool barred = !own && model_was_barred(model, object->author, agency, version->label);
+            if ((claim->ways & WAY_GROUP) && relayed(model, object->author))
+                barred |= model_was_barred(model, model->group.admin, agency, version->label) ||
+                          model_was_barred(model, object->author, model->group.admin, RED);
+            if (!missing || !(removed || lost || passed || barred)) continue;
             claim->slots &= ~BIT(slot);
-            claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : EXEMPT_PASSED_ON;
+            claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : barred ? EXEMPT_BARRED : EXEMPT_PASSED_ON;
             if (own) model->facts[version->fact].audience &= ~BIT(slot);
         }
     model->living |= BIT(slot);

@@ -18,6 +18,7 @@
     X(PASSED_ON, "passed-on")         /* a copy from `comity share` depends on the agency that passed it on */                     \
     X(SAME_DATE, "same-date")         /* a version with the `modified` of the one before recalls nothing */                        \
     X(UNPINNED, "unpinned")           /* a group's object or a correction, while its reader was not pinned */                      \
+    X(BARRED, "barred")               /* what was on its way, or is made up, while a suspension or an agreement bars it */         \
     X(REMOVAL, "removal")             /* a group's object that had not arrived when its reader or author was removed */            \
     X(TWO_AUDIENCES, "two-audiences") /* a closed group's object that was also sent to others */                                   \
     X(OTHER_NODE, "other-node")       /* `--again-to` of what another node published */                                            \
@@ -32,13 +33,16 @@ enum end { END_NONE, END_RECALLED, END_NARROWED, END_CORRECTED, END_ERASED, END_
 enum way { WAY_NAMED = 1, WAY_ALL = 2, WAY_GROUP = 4, WAY_SHARE = 8 };
 
 /* What facts are about. All but objects are switches: on or off. */
-#define TOPIC_OBJECT(object)  (object)
-#define TOPIC_ERASURE(object) (OBJECTS + (object))
-#define TOPIC_PIN(by, whom)   (2 * OBJECTS + AGENCIES * (by) + (whom))
-#define TOPIC_MEMBER(agency)  (TOPIC_PIN(AGENCIES, 0) + (agency))
-#define TOPIC_CHAIN(agency)   (TOPIC_MEMBER(AGENCIES) + (agency))
-#define TOPIC_NODE(slot)      (TOPIC_CHAIN(AGENCIES) + (slot))
-#define TOPIC_CLOSED          TOPIC_NODE(SLOTS)
+#define TOPIC_OBJECT(object)      (object)
+#define TOPIC_ERASURE(object)     (OBJECTS + (object))
+#define TOPIC_PIN(by, whom)       (2 * OBJECTS + AGENCIES * (by) + (whom))
+#define TOPIC_MEMBER(agency)      (TOPIC_PIN(AGENCIES, 0) + (agency))
+#define TOPIC_CHAIN(agency)       (TOPIC_MEMBER(AGENCIES) + (agency))
+#define TOPIC_NODE(slot)          (TOPIC_CHAIN(AGENCIES) + (slot))
+#define TOPIC_SUSPENDED(by, whom) (TOPIC_NODE(SLOTS) + AGENCIES * (by) + (whom))
+#define TOPIC_AGREED(one, other)                                                                                                   \
+    (TOPIC_SUSPENDED(AGENCIES, 0) + ((one) < (other) ? AGENCIES * (one) + (other) : AGENCIES * (other) + (one)))
+#define TOPIC_CLOSED          TOPIC_AGREED(AGENCIES, AGENCIES + 1)
 #define TOPIC_HISTORY         (TOPIC_CLOSED + 1)
 #define TOPIC_REQUEST(object) (TOPIC_HISTORY + 1 + (object))
 
@@ -100,10 +104,17 @@ enum belief { SURELY_OFF = 1, SURELY_ON = 2, EITHER = 3 };
 void model_init(struct model *model, unsigned slots);
 size_t model_fact(struct model *model, unsigned slot, unsigned topic, bool on);
 bool model_is(const struct model *model, unsigned topic);
+bool model_was(const struct model *model, unsigned topic); /* on, at any time */
 enum belief model_belief(const struct model *model, unsigned slot, unsigned topic);
 /* Do all these slots, as far as they are living, know all that the agency did about the topic? */
 bool model_informed(const struct model *model, unsigned slots, unsigned topic, unsigned agency);
 bool model_apart(const struct model *model, unsigned agency, unsigned other); /* one has unpinned the other */
+/* Does the node keep objects with this label from `whom`, by a suspension or an agreement? */
+enum belief model_barred(const struct model *model, unsigned slot, unsigned whom, unsigned label);
+bool model_may_bar(const struct model *model, const struct version *version, unsigned whom, unsigned way);
+bool model_was_barred(const struct model *model, unsigned by, unsigned whom, unsigned label);
+/* From now on `by` keeps this label and stricter ones from `whom`. What has not arrived need not arrive. */
+void model_bar(struct model *model, unsigned by, unsigned whom, unsigned label);
 /* Each slot has told all that it knows to the slots in links[slot]. */
 void model_settled(struct model *model, const unsigned links[SLOTS]);
 void model_backup(struct model *model, unsigned slot);

@@ -98,8 +98,10 @@ static bool draft(const struct run *run, const struct step *step, unsigned numbe
 /* Could the node have a reason to refuse these recipients? */
 static bool refusable(const struct run *run, const struct step *step) {
     for (unsigned whom = 0; whom < AGENCIES; whom++)
-        if (model_belief(&run->model, step->slot, TOPIC_PIN(agency_of(step->slot), whom)) != SURELY_ON) return true;
-    return step->to == TO_GROUP;
+        if (model_belief(&run->model, step->slot, TOPIC_PIN(agency_of(step->slot), whom)) != SURELY_ON ||
+            model_barred(&run->model, step->slot, whom, step->label) != SURELY_OFF)
+            return true;
+    return step->to == TO_GROUP || disk_harmed(run, step->slot);
 }
 
 bool step_publish(struct run *run, const struct step *step) {
@@ -203,9 +205,12 @@ bool step_erase(struct run *run, const struct step *step) {
     int shown = shown_at(run, step);
     if (!HAS(mesh_running(run), step->slot)) return true;
     residue_note(run, number);
-    (void)mesh_ask(run, step->slot, "ledger erase %s --reason request --json", value_text(number, value));
-    model_erase(&run->model, step->slot, number, value, mesh_said(run, "{") ? shown : NOTHING);
-    bool knows = value == 0 && mesh_said(run, "{");
+    char line[100];
+    (void)snprintf(line, sizeof line, "ledger erase %s --reason request --json", value_text(number, value));
+    int code = guarded_ask(run, step->slot, line);
+    bool answered = HAS(run->two_persons, agency_of(step->slot)) || disk_harmed(run, step->slot) ? code == 0 : mesh_said(run, "{");
+    model_erase(&run->model, step->slot, number, value, answered ? shown : NOTHING);
+    bool knows = value == 0 && answered;
     for (unsigned asker = 0; asker < AGENCIES; asker++)
         knows &= model_informed(&run->model, BIT(step->slot), TOPIC_REQUEST(number), asker);
     if (knows) run->asked[number] &= ~BIT(agency_of(step->slot));

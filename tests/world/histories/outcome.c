@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* sched_setaffinity */
 #include "tests/world/histories/outcome.h"
 
 #include "node/base/folder.h"
@@ -5,6 +6,8 @@
 
 #include <assert.h>
 #include <fcntl.h>
+#include <malloc.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -45,6 +48,14 @@ static void child_begin(int trace) {
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)signal(SIGPIPE, SIG_IGN);
     (void)prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* clearing huge pages would take a tenth of the time */
+    /* The threads take turns, and waking one on another processor costs more than its work. */
+    cpu_set_t here;
+    CPU_ZERO(&here);
+    CPU_SET((size_t)sched_getcpu(), &here);
+    (void)sched_setaffinity(0, sizeof here, &here);
+    /* Each command's buffers are used again, and not fetched from the kernel page by page. */
+    (void)mallopt(M_MMAP_THRESHOLD, 600 << 10);
+    (void)mallopt(M_TRIM_THRESHOLD, 1 << 30);
     for (size_t i = 0; i < sizeof deaths / sizeof *deaths; i++)
         (void)sigaction(deaths[i], &(struct sigaction){.sa_handler = last_words, .sa_flags = (int)SA_RESETHAND}, NULL);
 }

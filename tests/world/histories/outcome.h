@@ -26,7 +26,10 @@
     X(FOLLOWER, "follower-differs")                                                                                                \
     X(SIBLINGS, "siblings-differ")                                                                                                 \
     X(VERIFY, "verify-fails")                                                                                                      \
-    X(RESIDUE, "residue") /* an erased or recalled value is still stored */                                                        \
+    X(RESIDUE, "residue")  /* an erased or recalled value is still stored */                                                       \
+    X(ALONE, "one-person") /* did what needs two */                                                                                \
+    X(LOOT, "thief-admitted")                                                                                                      \
+    X(DERIVED, "rebuild-differs")                                                                                                  \
     X(RESTLESS, "restless")
 
 #define X(name, text) FAULT_##name,

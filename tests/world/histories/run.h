@@ -5,10 +5,11 @@
 #include "tests/world/histories/outcome.h"
 #include "tests/world/parts.h"
 
-#define NOTHING    (-1)
-#define FOLLOWERS  2 /* at each node: up to TLP:GREEN, and up to TLP:AMBER+STRICT */
-#define ID_TEXT    48
-#define BLOCKS_MAX 256
+#define NOTHING     (-1)
+#define FOLLOWERS   2 /* at each node: up to TLP:GREEN, and up to TLP:AMBER+STRICT */
+#define ID_TEXT     48
+#define BLOCKS_MAX  256
+#define FIRST_SLOTS (BIT(A1) | BIT(A2) | BIT(B1) | BIT(C1) | BIT(D1))
 
 /* What a reader has: the versions of each object, as sets. */
 struct view {
@@ -50,7 +51,11 @@ struct run {
         unsigned object, value, openers; /* openers: agencies that had its page */
     } blocks[BLOCKS_MAX];                /* those in which a node had a value when it was taken back */
     size_t block_count;
-    bool repeated; /* the last command's node crashed, and the command was given again */
+    unsigned two_persons;                     /* agencies with that rule */
+    unsigned planted, stolen;                 /* slots in whose node a thief has acted; those whose node was then revoked */
+    char agreements[AGENCIES * AGENCIES][64]; /* their ids */
+    uint64_t mended_ms;                       /* when the nodes will have noticed that their disks are sound again */
+    bool repeated;                            /* the last command's node crashed, and the command was given again */
 };
 
 /* Carries out the steps, lets the mesh come to rest, and judges it (driver.c). */
@@ -90,6 +95,19 @@ void run_calm(struct run *run);
 /* The indicator's value, such as "o3x1.example"; valid until the next call (objects.c). */
 const char *value_text(unsigned object, unsigned value);
 
+/* --- guards.c --- */
+step_function step_suspend, step_two_persons, step_agree, step_terminate, step_plant;
+/* Like mesh_ask, for a command that `two_persons` holds back. A second person then confirms it. */
+int guarded_ask(struct run *run, unsigned slot, const char *line);
+void guards_restored(struct run *run, unsigned slot);
+void theft_review(struct run *run, unsigned slot, unsigned stolen); /* after `node revoke --stolen` at `slot` */
+void theft_check(struct run *run, unsigned slot);
+
+/* --- disk.c --- */
+step_function step_unreadable, step_mend;
+bool disk_harmed(const struct run *run, unsigned slot);
+void derived_check(struct run *run, unsigned slot);
+
 /* --- invariants.c --- */
 /* Reads what the node shows into places[slot].shown, and checks what holds at any time. False if the node does not show objects. */
 bool check_node(struct run *run, unsigned slot);
@@ -101,6 +119,7 @@ void feed_apply(struct run *run, unsigned slot, struct view *view, const char *l
 /* --- exits.c: what tools get from a node --- */
 void exits_make(struct run *run, unsigned slot); /* the agency's tokens */
 void exits_poll(struct run *run, unsigned slot); /* its followers fetch what is new */
+bool exits_admit(struct run *run, unsigned slot, const char *token_file);
 void exits_check(struct run *run, unsigned slot);
 
 /* --- stored.c: looks into the stores --- */

@@ -41,6 +41,12 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(CLOSE, "close", "n")                                                                                                         \
     X(UNPIN, "unpin", "nw")                                                                                                        \
     X(PIN, "pin", "nw")                                                                                                            \
+    X(SUSPEND, "suspend", "nw")                                                                                                    \
+    X(RESUME, "resume", "nw")                                                                                                      \
+    X(AGREE, "agree", "nw") /* on labels up to TLP:AMBER */                                                                        \
+    X(TERMINATE, "terminate", "nw")                                                                                                \
+    X(TWO_PERSONS, "two-persons", "n")                                                                                             \
+    X(PLANT, "plant", "n") /* a thief's token and user */                                                                          \
     X(ADD, "add", "nh")                                                                                                            \
     X(REVOKE, "revoke", "n")                                                                                                       \
     X(BACKUP, "backup", "n")                                                                                                       \
@@ -50,6 +56,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(STOP, "stop", "n")                                                                                                           \
     X(CRASH, "crash", "n#") /* at once, or at this commit from now on */                                                           \
     X(START, "start", "n")                                                                                                         \
+    X(UNREADABLE, "unreadable", "nh")                                                                                              \
+    X(MEND, "mend", "n")                                                                                                           \
     X(CUT, "cut", "nm")                                                                                                            \
     X(HEAL, "heal", "nm")                                                                                                          \
     X(SLOW, "slow", "n#") /* milliseconds on each of its lines */                                                                  \
@@ -75,6 +83,9 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(HISTORY, "history")                                                                                                          \
     X(HIDDEN, "hidden")                                                                                                            \
     X(HIDDEN_HISTORY, "hidden-history")                                                                                            \
+    X(PAGES, "pages")                                                                                                              \
+    X(SOME, "some") /* every other page */                                                                                         \
+    X(INDEX, "index")                                                                                                              \
     X(EMPTY, "empty")                                                                                                              \
     X(COPY, "copy")
 
