@@ -6,6 +6,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/ownlog/say.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -115,6 +116,8 @@ void pair_texts_found(struct engine *engine, uint64_t seq, struct bytes body) {
     store_commit(engine->store, batch, 0);
     pair_texts_of(engine)->rows_written = true;
     pair_texts_of(engine)->texts_written |= found;
+    pair_texts_of(engine)->found += found;
+    if (found) say_retry(engine);
     /* Retries opening the node's epochs if an ML-KEM ciphertext for this node was found. Otherwise they are retried only after the
        last awaited payload, not after each one. */
     if (found || (epochs_await_texts(engine, node_id) && !pair_texts_unsearched(engine, node_id, UINT64_MAX, 0).awaited))

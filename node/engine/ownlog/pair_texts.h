@@ -21,6 +21,7 @@ struct store_batch;
 struct pair_texts {
     /* ciphertexts, and rows of unsearched payloads, were written that a read from the store may not see yet */
     bool texts_written, rows_written;
+    uint64_t found;     /* ciphertexts for this node since the start */
     uint64_t forget_ms; /* when old rows are deleted next */
 };
 MODULE_STATE(pair_texts);

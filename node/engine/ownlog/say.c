@@ -6,6 +6,7 @@
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/ownlog/pair_texts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -308,12 +309,63 @@ static enum err message_take(struct engine *engine, const uint8_t *node_id, uint
     return err;
 }
 
+/* `keeps` may change the message. The others are dropped: the peer sends them again. */
+static void waiting_sift(struct engine *engine, bool (*keeps)(struct engine *, struct say_waiting *, const uint8_t *),
+                         const uint8_t *node_id) {
+    struct says *says = says_of(engine);
+    size_t kept = 0;
+    for (size_t i = 0; i < says->waiting_count; i++) {
+        struct say_waiting waiting = says->waiting[i];
+        if (keeps(engine, &waiting, node_id))
+            says->waiting[kept++] = waiting;
+        else
+            buf_free(&waiting.sealed);
+    }
+    says->waiting_count = kept;
+}
+
+static bool waits_for(const struct say_waiting *waiting, const uint8_t *node_id) {
+    return !node_id || memcmp(waiting->node_id, node_id, NODE_ID_BYTES) == 0;
+}
+
+static bool unless_failed(struct engine *engine, struct say_waiting *waiting, const uint8_t *node_id) {
+    (void)engine;
+    return !waiting->failed || !waits_for(waiting, node_id);
+}
+
+static bool as_failed(struct engine *engine, struct say_waiting *waiting, const uint8_t *node_id) {
+    (void)engine;
+    waiting->failed |= waits_for(waiting, node_id);
+    return true;
+}
+
+static bool unless_taken(struct engine *engine, struct say_waiting *waiting, const uint8_t *node_id) {
+    return !waits_for(waiting, node_id) ||
+           message_take(engine, waiting->node_id, waiting->number, bytes_of_buf(&waiting->sealed), true) == ERR_BUSY;
+}
+
+static bool tried_again(struct engine *engine, struct say_waiting *waiting, const uint8_t *node_id) {
+    (void)node_id;
+    if (!waiting->failed || waiting->texts == pair_texts_of(engine)->found) return true;
+    waiting->failed = false;
+    waiting->texts = pair_texts_of(engine)->found;
+    return message_take(engine, waiting->node_id, waiting->number, bytes_of_buf(&waiting->sealed), false) == ERR_BUSY;
+}
+
+void say_retry(struct engine *engine) {
+    if (says_of(engine)) waiting_sift(engine, tried_again, NULL);
+}
+
 void say_heard(struct engine *engine, const struct action *action) {
     struct says *says = says_of(engine);
-    if (!says || message_take(engine, action->said.node_id, action->said.number, action->said.item, false) != ERR_BUSY) return;
+    if (!says) return;
+    const enum err err = message_take(engine, action->said.node_id, action->said.number, action->said.item, false);
+    if (err != ERR_BUSY && err != ERR_NOT_FOUND) return;
+    if (err == ERR_BUSY) waiting_sift(engine, unless_failed, action->said.node_id); /* the peer has begun again */
+    if (says->waiting_count == SAY_WAITING_MAX) waiting_sift(engine, unless_failed, NULL);
     if (says->waiting_count == SAY_WAITING_MAX) return;
     struct say_waiting *waiting = &says->waiting[says->waiting_count++];
-    *waiting = (struct say_waiting){.number = action->said.number};
+    *waiting = (struct say_waiting){.number = action->said.number, .texts = pair_texts_of(engine)->found, .failed = err != ERR_BUSY};
     memcpy(waiting->node_id, action->said.node_id, NODE_ID_BYTES);
     buf_put(&waiting->sealed, action->said.item);
 }
@@ -322,22 +374,13 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
     struct says *says = says_of(engine);
     bool ready = false;
     const uint8_t *node_id = say_session_answered(engine, which, frame, &ready);
-    struct say_queue *queue = node_id ? queue_find(says, node_id) : NULL;
-    size_t kept = 0;
+    if (!node_id) return;
+    struct say_queue *queue = queue_find(says, node_id);
     if (queue) queue->due_ms = says->due_ms = 0;
-    for (size_t i = 0; node_id && i < says->waiting_count; i++) {
-        struct say_waiting waiting = says->waiting[i];
-        bool other = memcmp(waiting.node_id, node_id, NODE_ID_BYTES) != 0;
-        /* If the session key cannot be decrypted, the peer encrypted it for a prekey that this node has deleted. Drop the waiting
-           message: the peer sends it again, for the newest prekey that it knows by then. */
-        bool busy = other || (ready && message_take(engine, waiting.node_id, waiting.number, bytes_of_buf(&waiting.sealed), true) ==
-                                           ERR_BUSY);
-        if (busy)
-            says->waiting[kept++] = waiting;
-        else
-            buf_free(&waiting.sealed);
-    }
-    if (node_id) says->waiting_count = kept;
+    /* A key also fails if it was encrypted for a prekey that this node has deleted. The peer then sends its messages again, for the
+       newest prekey that it knows by then. */
+    waiting_sift(engine, ready ? unless_taken : as_failed, node_id);
+    say_retry(engine);
 }
 
 void say_stored(struct engine *engine, uint64_t ticket) {

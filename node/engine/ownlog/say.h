@@ -41,6 +41,8 @@ struct say_waiting {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t number;
     struct buf sealed;
+    uint64_t texts; /* how many ML-KEM ciphertexts had been found when its session key was tried */
+    bool failed;    /* the key could not be decrypted with those; a message can overtake the ciphertext that it needs */
 };
 
 #define SAY_HEARD_MAX   1024
@@ -78,6 +80,8 @@ void say_heard(struct engine *engine, const struct action *action);
 /* Handles the key process's reply to a request to sign or decrypt a session key, which encrypts the statements sent directly over a
    link. */
 void say_answered(struct engine *engine, uint64_t which, const struct frame *frame);
+/* Tries again the session keys that failed before the newest ML-KEM ciphertext was found. */
+void say_retry(struct engine *engine);
 /* handles a peer's acknowledgement of a message (ACTION_SAID) */
 void say_confirmed(struct engine *engine, const struct action *action);
 
