@@ -219,6 +219,7 @@ static const struct module list[] = {
      .work = suspensions_work,
      .due_ms = suspensions_due_ms,
      .matters = suspensions_matters},
+    {.name = "nodes that could be readers", STATE(slots_all)},
     {.name = "standings of partners", .matters = standings_matters},
     {.name = "the running request", STATE(acting), CLIENT(acting_client)},
     {.name = "undeclared effects", STATE(undeclared_effects)},

@@ -354,6 +354,50 @@ static void test_thief_lists_and_resumes(void **state) {
     world_close(world);
 }
 
+/* --- a relay cannot tell who reads --- */
+
+static bool entry_put(void *context, uint64_t seq, bool verified, struct bytes bytes) {
+    struct entry entry;
+    (void)verified;
+    struct block_body block = {0};
+    assert_int_equal(entry_parse(&entry, bytes), OK);
+    if (entry.type == ENTRY_BLOCK) assert_int_equal(block_body_read(&block, entry.body), OK);
+    buf_put_format(context, "%llu: type %u, %zu bytes, epoch %llu, payload %u\n", (unsigned long long)seq, (unsigned)entry.type,
+                   entry.body.size, (unsigned long long)block.epoch_seq, (unsigned)block.seal.payload_bytes);
+    return true;
+}
+
+/* a publishes to one reader while first b's prekey changes, then d's, and then b gets a second node. Writes what c holds of that. */
+static void relay_watches(const char *reader, struct buf *seen) {
+    struct world *world = world_open(4, 482);
+    world_publish(world, A, "first.example", "amber", reader);
+    world_run(world, MINUTE);
+    world_stop(world, D);
+    world_sleep(world, DAY + HOUR);
+    world_run(world, 5 * MINUTE);
+    world_publish(world, A, "second.example", "amber", reader);
+    world_start(world, D);
+    world_run(world, 5 * MINUTE);
+    world_publish(world, A, "third.example", "amber", reader);
+    (void)police_sibling(world, B);
+    world_publish(world, A, "fourth.example", "amber", reader);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, reader[0] == 'b' ? B : D, "third.example"));
+    assert_int_equal(store_entries(world->nodes[C].engine->store, world->nodes[A].engine->node_id, 1, entry_put, seen), OK);
+    buf_put_u8(seen, 0);
+    world_close(world);
+}
+
+static void test_relay_sees_no_audience(void **state) {
+    struct buf to_b = {0}, to_d = {0};
+    (void)state;
+    relay_watches("b", &to_b);
+    relay_watches("d", &to_d);
+    assert_string_equal((const char *)to_b.data, (const char *)to_d.data);
+    buf_free(&to_b);
+    buf_free(&to_d);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(test_destruction_waits),
                                        world_test(test_undeclared_effect),
@@ -361,6 +405,7 @@ int main(int count, char **words) {
                                        world_test(test_terminate_says_what_opens),
                                        world_test(test_suspended_partner),
                                        world_test(test_third_country),
+                                       world_test(test_relay_sees_no_audience),
                                        world_test(test_transfers),
                                        world_test(test_authority_ends_with_its_source),
                                        world_test(test_thief_lists_and_resumes),

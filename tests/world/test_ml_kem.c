@@ -121,6 +121,10 @@ static void key_toggle(struct world *world) {
         struct pair_key *key = &kem_keys_of(engine)->list[i];
         if (memcmp(key->node_id, world->nodes[B].engine->node_id, NODE_ID_BYTES) == 0) key->prekey_id ^= 1u << 20;
     }
+    for (size_t i = 0; i < pairs_of(engine)->count; i++) {
+        struct pair_row *row = &pairs_of(engine)->rows[i];
+        if (memcmp(row->node_id, world->nodes[B].engine->node_id, NODE_ID_BYTES) == 0) row->prekey_id ^= 1u << 20;
+    }
     engine->facts_changes++;
 }
 

@@ -147,12 +147,12 @@ static void test_reader_away_past_expiry(void **state) {
     world_run(world, MINUTE);
     world_stop(world, B);
     world_publish(world, A, "first.example", "amber", "b");
+    const uint64_t first = texts_of(world).payload_seq;
     for (int step = 0; step < 7; step++) world_sleep(world, 5 * DAY);
     world_publish(world, A, "second.example", "amber", "b");
     for (int step = 0; step < 9; step++) world_sleep(world, 5 * DAY);
     world_run(world, 15 * MINUTE);
-    assert_int_equal(texts_of(world).in_payloads, 1);
-    assert_false(payload_held(world, A, texts_of(world).payload_seq));
+    assert_true(first != 0 && !payload_held(world, A, first));
     world_start(world, B);
     world_run(world, 15 * MINUTE);
     assert_true(world_finds(world, B, "second.example"));

@@ -177,11 +177,23 @@ static enum err secrets_share(struct engine *engine, struct audience *audience, 
     return err;
 }
 
+static enum err secrets_share_all(struct engine *engine) {
+    struct audience all = {0};
+    if (!slots_all_due(engine, &all)) return OK;
+    const enum err err = secrets_share(engine, &all, PAIRS_IN_PAYLOAD);
+    if (err == OK) slots_all_shared(engine, &all);
+    audience_free(&all);
+    return err;
+}
+
 enum err publisher_slots(struct engine *engine, struct audience *audience, enum pairs_form form) {
     slots_renew(engine, audience);
-    enum err err = secrets_share(engine, audience, form);
-    if (err == OK) slots_fill(engine, audience);
-    return err;
+    enum err err = form == PAIRS_IN_PAYLOAD ? secrets_share_all(engine) : OK;
+    if (err == OK) err = secrets_share(engine, audience, form);
+    if (err != OK) return err;
+    slots_fill(engine, audience);
+    slots_all_bind(engine, audience);
+    return OK;
 }
 
 /* Returns the epoch of an audience whose slots are filled. Drafts an EPOCH entry first if a new epoch is due. */

@@ -365,7 +365,8 @@ void say_heard(struct engine *engine, const struct action *action) {
     if (says->waiting_count == SAY_WAITING_MAX) waiting_sift(engine, unless_failed, NULL);
     if (says->waiting_count == SAY_WAITING_MAX) return;
     struct say_waiting *waiting = &says->waiting[says->waiting_count++];
-    *waiting = (struct say_waiting){.number = action->said.number, .texts = pair_texts_of(engine)->found, .failed = err != ERR_BUSY};
+    *waiting =
+        (struct say_waiting){.number = action->said.number, .texts = pair_texts_of(engine)->found, .failed = err != ERR_BUSY};
     memcpy(waiting->node_id, action->said.node_id, NODE_ID_BYTES);
     buf_put(&waiting->sealed, action->said.item);
 }

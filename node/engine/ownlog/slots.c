@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define LOOK_AGAIN_MS 1000
+
 static bool is_partner(const struct engine *engine, const struct epoch_reader *reader) {
     return memcmp(reader->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
 }
@@ -60,6 +62,35 @@ static unsigned strength_of(const struct engine *engine, const struct epoch_read
     const unsigned strength = slots_fill_one(engine, &copy);
     secret_wipe(&copy, sizeof copy);
     return strength;
+}
+
+/* --- all nodes that could be readers --- */
+
+bool slots_all_due(struct engine *engine, struct audience *out) {
+    const struct slots_all *state = slots_all_of(engine);
+    if (state->facts_changes == engine->facts_changes && engine_monotonic_ms(engine) < state->looked_ms + LOOK_AGAIN_MS)
+        return false;
+    /* An agency that cannot be added now cannot be in any audience either. */
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++)
+        if (audience_add(out, engine->gossip, i, engine_wall_ms(engine)) == ERR_MEMORY)
+            engine_fail(engine, "out of memory for readers");
+    audience_seal(out);
+    slots_renew(engine, out);
+    return true;
+}
+
+void slots_all_shared(struct engine *engine, struct audience *all) {
+    struct slots_all *state = slots_all_of(engine);
+    slots_fill(engine, all);
+    hash_derive(state->mark, all->slots, "comity-all-slots", bytes_of(all->key, HASH_BYTES));
+    state->facts_changes = engine->facts_changes;
+    state->looked_ms = engine_monotonic_ms(engine);
+}
+
+void slots_all_bind(const struct engine *engine, struct audience *audience) {
+    uint8_t own[HASH_BYTES];
+    memcpy(own, audience->slots, sizeof own);
+    hash_derive(audience->slots, own, "comity-all-slots", bytes_of(slots_all_of(engine)->mark, HASH_BYTES));
 }
 
 /* --- checking the keys against the policy --- */

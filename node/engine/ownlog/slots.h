@@ -54,4 +54,18 @@ void slots_keep(struct store_batch *batch, uint64_t seq, unsigned strength);
 unsigned slots_of_epoch(struct engine *engine, uint64_t epoch);
 unsigned slots_of_block(struct engine *engine, uint64_t block);
 
+/* What a relay sees of an author's keys and epochs must not depend on who is in an audience. So before anything is sealed, ML-KEM
+   secrets are shared with all nodes that could be readers, and a change among these nodes ends all epochs. PROTOCOL.md 5.15 */
+struct slots_all {
+    uint8_t mark[HASH_BYTES];          /* a hash of those nodes and their kinds of keys */
+    uint64_t facts_changes, looked_ms; /* of the last look, by the monotonic clock */
+};
+MODULE_STATE(slots_all);
+/* Lists those nodes in `out`. False: that was done a moment ago, and nothing has changed. */
+bool slots_all_due(struct engine *engine, struct audience *out);
+/* Call once their secrets are shared. */
+void slots_all_shared(struct engine *engine, struct audience *all);
+/* Call after slots_fill: the audience gets a new epoch whenever the mark changes, also if its own nodes are the same. */
+void slots_all_bind(const struct engine *engine, struct audience *audience);
+
 #endif
