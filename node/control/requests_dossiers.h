@@ -11,7 +11,7 @@ VERB(ASK_DOSSIER, "gather", "dossier gather", TABLE(ask_gather), BY_LOGIN | BY_U
    own, revoked, techniques, title, tlp, type}...]}. */
 VERB(ASK_DOSSIER, "list", "dossier list", TABLE(ask_subjects), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_list)
 /* Looks up to DOSSIER_ASKED_MAX texts up as values. Reply: for each a document {authors: [{agency}...], dossiers: [{id, title,
-   type}...], found, kind, never_block: the list that has it, score, value, verdict, verdict_detail, verdict_reason}. */
+   type}...], found, kind, matched: the rows of node/engine/dossiers/matched.h, never_block: the list that has it, score, value, verdict, verdict_detail, verdict_reason}. */
 VERB(ASK_DOSSIER, "values", "dossier values", TABLE(ask_texts), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_values)
 /* One value in full. Reply: a document as for "values", with normal: its normal form, events: [{agency, at_ms, count, until_ms,
    what}...] and scores: [{at_ms, points}...], the score from the last event on if nothing else happens. */

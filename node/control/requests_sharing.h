@@ -138,6 +138,7 @@ struct ask_correct {
     struct bytes id, reason, text;
     struct schema_list changes;
     struct bytes own_source; /* as in struct ask_publish */
+    uint64_t version_ms;     /* the `modified` of the version that the user has edited; ERR_EXISTS if another is current. 0: any */
 };
 SCHEMA_FOR(ask_correct);
 

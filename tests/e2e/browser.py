@@ -20,6 +20,7 @@ except ImportError:
     webdriver = None
 
 PICTURES = os.environ.get("COMITY_PICTURES")  # a folder for pictures of the pages
+AXE = os.environ.get("COMITY_AXE")  # axe-core's axe.min.js, which then judges every page too
 PASSPHRASE = "correct horse battery staple"
 # Markup, Markdown that would load or run something, and characters that turn and hide others.
 HOSTILE = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>" \
@@ -189,11 +190,13 @@ class Browser:
 
     def judge(self, name):
         """The page in sight has no fault of accessibility, light or dark, and fits a telephone."""
-        for width, dark in ((390, True), (1280, False)):
+        for width, dark in ((390, True), (1280, False)) if not PICTURES else ((400, True), (1366, False)):
             self.size(width)
             self.dark(dark)
             check_equal(self.faults(), [], "%s has no faults at %d pixels, %s" % (name, width, "dark" if dark else "light"))
             check_equal(self.driver.execute_script("return document.documentElement.scrollWidth > %d" % width), False, "and fits")
+            if AXE:
+                check_equal(self.axe(), [], "and axe-core finds nothing serious")
             if PICTURES:
                 self.size(width, min(2400, max(860, self.driver.execute_script("return document.documentElement.scrollHeight"))))
                 self.picture("%s-%d" % (name, width))
@@ -233,6 +236,14 @@ class Browser:
     def faults(self):
         """Of accessibility."""
         return self.driver.execute_script(FAULTS)
+
+    def axe(self):
+        if not self.driver.execute_script("return 'axe' in window"):
+            with open(AXE, encoding="utf-8") as file:
+                self.driver.execute_cdp_cmd("Runtime.evaluate", {"expression": file.read()})
+        found = self.driver.execute_async_script(
+            "axe.run({resultTypes: ['violations'], preload: false}).then((all) => arguments[0](all.violations))")
+        return [(each["id"], each["nodes"][0]["html"][:200]) for each in found if each["impact"] in ("serious", "critical")]
 
     def dark(self, on):
         self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia",

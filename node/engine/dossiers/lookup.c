@@ -1,6 +1,7 @@
 /* "dossier values" and "dossier value": the verdict on a value, its score, who reports it, and the dossiers that it leads to. */
 #include "node/control/requests_dossiers.h"
 #include "node/engine/dossiers/leads.h"
+#include "node/engine/dossiers/matched.h"
 #include "node/engine/dossiers/timeline.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/query/query.h"
@@ -22,6 +23,7 @@
 struct lookup {
     struct reading *reading;
     struct leads leads;
+    struct matched matched;
     struct arena arena;
     struct buf document, normal;
     bool full; /* with all dossiers and the timeline */
@@ -85,11 +87,16 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     if (found && lookup->full) timeline_scores(&lookup->timeline, reading, values[meant], &lookup->scores);
     const struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
     if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
+    /* The scanner reads logs, where nothing is defanged. */
+    buf_clear(&lookup->document);
+    if (count > 0 && values[0].kind != OBSERVABLE_TEXT) observable_text(&lookup->document, values[0]);
+    matched_find(&lookup->matched, reading, lookup->document.size > 0 ? bytes_of_buf(&lookup->document) : text, values, count);
     buf_clear(&lookup->document);
     document_map(&lookup->document, KEY("authors", &lookup->authors), KEY("dossiers", &lookup->leads.rows),
                  KEY_IF(lookup->full, KEY("events", &lookup->timeline.events)),
                  KEY_IF(lookup->timeline.cut, KEY("events_cut", (bool)true)), KEY("found", lookup->found_count),
-                 KEY("kind", count > 0 ? observable_kind_name(values[meant].kind) : ""),
+                 KEY("kind", count > 0 ? observable_kind_name(values[meant].kind) : ""), KEY("matched", &lookup->matched.rows),
+                 KEY_IF(lookup->matched.cut, KEY("matched_cut", (bool)true)),
                  KEY("network", (bool)(count > 0 && within_network(values[0]))),
                  KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),
                  KEY_IF(lookup->normal.size > 0, KEY("normal", bytes_of_buf(&lookup->normal))),
@@ -115,7 +122,8 @@ static enum err lookup_end(struct lookup *lookup, uint64_t tag) {
     struct client *client = lookup->reading->client;
     const enum err err = reading_end(lookup->reading);
     struct buf *const buffers[] = {&lookup->leads.rows.values,      &lookup->document,       &lookup->normal,
-                                   &lookup->timeline.events.values, &lookup->authors.values, &lookup->scores.values};
+                                   &lookup->timeline.events.values, &lookup->authors.values, &lookup->scores.values,
+                                   &lookup->matched.rows.values};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
     arena_free(&lookup->arena);
     free(lookup);

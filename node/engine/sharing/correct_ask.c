@@ -402,6 +402,8 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
         return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
     engine_settle(engine);
     enum err err = before_find(engine, client, ask->id, &encoded, &before, node);
+    if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms)
+        err = server_refuse(client, ERR_EXISTS, "the object has changed since you read it; " NOTHING);
     if (err == OK) err = sender_set(client, &user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, before.text);

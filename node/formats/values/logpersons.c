@@ -121,7 +121,8 @@ static void persons_look(const struct logline *line) {
 
 void logpersons_look(struct logline *line) {
     const unsigned terms = line->scan->set->terms, identifiers = terms & (IDENTIFIER_BIT(IDENTIFIER_KIND_COUNT) - 1);
-    if (identifiers != 0 && identifier_endings_in(line->scan->set->endings, VALUESET_ENDING_WORDS, line->text))
+    const uint64_t *endings = line->scan->set->endings;
+    if (identifiers != 0 && (!endings || identifier_endings_in(endings, VALUESET_ENDING_WORDS, line->text)))
         identifier_scan(line->text, identifiers, on_identifier, line);
     if ((terms >> TERM_PERSON & 1) && year_held(line)) persons_look(line);
 }

@@ -12,10 +12,15 @@ struct pasting {
     struct pasted *out;
     struct valueset seen;
     struct arena arena;
+    bool counts; /* values are only counted */
     bool failed;
 };
 
 static void value_add(struct pasting *pasting, struct observable value) {
+    if (pasting->counts) {
+        pasting->out->count++;
+        return;
+    }
     if (valueset_has(&pasting->seen, value.kind, value.value)) return;
     pasting->failed |= !valueset_add(&pasting->seen, value);
     observable_text(&pasting->out->values, value);
@@ -95,4 +100,23 @@ enum err pasted_read(struct pasted *out, struct bytes text) {
     }
     arena_free(&pasting.arena);
     return pasting.failed ? ERR_MEMORY : buf_result(&out->values);
+}
+
+enum err pasted_other_lines(struct bytes text, pasted_line_visit *visit, void *context) {
+    struct pasted values = {0};
+    struct pasting pasting = {.out = &values, .counts = true};
+    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    const bool column = text.size > 0 && memchr(text.data, '\n', text.size) != NULL && !prose_mostly(text);
+    while (text.size > 0 && !pasting.failed) {
+        const uint8_t *newline = memchr(text.data, '\n', text.size);
+        struct bytes line = bytes_of(text.data, newline ? (size_t)(newline - text.data) : text.size);
+        text = bytes_of(line.data + line.size + !!newline, text.size - line.size - !!newline);
+        while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
+        values.count = 0;
+        values.words = false;
+        line_read(&pasting, line, column);
+        if (values.words) visit(context, line, values.count > 0);
+    }
+    arena_free(&pasting.arena);
+    return pasting.failed ? ERR_MEMORY : OK;
 }

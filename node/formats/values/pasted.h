@@ -15,4 +15,9 @@ struct pasted {
    buf_free(&out->values). */
 enum err pasted_read(struct pasted *out, struct bytes text) MUST_USE;
 
+/* Visits each line that is more than values, or something else. `valued`: pasted_read takes a value out of it. Empty lines are left
+   out. */
+typedef void pasted_line_visit(void *context, struct bytes line, bool valued);
+enum err pasted_other_lines(struct bytes text, pasted_line_visit *visit, void *context) MUST_USE;
+
 #endif

@@ -143,7 +143,16 @@ bool valueset_add_with_search_key(struct valueset *set, struct observable value)
     return valueset_add(set, value) && (bytes_equal(sought.value, value.value) || valueset_add(set, sought));
 }
 
+struct valueset valueset_asking(valueset_asks *asks, void *context) {
+    static uint64_t all_bits = UINT64_MAX;
+    struct valueset set = {.bits = &all_bits, .bit_mask = 63, .terms = ~0u, .asks = asks, .context = context};
+    for (size_t kind = 0; kind <= VALUESET_BORN; kind++) set.kinds[kind] = true;
+    return set;
+}
+
 bool valueset_has(const struct valueset *set, unsigned kind, struct bytes value) {
+    if (set->asks)
+        return kind >= OBSERVABLE_KIND_COUNT || set->asks(set->context, (struct observable){(enum observable_kind)kind, value});
     return set->kinds[kind] && valueset_has_hash(set, hash_of(set, kind, value));
 }
 
@@ -151,6 +160,7 @@ bool valueset_has_address(const struct valueset *set, struct observable address)
     uint8_t masked[17];
     const size_t bytes = address.value.size - 1;
     const uint64_t *lengths = address.kind == OBSERVABLE_IPV4 ? &set->ipv4 : set->ipv6;
+    if (set->asks) return set->asks(set->context, address);
     memcpy(masked, address.value.data, bytes);
     /* Only the prefix lengths that the set has are tried, longest first, so that each clears more of the address. */
     for (size_t word = bytes / 8 + 1; word-- > 0;)

@@ -15,6 +15,8 @@
 
 #define VALUESET_ENDING_WORDS (1 << 16)
 
+typedef bool valueset_asks(void *context, struct observable value);
+
 struct valueset {
     uint64_t seed;    /* random seed of the hash, so that nobody can provoke collisions */
     uint64_t *places; /* hash table of the values' hashes; 0: a free slot */
@@ -31,7 +33,13 @@ struct valueset {
     uint64_t *endings;
     unsigned terms; /* bit n is set if the set has a term of enum term_kind n */
     struct urlindex urls;
+    valueset_asks *asks; /* set by valueset_asking */
+    void *context;
 };
+
+/* A set that keeps nothing, and has `asks` say whether it has a value. It seems to have every hash, and has no URLs by their
+   beginning. Nothing can be added to it, and it needs no valueset_free. */
+struct valueset valueset_asking(valueset_asks *asks, void *context);
 
 bool valueset_init(struct valueset *set, uint64_t seed) MUST_USE; /* initialises an empty set; false if out of memory */
 void valueset_free(struct valueset *set);
@@ -54,6 +62,7 @@ static inline uint64_t valueset_end(uint64_t hash, unsigned kind) {
 static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) {
     size_t bit = (hash >> 20) & set->bit_mask;
     if (!(set->bits[bit / 64] >> bit % 64 & 1)) return false;
+    if (set->asks) return true;
     for (size_t at = hash >> 1 & set->mask; set->places[at]; at = (at + 1) & set->mask)
         if (set->places[at] == hash) return true;
     return false;

@@ -53,13 +53,19 @@ void console_values(struct console_ask *ask, struct buf *out) {
     buf_free(&list);
 }
 
-static void pasted_json(struct buf *out, const struct pasted *pasted) {
+static void line_put(void *json, struct bytes line, bool valued) { json_out_map(json, KEY("text", line), KEY("valued", valued)); }
+
+static void pasted_json(struct buf *out, const struct pasted *pasted, struct bytes text) {
     struct json_out json = json_out_of(out);
     const char *value = (const char *)pasted->values.data;
     json_out_object(&json);
     json_out_key(&json, "values");
     json_out_array(&json);
     for (size_t i = 0; i < pasted->count; i++, value += strlen(value) + 1) json_out_text(&json, value);
+    json_out_array_end(&json);
+    json_out_key(&json, "lines");
+    json_out_array(&json);
+    out->failed |= pasted_other_lines(text, line_put, &json) != OK;
     json_out_array_end(&json);
     json_out_keys(&json, KEY("words", pasted->words));
     json_out_object_end(&json);
@@ -74,6 +80,6 @@ void console_pasted(struct console_ask *ask, struct buf *out) {
     else if (pasted.count > CONSOLE_PASTED_MAX)
         console_refuse(ask, out, MHD_HTTP_CONTENT_TOO_LARGE, ERR_TOO_BIG, "paste at most 100,000 values at a time");
     else
-        pasted_json(out, &pasted);
+        pasted_json(out, &pasted, console_text(ask, "text"));
     buf_free(&pasted.values);
 }

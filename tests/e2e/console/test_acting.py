@@ -12,7 +12,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import one_time_codes  # noqa: E402
 import web  # noqa: E402
-from browser import HOSTILE, Asker, Browser  # noqa: E402
+from browser import HOSTILE, PASSPHRASE, Asker, Browser, Keys  # noqa: E402
 from lib import bundle, check, check_equal, indicator, main, must, note, story  # noqa: E402
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
@@ -124,6 +124,62 @@ def correct(page, node, police, energy):
     page.click("Send the correction")
     must(lambda: police.finds("right.evil.example") and not police.finds("typo.evil.example"), 20, "a wrong value is replaced")
     check(not energy.finds("right.evil.example"), "where it went, and nowhere else")
+
+
+def stale_correction(page, node, police):
+    """While the dialog is open, somebody else corrects the value."""
+    made = stored(node, "right.evil.example")[0]["object"]["id"]
+    page.open(node, "#sent?id=" + made)
+    page.click("Correct", "main")
+    page.fill("Confidence", "90")
+    page.fill("Reason", "checked again")
+    change = "pattern=[domain-name:value = 'third.evil.example']"
+    check_equal(node("correct", made, "--reason", "still wrong", "--set", change).code, 0, "a colleague is first")
+    page.click("Send the correction")
+    page.sees("the object has changed since you opened it", "third.evil.example", "still wrong")
+    check_equal(stored(node, "third.evil.example")[0]["object"].get("confidence"), None, "the late correction is refused")
+    page.judge("correct-stale")
+    page.wrong()  # the refusal is in the browser's log
+    page.click("Send the correction")
+    must(lambda: [each["object"].get("confidence") for each in stored(police, "third.evil.example")] == [90], 20,
+         "sent again, it keeps the colleague's value", page.text)
+
+
+def drafts(page, node, police):
+    """A draft outlives another page and the end of the session, but not a logout."""
+    def typed():
+        return page.driver.execute_script("return document.querySelector('main textarea')?.value")
+
+    def log_in():
+        page.fill("Name", "anna")
+        page.fill("Passphrase", PASSPHRASE)
+        page.type(Keys.ENTER)
+        page.ready()
+
+    go(page, "Share")
+    page.fill("Values", "draft.evil.example")
+    page.click(police.name, ".recipients")
+    go(page, "Inbox")
+    page.driver.back()
+    must(lambda: typed() == "draft.evil.example", 20, "the draft is there after Back", page.text)
+    must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "with its recipient", page.text)
+    node("user", "end", "anna")
+    page.click("Send", ".sending")
+    page.sees("was not carried out")
+    check("draft.evil" not in page.driver.execute_script(
+        "return document.documentElement.outerHTML + JSON.stringify([localStorage, sessionStorage, history.state, location.href])"),
+        "the login page and the browser's storage have nothing of it")
+    log_in()
+    send(page)
+    must(lambda: police.finds("draft.evil.example"), 20, "after the login it is sent", page.text)
+    page.click("Share more")
+    page.fill("Values", "secret.evil.example")
+    page.click("anna", "header")
+    page.click("Log out")
+    must(lambda: page.all("input[type=password]"), 20, "she logs out", page.text)
+    log_in()
+    must(lambda: typed() == "", 20, "which discards a draft", page.text)
+    page.wrong()  # the end of the session is in the browser's log
 
 
 def permit_and_recall(page, node, police, energy, press):
@@ -352,6 +408,8 @@ def day(place):
         share(page, node, police, energy, press)
         share_prose_and_file(page, place, police)
         correct(page, node, police, energy)
+        stale_correction(page, node, police)
+        drafts(page, node, police)
         evidence(page, place, node)
         requests(page, node, police)
         alerts(page, node, police, energy, press)

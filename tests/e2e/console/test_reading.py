@@ -178,6 +178,32 @@ def many(page, place):
     page.sees("Known values: 1 of 1", "police.example")
 
 
+def like_match(page, node, police):
+    """Each line in which `comity match` finds something is known in the console, and no line is dropped."""
+    table = b"name,date_of_birth,phone,passport\nIlka Beispiel,1981-02-17,+43 664 555 0188,X7654321\n"
+    check_equal(police("publish", "-", "--format", "csv", "--tlp", "amber", "--to", node.name, "--personal", "--purpose", "fraud",
+                       "--legal-basis", "order 3", "--retain-until", "90d", input=table).code, 0, "a partner reports a person")
+    must(lambda: node.finds("+436645550188"), 20, "who arrives")
+    lines = ["https://known-3.example/pay.php?id=7", "www.known-4.example",
+             "https://mail.example/r?u=http%3A%2F%2Fknown-5.example%2F",
+             "+43 664 555 0188", "BEISPIEL Ilka, 17.02.1981", "AT61 1904 3002 3457 3201", "https://unknown-3.example/"]
+    matched = [line for line in lines if node("match", "-", input=line.encode() + b"\n").code == 0]
+    check_equal(matched, lines[:5], "`match` finds five of the lines")
+    page.click("Look up", "nav")
+    page.fill("Values", "\n".join(lines))
+    page.click("Look up", "main")
+    page.sees("Known values: 5 of 6", "one other line", "nothing found in this line", "Ilka Beispiel, 1981-02-17")
+    check_equal(sorted(row.split("\n")[0].split("\t")[0] for row in page.texts("main tbody tr") if "police.example" in row),
+                sorted(matched), "and so does the console")
+    page.judge("lookup-lines")
+    search(page, "hxxps://known-3[.]example/pay.php")
+    page.sees("Found in it", "known-3.example", "Block", "police.example")
+    page.judge("value-matched")
+    low = Asker(node).enter("gina", "reader", "--tlp-max", "green")
+    check_equal([len(row["matched"]) + row["found"] for row in low("values", values="\n".join(lines[1:5]))[1]], [1, 1, 0, 0],
+                "within the reader's label")
+
+
 def hostile(page, place, node):
     page.open(node, "#today")
     page.click("Hostile", ".subjects")
@@ -270,6 +296,7 @@ def reading(place):
         campaign(page, node)
         value(page, node)
         many(page, place)
+        like_match(page, node, police)
         hostile(page, place, node)
         case(page, node)
         readme(page, node, police)

@@ -58,6 +58,3 @@ export function label_choice(chosen = "TLP:AMBER") {
 /** Tells a user who lacks a right how to get it. @param {string} right */
 export const lacking = (right) =>
   empty(t("act.lacking"), t("act.lacking.next"), " ", el("code", {}, command("user", "change", asker.user.name, "--may", right)));
-
-/** What one page hands to the next if it is too long for an address. */
-export const handed = { text: "" };

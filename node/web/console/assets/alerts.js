@@ -42,7 +42,6 @@ async function compose(page) {
     head(t("alerts.new")),
     el("div", { class: "columns even" }, column(t("alerts.what"), card(what)), column(t("share.whom"), form.node)),
   );
-  page.tell("alert", "send");
 }
 
 /** Tells the author that a person has seen the alert. @param {string} id @param {import("./app.js").Page} page */
@@ -99,7 +98,6 @@ export async function show(page) {
     t("page.alerts"),
     el("div", { class: "buttons" }, fields.id && el("a", { href: "#alerts" }, t("alerts.all")), fresh),
   );
-  page.tell("alert", ...(fields.id ? ["show", fields.id] : ["list"]));
   if (fields.id) {
     const answers = await stored(fields.id),
       own = answers.some((each) => each.author === page.user.agency);

@@ -2,7 +2,7 @@
 // to whoever opens it.
 import { ask, asker, events, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
-import { command, copier, el, empty, foreign, head, problem, put, tlp } from "./show.js";
+import { el, empty, foreign, head, problem, put, tlp } from "./show.js";
 import { search_address } from "./terms.js";
 import { choose, language, languages, t, words } from "./words.js";
 
@@ -13,10 +13,16 @@ import { choose, language, languages, t, words } from "./words.js";
  * @property {Record<string, string>} fields of the address
  * @property {AbortSignal} signal aborts when the user leaves the page
  * @property {any} user
- * @property {(...words: any[]) => void} tell names the command that does the same
+ * @property {(draft: Draft | null) => void} draft keeps the page while the user is elsewhere; null: no longer
  * @property {(text: string, take: () => void) => void} pill offers news above the page
  * @property {(load: () => Promise<any>, draw: (answer: any) => any[]) => void} fresh keeps the page up to date
  * @property {() => Promise<void>} reload shows the page anew, in its place
+ */
+
+/**
+ * @typedef {object} Draft
+ * @property {() => boolean} begun is there anything to lose?
+ * @property {() => void} resumed is called when the page is in sight again
  */
 
 for (const [name, { title }] of Object.entries(pages)) words({ ["page." + name]: title });
@@ -26,7 +32,24 @@ const offered = (name) => Object.keys(pages).includes(name) && (pages[name].may?
 const finder = () => document.querySelector(".find input");
 
 let user = null;
-let shown = null; // the AbortController of the page in sight
+/** @typedef {{name: string, address: string, main: HTMLElement, life: AbortController, draft?: Draft}} Visit */
+/** @type {Visit} */
+let shown = null;
+
+// What somebody has typed lives in these two alone, never in the browser's storage or history. Loading the page anew ends both.
+/** Pages with a draft that are out of sight, by their addresses. @type {Map<string, Visit>} */
+const drafts = new Map();
+/** All that was in sight when the session ended. @type {{nodes: ChildNode[], title: string}} */
+let parked = null;
+let forgetting = false;
+
+function forget() {
+  forgetting = true;
+  location.reload();
+}
+addEventListener("beforeunload", (event) => {
+  if (!forgetting && (drafts.size > 0 || shown?.draft?.begun())) event.preventDefault();
+});
 
 function where() {
   const [name, query] = location.hash.slice(1).split(/\?(.*)/s);
@@ -73,7 +96,7 @@ function account() {
 
 async function leave(number) {
   await ask("logout", { number }).catch(() => {});
-  start();
+  forget();
 }
 
 function links(section) {
@@ -133,17 +156,8 @@ function frame() {
     ),
     el("header", { class: "top" }, form, account()),
     el("main", { tabindex: "-1" }),
-    el("footer", { class: "command" }, el("span", {}, t("command")), el("code", {}), el("i", {})),
     el("div", { class: "toasts", role: "status" }),
   );
-}
-
-function tell(...words) {
-  const text = command(...words),
-    footer = document.querySelector("footer.command");
-  footer.classList.toggle("silent", words.length === 0);
-  footer.querySelector("code").textContent = text;
-  footer.lastChild.replaceWith(copier(text));
 }
 
 // --- what changes while somebody reads ---
@@ -180,7 +194,7 @@ function patch(a, b) {
 // `load` asks again from time to time; `draw` makes the page of what it answers.
 const keeper = (main, signal) => (load, draw) => {
   const turn = async () => {
-    if (document.hidden) return;
+    if (document.hidden || parked) return;
     const next = el("main", {}, ...draw(await load()));
     if (signal.aborted) return;
     const now = [...main.childNodes],
@@ -195,37 +209,57 @@ const keeper = (main, signal) => (load, draw) => {
 
 // --- pages ---
 
-const unknown = () => [
-  head(t("page.unknown")),
-  empty(t("page.unknown.next"), el("a", { href: "#" + home }, t("page." + home))),
-];
+const unknown = () => [head(t("page.unknown")), empty(t("page.unknown.next"), el("a", { href: "#" + home }, t("page." + home)))];
+
+// Ends the visit of the page in sight, or sets it aside with its draft. Returns the `main` for the next one.
+function step_aside(keeps) {
+  const main = document.querySelector("main");
+  if (keeps && shown?.draft?.begun()) {
+    drafts.set(shown.address, shown);
+    main.replaceWith(el("main", { tabindex: "-1" }));
+  } else shown?.life.abort();
+  return document.querySelector("main");
+}
 
 async function show(in_place = false) {
   const { name, fields } = where();
   if (name.startsWith("welcome/")) return start();
   if (!user) return;
-  const main = document.querySelector("main");
+  const main = step_aside(!in_place);
   if (name !== "search") finder().value = "";
-  if (shown) shown.abort();
-  shown = new AbortController();
-  const signal = shown.signal;
+  // The navigation leads to a page's latest draft.
+  const latest = Object.keys(fields).length === 0 ? [...drafts.values()].filter((each) => each.name === name).pop() : null,
+    kept = in_place ? null : (drafts.get(location.hash) ?? latest),
+    visit = kept ?? { name, address: location.hash, main, life: new AbortController() },
+    { signal } = visit.life;
+  shown = visit;
   for (const link of document.querySelectorAll("nav.pages a"))
     if (link.getAttribute("data-page") === (pages[name]?.under ?? name)) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
   document.querySelector("button.menu").setAttribute("aria-expanded", "false");
   document.querySelector(".news")?.remove();
+  if (kept) {
+    drafts.delete(kept.address);
+    history.replaceState(null, "", kept.address);
+    main.replaceWith(kept.main);
+    kept.draft?.resumed();
+    return arrive(kept.main, false);
+  }
   main.setAttribute("aria-busy", "true");
-  tell();
   try {
     const page = offered(name) ? await load(name) : { show: () => put(main, unknown()) };
     if (signal.aborted) return;
-    await page.show({ main, fields, signal, user, tell, pill, fresh: keeper(main, signal), reload: () => show(true) });
+    const draft = (given) => (visit.draft = given);
+    await page.show({ main, fields, signal, user, draft, pill, fresh: keeper(main, signal), reload: () => show(true) });
   } catch (error) {
     if (error.name === "AbortError" || signal.aborted || error.status === 401) return;
     const again = el("button", { type: "button", onclick: () => show() }, t("again"));
     put(main, head(t("page." + name)), problem(error), el("div", { class: "buttons" }, again));
   }
-  if (signal.aborted) return;
+  if (!signal.aborted) arrive(main, in_place);
+}
+
+function arrive(main, in_place) {
   main.removeAttribute("aria-busy");
   const title = main.querySelector("h1");
   document.title = (title ? title.textContent.slice(0, 80) + " – " : "") + "Comity";
@@ -250,7 +284,7 @@ async function start() {
   if (name.startsWith("welcome/")) {
     const entered = () => {
       history.replaceState(null, "", "#" + home);
-      start();
+      return asker.user ? forget() : start();
     };
     const { welcome } = await load("login");
     return alone(await welcome(name.slice(8), entered));
@@ -261,7 +295,9 @@ async function start() {
     return alone(problem(error), el("button", { type: "button", onclick: start }, t("again")));
   }
   if (!user.name) return enter();
+  if (asker.user && asker.user.name !== user.name) return forget();
   Object.assign(asker, { role: user.role, user });
+  if (parked) return resume();
   frame();
   await show();
   for (const each of Object.keys(pages).filter(offered)) await load(each).catch(() => {}); // so that the next one is there at once
@@ -283,12 +319,30 @@ addEventListener("keydown", (event) => {
 });
 
 async function enter() {
-  if (shown) shown.abort();
   user = null;
   const { login } = await load("login");
-  alone(await login(start));
+  alone(await login(start, parked ? new Error(t("session.ended")) : undefined, Boolean(parked)));
 }
-events.addEventListener("ended", enter);
+
+// The page waits out of sight, with all its forms and dialogs, until the same user is back.
+events.addEventListener("ended", () => {
+  if (!user) return;
+  parked = { nodes: [...document.body.childNodes], title: document.title };
+  document.body.replaceChildren();
+  enter();
+});
+
+function resume() {
+  document.body.replaceChildren(...parked.nodes);
+  document.title = parked.title;
+  parked = null;
+  for (const dialog of document.querySelectorAll("dialog[open]")) {
+    dialog.removeAttribute("open"); // leaving the document has ended its modal state
+    /** @type {HTMLDialogElement} */ (dialog).showModal();
+  }
+  if (shown.address !== location.hash || shown.main.hasAttribute("aria-busy")) return show();
+  shown.draft?.resumed();
+}
 
 // The menu of the account closes by itself.
 function menu_close(event) {

@@ -65,8 +65,7 @@ function dossier(file) {
 }
 
 /** @param {import("./app.js").Page} page */
-export async function show({ main, fields: { name }, signal, tell }) {
+export async function show({ main, fields: { name }, signal }) {
   const { documents } = await request(name ? "case show" : "case list", name ? { name } : {}, signal);
   put(main, (name ? dossier : list)(documents[0]));
-  tell("case", name ? "show" : "list", name);
 }

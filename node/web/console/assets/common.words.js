@@ -13,10 +13,12 @@ words({
   "role.operator": ["operator", "Betrieb"],
   "skip": ["Skip to the content", "Zum Inhalt springen"],
   "pages": ["Pages", "Seiten"],
-  "command": ["Command line equivalent:", "Dasselbe auf der Kommandozeile:"],
   "copy": ["copy", "kopieren"],
   "copied": ["copied", "kopiert"],
-  "more": [["one more character", "{count} more characters"], ["ein weiteres Zeichen", "{count} weitere Zeichen"]],
+  "more": [
+    ["one more character", "{count} more characters"],
+    ["ein weiteres Zeichen", "{count} weitere Zeichen"],
+  ],
   "more.all": ["Show all of it", "Alles zeigen"],
   "error.other": ["This did not work. Try again.", "Das hat nicht geklappt. Versuchen Sie es noch einmal."],
   "error.OFFLINE": [
@@ -53,7 +55,10 @@ words({
   "matter.seen": ["seen here", "hier gesehen"],
   "matter.delivery": ["delivery", "Zustellung"],
   "matter.problem": ["problem", "Problem"],
-  "found": [["one object", "{count} objects"], ["ein Objekt", "{count} Objekte"]],
+  "found": [
+    ["one object", "{count} objects"],
+    ["ein Objekt", "{count} Objekte"],
+  ],
   "found.least": ["{count} objects or more", "{count} Objekte oder mehr"],
   "nothing.found": ["No object that you may see mentions this.", "Nichts, was Sie sehen dürfen, sagt etwas dazu."],
   "and.more": ["and {count} more", "und {count} weitere"],
@@ -107,7 +112,10 @@ words({
   "node.not linked": ["not linked", "nicht verbunden"],
   "score.harmless": ["reported as benign", "sagt, es sei harmlos"],
   "confidence": ["confidence {count}", "Konfidenz {count}"],
-  "score.seen": [["One agency saw it", "{count} agencies saw it"], ["Eine Behörde sah es", "{count} Behörden sahen es"]],
+  "score.seen": [
+    ["One agency saw it", "{count} agencies saw it"],
+    ["Eine Behörde sah es", "{count} Behörden sahen es"],
+  ],
   "score.false": [
     ["A false positive for one agency", "A false positive for {count} agencies"],
     ["Fehlalarm für eine Behörde", "Fehlalarm für {count} Behörden"],
@@ -128,11 +136,6 @@ words({
   "pasted.value": ["Value", "Wert"],
   "pasted.going": ["{count} of {all} values looked up", "{count} von {all} Werten nachgeschlagen"],
   "pasted.known": ["Known values: {count} of {all}", "Bekannte Werte: {count} von {all}"],
-  "pasted.left": ["Not searched: texts, and names below a domain.", "Nicht durchsucht: Texte und Namen unter einer Domain."],
-  "pasted.left.words": [
-    "Not searched: the other words that you pasted, texts, and names below a domain.",
-    "Nicht gesucht: die übrigen eingefügten Wörter. Nicht durchsucht: Texte und Namen unter einer Domain.",
-  ],
   "search.names": ["Also search names and texts", "Auch in Namen und Texten suchen"],
   "pattern": ["Pattern", "Muster"],
   "labels": ["Tags", "Schlagwörter"],
@@ -168,9 +171,18 @@ words({
   "open": ["open", "offen"],
   "certificate": ["Certificate until", "Zertifikat bis"],
   "node.linked": ["linked", "verbunden"],
-  "days": [["{count} day", "{count} days"], ["{count} Tag", "{count} Tagen"]],
-  "hours": [["{count} hour", "{count} hours"], ["{count} Stunde", "{count} Stunden"]],
-  "minutes": [["{count} minute", "{count} minutes"], ["{count} Minute", "{count} Minuten"]],
+  "days": [
+    ["{count} day", "{count} days"],
+    ["{count} Tag", "{count} Tagen"],
+  ],
+  "hours": [
+    ["{count} hour", "{count} hours"],
+    ["{count} Stunde", "{count} Stunden"],
+  ],
+  "minutes": [
+    ["{count} minute", "{count} minutes"],
+    ["{count} Minute", "{count} Minuten"],
+  ],
   "number": ["No.", "Nr."],
   "time": ["Time", "Zeit"],
   "details": ["Details", "Einzelheiten"],
@@ -194,5 +206,9 @@ words({
   "page.unknown.next": [
     "The address is wrong, or your account may not open it.",
     "Die Adresse ist falsch, oder Ihr Konto darf sie nicht öffnen.",
+  ],
+  "session.ended": [
+    "Your session has ended, and your last action was not carried out. Log in again to go on where you were.",
+    "Ihre Sitzung ist beendet; Ihre letzte Handlung wurde nicht ausgeführt. Melden Sie sich an, um dort weiterzumachen.",
   ],
 });

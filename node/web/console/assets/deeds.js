@@ -1,11 +1,12 @@
 // deeds: what a user does to one object or value: correct, recall, report a sighting, export evidence.
 import "./deeds.words.js";
-import { handed, may, reasoned, request, told } from "./act.js";
+import { may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
 import { object_rows, reach_picture } from "./reach.js";
-import { address, el, foreign, plain } from "./show.js";
-import { t } from "./words.js";
+import { address, el, foreign, plain, put, table } from "./show.js";
+import { text_address } from "./terms.js";
+import { t, t_or } from "./words.js";
 
 /** @typedef {import("./slots.js").Shown} Shown */
 /** @typedef {import("./app.js").Page} Page */
@@ -49,30 +50,71 @@ function corrected(before, values) {
     if (values[name] === "") delete after[name];
     else after[name] = name === "confidence" ? Number(values[name]) : values[name].replaceAll("\r\n", "\n");
   }
-  if (!parts) return after;
+  if (!parts || values.value === undefined) return after;
   if (after.name === unescaped(parts[2])) after.name = values.value.trim();
   return { ...after, pattern: parts[1] + values.value.trim().replace(/['\\]/g, "\\$&") + parts[3] };
 }
 
+// What the dialog's fields hold for a version.
+const editable = (object) => ({
+  value: ONE_VALUE.test(object.pattern ?? "") ? unescaped(ONE_VALUE.exec(object.pattern)[2]) : "",
+  name: object.name ?? "",
+  description: object.description ?? "",
+  confidence: String(object.confidence ?? ""),
+});
+
+function difference(before, now) {
+  const text = (value) => (value === undefined ? "–" : foreign(typeof value === "string" ? value : JSON.stringify(value), 200));
+  const names = Object.keys({ ...before, ...now }).filter(
+    (name) => !["modified", "x_comity_corrected"].includes(name) && JSON.stringify(before[name]) !== JSON.stringify(now[name]),
+  );
+  const columns = [
+    { head: t("correct.property"), cell: (name) => t_or("correct.of." + name, plain(name, 40)) },
+    { head: t("correct.then"), cell: (name) => text(before[name]) },
+    { head: t("correct.now"), cell: (name) => el("strong", {}, text(now[name])) },
+  ];
+  return table(t("correct.difference"), columns, names);
+}
+
 /** @param {Shown} object @param {Page} page */
 export async function correct(object, page) {
-  const [found, reach] = await Promise.all([ask("search", { value: object.id }, page.signal), reach_told(object, page)]);
-  const before = found.objects.find((each) => each.author === object.author)?.object;
+  const current = async () =>
+    (await ask("search", { value: object.id }, page.signal)).objects
+      .filter((each) => each.author === object.author)
+      .map((each) => each.object)
+      .sort((a, b) => Date.parse(b.modified) - Date.parse(a.modified))[0];
+  let [before, reach] = await Promise.all([current(), reach_told(object, page)]);
   if (!before?.modified) throw new Error(t("correct.no.versions"));
-  const value = ONE_VALUE.exec(before.pattern ?? "")?.[2],
-    to = holders(reach).map((row) => row.agency);
+  const { value, name, description, confidence } = editable(before),
+    to = holders(reach).map((row) => row.agency),
+    changes = el("div", { class: "changes" });
   const fields = [
-    value === undefined
-      ? null
-      : field(t("correct.value"), { name: "value", value: unescaped(value), required: true, class: "value" }),
-    field(t("name"), { name: "name", value: before.name ?? "" }),
-    area(t("correct.description"), { name: "description", value: before.description ?? "" }),
-    field(t("correct.confidence"), { name: "confidence", type: "number", min: 0, max: 100, value: before.confidence ?? "" }),
+    value ? field(t("correct.value"), { name: "value", value, required: true, class: "value" }) : null,
+    field(t("name"), { name: "name", value: name }),
+    area(t("correct.description"), { name: "description", value: description }),
+    field(t("correct.confidence"), { name: "confidence", type: "number", min: 0, max: 100, value: confidence }),
     field(t("act.reason"), { name: "reason", required: true, maxlength: 250 }, t("recall.reason.note")),
     to.length > 0 && el("p", {}, t("correct.to"), " ", el("strong", {}, foreign(to.join(", ")))),
+    changes,
   ];
-  const submit = (values) =>
-    told("correct", { id: object.id, reason: values.reason, text: JSON.stringify(corrected(before, values)) });
+  // Somebody else was first. The fields that the user has not touched take the new version's values.
+  const overtaken = (now, form) => {
+    for (const [key, text] of Object.entries(editable(before)))
+      if (form.elements[key]?.value === text) form.elements[key].value = editable(now)[key];
+    put(changes, difference(before, now));
+    before = now;
+    return new Error(t("correct.stale"));
+  };
+  const submit = (values, form) =>
+    told("correct", {
+      id: object.id,
+      reason: values.reason,
+      text: JSON.stringify(corrected(before, values)),
+      version_ms: Date.parse(before.modified),
+    }).catch(async (error) => {
+      const now = error.code === "ERR_EXISTS" && (await current());
+      throw now && now.modified !== before.modified ? overtaken(now, form) : error;
+    });
   const done = await dialog(t("correct.title", { name: plain(object.title, 60) }), fields, t("correct.send"), submit);
   if (!done) return;
   const recalled = done.recipients.filter((each) => each.gets === "recall").map((each) => each.agency);
@@ -154,9 +196,6 @@ export function value_buttons({ value, objects }, page) {
 
 /** @param {{unknown: string[]}} found */
 export function values_buttons({ unknown }) {
-  const press = () => {
-    handed.text = unknown.join("\n");
-    location.hash = "#share";
-  };
+  const press = () => (location.hash = text_address("share", unknown.join("\n"), 0));
   return may("share") && unknown.length > 0 && button(t("deed.share.unknown", { count: unknown.length }), press);
 }

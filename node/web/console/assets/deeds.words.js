@@ -77,4 +77,19 @@ words({
   "sent.erased": ["Who has erased it", "Wer es gelöscht hat"],
   "sent.gone": ["No longer stored here", "Hier nicht mehr gespeichert"],
   "sent.open": ["Open the object", "Objekt öffnen"],
+  "correct.stale": [
+    "Nothing was sent: the object has changed since you opened it. The form now has the current version with your changes. " +
+      "Check it, and send again.",
+    "Nichts wurde gesendet: Das Objekt wurde inzwischen geändert. Das Formular enthält nun die aktuelle Fassung mit Ihren " +
+      "Änderungen. Prüfen Sie es, und senden Sie erneut.",
+  ],
+  "correct.difference": ["What has changed", "Was sich geändert hat"],
+  "correct.property": ["Changed", "Geändert"],
+  "correct.then": ["When you opened it", "Beim Öffnen"],
+  "correct.now": ["Now", "Jetzt"],
+  "correct.of.pattern": ["Pattern", "Muster"],
+  "correct.of.name": ["Name", "Name"],
+  "correct.of.description": ["Description", "Beschreibung"],
+  "correct.of.confidence": ["Confidence", "Sicherheit"],
+  "correct.of.x_comity_correction": ["Reason", "Grund"],
 });

@@ -230,9 +230,8 @@ function top(dossier) {
 
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
-  const { main, fields, signal, tell } = page;
+  const { main, fields, signal } = page;
   const dossier = await ask("dossier", { id: fields.id || "" }, signal);
-  tell("show", fields.id);
   if (dossier.heads.length === 0)
     return put(main, head(t("dossier.unknown")), empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))));
   const beside = involved(dossier),

@@ -7,7 +7,7 @@ import { t } from "./words.js";
 const classes = ["report", "actor", "campaign", "malware", "technique", "other"];
 
 /** @param {import("./app.js").Page} page */
-export async function show({ main, fields, signal, tell }) {
+export async function show({ main, fields, signal }) {
   const asked = { class: classes.includes(fields.class) ? fields.class : classes[0], words: fields.words || "" };
   const answer = await subjects(asked, signal);
   const tab = (name) =>
@@ -36,5 +36,4 @@ export async function show({ main, fields, signal, tell }) {
     el("div", { class: "tools" }, el("div", { class: "switch", role: "group", "aria-label": t("kind") }, classes.map(tab)), form),
     answer.subjects.length > 0 ? subject_list(answer, asked, signal) : none,
   );
-  tell("show", asked.words || "NAME");
 }

@@ -60,7 +60,7 @@ function scroller(box, space) {
 }
 
 export async function show(page) {
-  const { main, fields, signal, tell, pill } = page;
+  const { main, fields, signal, pill } = page;
   const filter = fields.filter || "";
   // `rows` are those from number `base` on. Without a filter the list is about as long as the newest one's cursor says, so that the
   // scrollbar leads anywhere.
@@ -96,7 +96,6 @@ export async function show(page) {
     form,
     el("div", { class: "split" }, el("div", {}, headings(), box), detail),
   );
-  tell("feed", filter ? "--filter" : null, filter || null);
 
   const open = async (row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));

@@ -56,7 +56,7 @@ async function create() {
   if (made) location.hash = address("groups", { name: made.id.slice(0, 16) });
 }
 
-async function all_show({ main, signal, user, tell }) {
+async function all_show({ main, signal, user }) {
   const [{ groups }] = (await request("group list", {}, signal)).documents;
   const creates = may("groups") && user.collections === "*";
   const link = (row) => el("a", { href: address("groups", { name: row.id.slice(0, 16) }) }, el("strong", {}, foreign(row.name)));
@@ -74,7 +74,6 @@ async function all_show({ main, signal, user, tell }) {
       ? empty(t("groups.empty"), creates ? t("groups.empty.create") : t("groups.empty.ask"))
       : table(t("page.groups"), columns, groups),
   );
-  tell("group", "list");
 }
 
 // --- one group ---
@@ -175,7 +174,6 @@ async function one_show(page) {
     section(t("groups.members"), members(group, remove)),
     el("p", {}, objects_link(group)),
   );
-  page.tell("group", "show", group.name);
 }
 
 /** @param {import("./app.js").Page} page */

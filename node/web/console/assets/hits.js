@@ -72,7 +72,6 @@ async function one(page) {
     el("p", { class: "problem" }, t("hits.skipped"), " ", foreign(each.value), ": ", foreign(each.why)),
   );
   put(page.main, head(t("page.hits"), el("div", { class: "buttons" }, el("a", { href: "#hits" }, t("hits.all")))), left, place);
-  page.tell("hit", "show", id);
 }
 
 async function asking(page) {
@@ -118,5 +117,4 @@ export async function show(page) {
     may("requests") && section(t("hits.new"), el("div", { class: "conversations" }, await asking(page))),
     section(t("hits.found"), hits.length > 0 ? hits_table(hits) : empty(t("hits.none")), more > 0 && el("p", {}, t("hits.more"))),
   );
-  page.tell("hit", "found");
 }

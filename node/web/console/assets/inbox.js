@@ -195,7 +195,7 @@ function draw([today, open, arrived, mesh], hours, since, page) {
 
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
-  const { main, fields, signal, user, tell, fresh } = page,
+  const { main, fields, signal, user, fresh } = page,
     since = last_visit(user),
     hours = Number(fields.hours || (Date.now() - since > 24 * 3600e3 ? 168 : 24)) === 168 ? 168 : 24;
   const load = () =>
@@ -206,6 +206,5 @@ export async function show(page) {
       user.role !== "reader" && ask("mesh", {}, signal),
     ]);
   put(main, draw(await load(), hours, since, page));
-  tell("today", hours !== 24 ? "--hours" : null, hours !== 24 ? hours : null);
   fresh(load, (answers) => draw(answers, hours, since, page));
 }

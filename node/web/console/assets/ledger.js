@@ -152,7 +152,7 @@ function sieve(fields, partners) {
 }
 
 /** @param {import("./app.js").Page} page */
-export async function show({ main, fields, signal, tell }) {
+export async function show({ main, fields, signal }) {
   const kind = kinds.includes(fields.kind) ? fields.kind : "",
     period = { since: (fields.from && +new Date(fields.from + "T00:00")) || 0, until: day_end(fields.to) || 0 },
     filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", ...period };
@@ -203,6 +203,5 @@ export async function show({ main, fields, signal, tell }) {
   ];
   const partners = (await request("partners", {}, signal)).documents.map((each) => each.agency);
   put(main, head(t("page.ledger"), el("div", { class: "buttons" }, buttons)), notes, sieve(fields, partners), body, foot);
-  tell("ledger", "show", kind && "--kind", kind, fields.from && "--since", fields.from);
   await more().catch((error) => error.name === "AbortError" || toast(error));
 }

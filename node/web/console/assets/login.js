@@ -30,14 +30,22 @@ const door = (agency, title, ...children) =>
     ),
   );
 
-function provider_button({ provider, console: address }) {
+function provider_button({ provider, console: address }, done, stays) {
   const errors = el("div", { class: "errors" });
+  const beside = (url) => {
+    const channel = new BroadcastChannel(PROVED);
+    channel.onmessage = () => {
+      channel.close();
+      done();
+    };
+    localStorage.setItem("sso", JSON.stringify({ ...JSON.parse(localStorage.getItem("sso")), fresh: true }));
+    open(url, "_blank", "popup,noopener,width=520,height=680");
+  };
   const leave = async () => {
     // The provider sends the browser back to one address only, and the cookie of this login has to be there.
     if (new URL(address).origin !== location.origin) return location.assign(address + location.hash);
-    await provider_address(false).then(
-      (url) => location.assign(url),
-      (error) => errors.replaceChildren(problem(error)),
+    await provider_address(false).then(stays ? beside : (url) => location.assign(url), (error) =>
+      errors.replaceChildren(problem(error)),
     );
   };
   return [
@@ -47,8 +55,12 @@ function provider_button({ provider, console: address }) {
   ];
 }
 
-/** @param {() => void} done @param {Error} [error] of an earlier attempt */
-export async function login(done, error = undefined) {
+/**
+ * @param {() => void} done
+ * @param {Error} [error] of an earlier attempt
+ * @param {boolean} [stays] this page keeps what was typed, so the provider gets a window of its own
+ */
+export async function login(done, error = undefined, stays = false) {
   const offer = await front(),
     code = code_field();
   code.hidden = code.querySelector("input").disabled = true;
@@ -74,7 +86,13 @@ export async function login(done, error = undefined) {
     }
   };
   const own = form(fields, t("login"), enter, { kind: offer.provider ? "" : "main" });
-  return door(offer.agency, t("login"), error ? problem(error) : null, offer.provider ? provider_button(offer) : null, own);
+  return door(
+    offer.agency,
+    t("login"),
+    error ? problem(error) : null,
+    offer.provider ? provider_button(offer, done, stays) : null,
+    own,
+  );
 }
 
 /** Finishes a login from which the provider has sent the browser back. @param {() => void} done */

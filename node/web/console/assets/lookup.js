@@ -6,9 +6,11 @@ import { button, progress } from "./forms.js";
 import { address, badge, el, empty, head, put } from "./show.js";
 import { slots } from "./slots.js";
 import { cut, joined, kind_name, link_to, long_table, sources, verdict_badge } from "./terms.js";
-import { number, t } from "./words.js";
+import { number, t, t_or } from "./words.js";
 
 const PIECE = 500; // values in one request
+const PIECE_LETTERS = 32000;
+const GROUPS = ["known", "never", "open", "unknown", "other"];
 const INSIDE_MOST = 1000; // objects that are counted inside one network
 
 // A long list may ask faster than the node allows.
@@ -46,15 +48,30 @@ async function inside(row, signal) {
   row.searched = true;
 }
 
+// Texts in pieces that one request can take.
+function pieces_of(texts) {
+  const pieces = [];
+  let size = Infinity;
+  for (const text of texts) {
+    if ((size += text.length) > PIECE_LETTERS || pieces.at(-1).length === PIECE) {
+      pieces.push([]);
+      size = text.length;
+    }
+    pieces.at(-1).push(text);
+  }
+  return pieces;
+}
+
 // Two requests are under way at a time, so that the node does not wait for the browser.
 async function look(values, rows, bar) {
-  const pieces = [];
+  const asked = pieces_of(values),
+    pieces = [];
   let next = 0,
     done = 0;
   const work = async () => {
-    while (next * PIECE < values.length) {
+    while (next < asked.length) {
       const at = next++;
-      pieces[at] = await patiently("values", { values: values.slice(at * PIECE, (at + 1) * PIECE).join("\n") }, bar.signal);
+      pieces[at] = await patiently("values", { values: asked[at].join("\n") }, bar.signal);
       done += pieces[at].length;
       bar.step(done, values.length, t("pasted.going", { count: done, all: values.length }));
     }
@@ -67,29 +84,64 @@ async function look(values, rows, bar) {
   }
 }
 
-const known = (row) => row.found > 0 || row.inside > 0;
-const group_of = (row) => (row.never_block ? "never" : known(row) ? "known" : row.network && !row.searched ? "open" : "unknown");
-const agencies = (row) => [...new Set(row.authors.map((each) => each.agency))];
-
-function state(row) {
-  const inner =
-    row.inside > 0 && badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
-  return verdict_badge(row) || inner
-    ? joined([verdict_badge(row), inner], " ")
-    : el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
+// A line with other words gets a row for what is found in it beyond the values that have rows. If there is nothing, and it gave no
+// value either, its row says so.
+function lines_sort(rows, values, lines) {
+  const has_row = new Set(rows.slice(0, values.length).flatMap((row) => [row, ...row.matched].map((each) => each.value)));
+  return rows.filter((row, at) => {
+    if (at < values.length) return true;
+    row.line = true;
+    row.matched = row.matched.filter((each) => !has_row.has(each.value));
+    return known(row) || row.matched_cut || !lines[at - values.length].valued;
+  });
 }
 
+const known = (row) => row.found > 0 || row.inside > 0 || row.matched.length > 0;
+function group_of(row) {
+  if (row.never_block) return "never";
+  if (known(row)) return "known";
+  if (row.matched_cut || (row.network && !row.searched)) return "open";
+  return row.line ? "other" : "unknown";
+}
+const agencies = (row) => [...new Set([row, ...row.matched].flatMap((each) => each.authors.map((one) => one.agency)))];
+
+const VERDICTS = ["block", "detect", "context", "harmless"];
+const weight = (each) => (each.doubt && each.doubt !== "none" ? VERDICTS.length : 0) + VERDICTS.indexOf(each.verdict);
+/** The row itself, or the match in it that weighs most. @param {any} row of api/values */
+export const strongest = (row) => [...(row.found > 0 ? [row] : []), ...row.matched].sort((a, b) => weight(a) - weight(b))[0] ?? row;
+
+/** What `comity match` finds in a text, as a link, with any doubt. @param {any} each of a row's `matched` */
+export const match_link = (each) => [
+  each.record
+    ? el("a", { href: address("dossier", { id: each.id }) }, cut(each.value, 80))
+    : el("a", { href: address("search", { value: each.value }), class: "value" }, cut(each.value, 80)),
+  each.doubt !== "none" && [" (", t_or("doubt." + each.doubt, each.doubt), ")"],
+];
+
+/** @param {any} each a row, or a match in it */
+export const match_badge = (each) =>
+  each.record && each.verdict === "context" ? badge(t("pasted.record"), "info") : verdict_badge(each);
+
+function state(row) {
+  const said = row.never_block ? verdict_badge(row) : known(row) && match_badge(strongest(row));
+  const inner =
+    row.inside > 0 && badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
+  return said || inner ? joined([said, inner], " ") : el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
+}
+
+const named = (row) => [
+  el("a", { href: address("search", { value: row.value.slice(0, 2000) }), class: row.line ? null : "value" }, cut(row.value, 130)),
+  row.matched.length > 0 && el("p", { class: "quiet note" }, t("pasted.through"), " ", joined(row.matched.map(match_link))),
+];
+
 function results(rows, page) {
-  const rank = (row) => (row.verdict === "block" ? 0 : 1 + ["known", "never", "open", "unknown"].indexOf(group_of(row)));
-  rows.sort((a, b) => rank(a) - rank(b) || b.score - a.score);
+  const rank = (row) => (strongest(row).verdict === "block" && !row.never_block ? 0 : 1 + GROUPS.indexOf(group_of(row)));
+  rows.sort((a, b) => rank(a) - rank(b) || strongest(b).score - strongest(a).score);
   const columns = [
-    {
-      head: t("pasted.value"),
-      cell: (row) => el("a", { href: address("search", { value: row.value }), class: "value" }, cut(row.value, 130)),
-    },
-    { head: t("kind"), cell: (row) => kind_name(row.kind), class: "tight wide" },
+    { head: t("pasted.value"), cell: named },
+    { head: t("kind"), cell: (row) => !row.line && kind_name(row.kind), class: "tight wide" },
     { head: t("verdict"), cell: state, class: "tight" },
-    { head: t("pasted.score"), cell: (row) => row.found > 0 && number(row.score), class: "number" },
+    { head: t("pasted.score"), cell: (row) => strongest(row).score > 0 && number(strongest(row).score), class: "number" },
     { head: t("source"), cell: (row) => known(row) && sources(agencies(row)), class: "name" },
     { head: t("page.dossiers"), cell: (row) => joined(row.dossiers.map((each) => link_to(each, 40))) },
   ];
@@ -99,7 +151,7 @@ function results(rows, page) {
     tabs.forEach((tab) => tab.setAttribute("aria-pressed", String(tab.value === name)));
     put(place, of(name).length > 0 ? long_table(t("page.search"), columns, of(name), 250) : empty(t("pasted.none")));
   };
-  const tabs = ["all", "known", "never", "unknown"].map((name) =>
+  const tabs = ["all", "known", "never", "unknown", ...(of("other").length > 0 ? ["other"] : [])].map((name) =>
     el(
       "button",
       { type: "button", value: name, onclick: () => choose(name) },
@@ -109,9 +161,13 @@ function results(rows, page) {
     ),
   );
   choose("all");
-  const line = (row) => [row.value, row.kind, group_of(row), row.verdict, row.verdict_reason, row.score, row.never_block];
-  const lines = () => rows.map((row) => [...line(row), agencies(row).join(" "), row.dossiers.map((each) => each.title).join("; ")]);
-  const heads = ["value", "kind", "state", "verdict", "reason", "score", "never_block", "sources", "dossiers"];
+  const line = (row) => {
+    const { verdict, verdict_reason, score } = strongest(row),
+      names = [row.dossiers.map((each) => each.title), row.matched.map((each) => each.value)].map((all) => all.join("; "));
+    return [row.value, row.kind, group_of(row), verdict, verdict_reason, score, row.never_block, agencies(row).join(" "), ...names];
+  };
+  const lines = () => rows.map(line);
+  const heads = ["value", "kind", "state", "verdict", "reason", "score", "never_block", "sources", "dossiers", "found_through"];
   const found = { known: of("known").map((row) => row.value), unknown: of("unknown").map((row) => row.value) };
   const save = button(t("download.csv"), () => download("values.csv", csv([heads, ...lines()]), "text/csv"));
   const group = el("div", { class: "switch", role: "group", "aria-label": t("filter") }, tabs);
@@ -120,26 +176,31 @@ function results(rows, page) {
 
 /**
  * Fills the page.
- * @param {{values: string[], words: boolean}} pasted
+ * @param {{values: string[], lines: {text: string, valued: boolean}[], words: boolean}} pasted
  * @param {import("./show.js").Content} more is put below the table if the text also has other words
  * @param {import("./app.js").Page} page
  */
-export async function lookup({ values, words }, more, page) {
+export async function lookup({ values, lines, words }, more, page) {
   const status = el("span", { role: "status", class: "quiet" }),
-    bar = progress(t("pasted.going", { count: 0, all: values.length }), page.signal),
-    rows = [];
+    texts = [...values, ...lines.map((each) => each.text)],
+    bar = progress(t("pasted.going", { count: 0, all: texts.length }), page.signal),
+    answers = [];
   put(
     page.main,
     head(t("page.search"), status, el("div", { class: "buttons" }, el("a", { href: "#search" }, t("pasted.again")))),
     bar.node,
   );
-  await look(values, rows, bar).catch((error) => {
+  await look(texts, answers, bar).catch((error) => {
     if (error.name !== "AbortError" || page.signal.aborted) throw error;
   });
   bar.end();
-  status.textContent = t("pasted.known", { count: rows.filter(known).length, all: rows.length });
+  const rows = lines_sort(answers, values, lines),
+    others = rows.filter((row) => group_of(row) === "other").length;
+  status.textContent =
+    t("pasted.known", { count: rows.filter(known).length, all: rows.length - others }) +
+    (others > 0 ? " · " + t("pasted.others", { count: others }) : "");
   const cancelled =
-    bar.signal.aborted && el("p", { class: "notice" }, t("pasted.cancelled", { count: rows.length, all: values.length }));
-  const left = el("p", { class: "quiet" }, t(words ? "pasted.left.words" : "pasted.left"));
+    bar.signal.aborted && el("p", { class: "notice" }, t("pasted.cancelled", { count: answers.length, all: texts.length }));
+  const left = el("p", { class: "quiet" }, t("pasted.left"));
   put(page.main, page.main.firstChild, cancelled, results(rows, page), left, words && more);
 }

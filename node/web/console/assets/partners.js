@@ -172,7 +172,6 @@ export async function show(page) {
       ? empty(t("partners.none"), invite ? t("partners.none.invite") : t("partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
   );
-  page.tell("peers");
   const states = (rows) => rows.map((each) => each.agency + each.state).join();
   const look = async () =>
     !document.hidden && states(await load(signal)) !== states(partners) && page.pill(t("news.page"), page.reload);

@@ -116,5 +116,4 @@ export async function show(page) {
     head(t("page.quarantine")),
     entries.length === 0 ? empty(t("held.none"), t("held.none.next")) : [el("p", { class: "quiet" }, t("held.note")), cards],
   );
-  page.tell("held");
 }

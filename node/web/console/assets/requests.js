@@ -270,6 +270,5 @@ export async function show(page) {
       el("p", { class: "problem" }, t("requests.cut", { count: listed.count - listed.requests.length })),
     asking.length > 0 && permissions(asking, page),
   );
-  page.tell("request", ...(fields.id ? ["show", fields.id] : ["list"]));
   if (fields.about && may("requests")) begin(page, { about: fields.about }).catch(toast);
 }

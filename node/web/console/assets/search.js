@@ -3,12 +3,12 @@
 import "./search.words.js";
 import { ask } from "./ask.js";
 import { area, button, form, progress } from "./forms.js";
-import { lookup } from "./lookup.js";
+import { lookup, match_badge, match_link } from "./lookup.js";
 import { object } from "./object.js";
-import { address, card, el, empty, foreign, head, problem, put, section } from "./show.js";
+import { address, card, el, empty, foreign, head, problem, put, section, table } from "./show.js";
 import { slots } from "./slots.js";
 import { subject_list, subjects } from "./subjects.js";
-import { search_address, searched } from "./terms.js";
+import { kind_name, search_address, searched, sources } from "./terms.js";
 import { value_page, verdict } from "./value.js";
 import { t } from "./words.js";
 
@@ -51,7 +51,7 @@ function offer(now, label, title, fields, page) {
   return place;
 }
 
-function blank({ main, tell }) {
+function blank({ main }) {
   const props = {
     name: "text",
     rows: 12,
@@ -65,7 +65,16 @@ function blank({ main, tell }) {
   node.addEventListener("keydown", (event) => event.key === "Enter" && (event.ctrlKey || event.metaKey) && node.requestSubmit());
   put(main, head(t("page.search")), el("div", { class: "narrow" }, card(node)));
   node.querySelector("textarea").focus();
-  tell("search", "--stdin");
+}
+
+function matches({ matched }) {
+  const columns = [
+    { head: t("pasted.value"), cell: match_link },
+    { head: t("kind"), cell: (each) => !each.record && kind_name(each.kind), class: "tight" },
+    { head: t("verdict"), cell: match_badge, class: "tight" },
+    { head: t("source"), cell: (each) => sources(each.authors.map((one) => one.agency)), class: "name" },
+  ];
+  return matched.length > 0 && section(t("search.matched"), table(t("search.matched"), columns, matched));
 }
 
 // No object has the text as a value. A text that is plainly no name gets no scan unless the user asks.
@@ -75,14 +84,15 @@ function unknown(told, named, page) {
   return [
     head(el("span", { class: valued ? "value" : null }, foreign(told.value, 200)), el("div", { class: "buttons" }, buttons)),
     told.never_block && verdict(told, null),
-    named.subjects.length === 0 &&
+    told.matched.length > 0 && el("p", { class: "notice" }, t("search.matched.note")),
+    named.subjects.length + told.matched.length === 0 &&
       empty(t(valued ? "search.unknown" : "search.unnamed"), t(valued ? "search.unknown.next" : "search.unnamed.next")),
   ];
 }
 
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
-  const { main, fields, signal, tell } = page,
+  const { main, fields, signal } = page,
     value = searched(fields),
     one = value.length <= VALUE_LONGEST && !value.includes("\n");
   /** @type {HTMLInputElement} */ (document.querySelector(".find input")).value = one ? value : "";
@@ -96,20 +106,20 @@ export async function show(page) {
   ]);
   const texts = (now) => offer(now, t("search.names"), t("in.names"), { words: value }, page);
   if (!one || (told.found === 0 && named.subjects.length === 0 && search.parts > 0)) {
-    tell("search", "--stdin");
     return lookup(await ask("pasted", { text: value }, signal), one && texts(false), page);
   }
-  const network = search.outer === "network";
+  const network = search.outer === "network",
+    host = told.kind === "url" && /^\w+:\/\/(?:[^/@]*@)?([^/:?#]*[a-z])(?:[/:?#]|$)/i.exec(value)?.[1];
   put(
     main,
-    told.found > 0 ? value_page(told, search, page) : unknown(told, named, page),
+    told.found > 0 ? value_page(told, search, matches(told), page) : [unknown(told, named, page), matches(told)],
     named.subjects.length > 0 && section(t("search.dossiers"), subject_list(named, { words: value }, signal)),
     el(
       "div",
       { class: "scans" },
       search.outer && offer(network, t("search.below"), t(network ? "in.network" : "in.domain"), { within: value }, page),
-      texts(told.found === 0 && told.kind === "text" && named.subjects.length === 0),
+      host && offer(false, t("search.host"), t("in.domain"), { within: host }, page),
+      texts(told.found + told.matched.length + named.subjects.length === 0 && told.kind === "text"),
     ),
   );
-  tell("show", value);
 }

@@ -122,4 +122,5 @@ words({
     "The request stays open: part of the answer was refused, or did not go to the agency that asked.",
     "Die Anfrage bleibt offen: Ein Teil der Antwort wurde abgelehnt oder ging nicht an die anfragende Behörde.",
   ],
+  "share.discard": ["Discard the draft", "Entwurf verwerfen"],
 });

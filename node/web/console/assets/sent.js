@@ -80,7 +80,6 @@ async function one(page) {
     reach_of({ id: fields.id, author: user.agency }, signal),
     object ? el("p", {}, el("a", { href: address("search", { value: object.id }) }, t("sent.open"))) : null,
   );
-  page.tell(...(object ? ["why", fields.id, "AGENCY"] : ["recall", "status", fields.id]));
 }
 
 /** @param {import("./app.js").Page} page */
@@ -96,5 +95,4 @@ export async function show(page) {
   const recalled = work.recalls.length > 0 ? section(t("sent.recalls"), recalls(work.recalls)) : null;
   const pressing = work.recalls.some((block) => block.waiting > 0);
   put(page.main, head(t("page.sent")), pressing ? [recalled, section(t("objects"), objects)] : [objects, recalled]);
-  page.tell("feed", "--filter", filter);
 }

@@ -1,11 +1,12 @@
 // Share: paste or drop something, review what was read, choose label and recipients, see who gets it, and send. With the field
 // `answer`, the objects answer that request for information.
-import { handed, lacking, may, request, told } from "./act.js";
+import { lacking, may, request, told } from "./act.js";
 import { area, button, check, toast } from "./forms.js";
 import { never_block_note } from "./lookup.js";
 import { reach_of, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
+import { searched } from "./terms.js";
 import { t } from "./words.js";
 
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
@@ -173,12 +174,11 @@ export async function show(page) {
     lists = new Map(),
     reviewed = el("div", { class: "column" });
   let prose = null; // null: not decided for this text
-  const input = source(handed.text || fields.value || "", () => {
+  const input = source(searched(fields), () => {
     left.clear();
     prose = null;
     form.changed();
   });
-  handed.text = "";
 
   const toggle = (number, taken) => {
     left[taken ? "delete" : "add"](number);
@@ -213,9 +213,9 @@ export async function show(page) {
     input.text().trim()
       ? { text: input.text(), prose: prose ? "yes" : "", leave: [...left].join(","), marks: asked?.marks ?? "" }
       : null;
-  const sent = async (answer, given) => {
+  const sent = async (answer) => {
+    page.draft(null);
     result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));
-    page.tell("publish", "FILE", "--tlp", given.tlp, "--to", given.to);
   };
   const form = await sending({
     content,
@@ -225,9 +225,10 @@ export async function show(page) {
     to: asked ? [asked.asker] : [],
     text: asked && t("share.answer.send"),
   });
+  const discard = button(t("share.discard"), page.reload, "link");
   put(
     main,
-    head(asked ? t("share.answer", { agency: plain(asked.asker, 60) }) : t("page.share")),
+    head(asked ? t("share.answer", { agency: plain(asked.asker, 60) }) : t("page.share"), el("div", { class: "buttons" }, discard)),
     el(
       "div",
       { class: "columns even" },
@@ -235,5 +236,5 @@ export async function show(page) {
       el("div", { class: "column" }, section(t("share.whom"), form.node)),
     ),
   );
-  page.tell(...(asked ? ["request", "answer", asked.id] : ["publish"]), "FILE");
+  page.draft({ begun: () => input.text().trim() !== "", resumed: form.changed });
 }

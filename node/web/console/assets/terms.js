@@ -82,11 +82,13 @@ const flat = (value) =>
 
 // A long list of values is no address: it stays in this page's memory.
 const lists = [];
-/** The address that looks this text up. @param {string} text */
-export function search_address(text) {
-  if (text.length <= 2000) return address("search", { value: text });
+/** The address that hands a text to a page. @param {string} page @param {string} text @param {number} most in the address itself */
+export function text_address(page, text, most) {
+  if (text.length <= most) return address(page, { value: text });
   if (lists.length >= 5) lists[lists.length - 5] = "";
-  return address("search", { list: lists.push(text) });
+  return address(page, { list: lists.push(text) });
 }
+/** The address that looks this text up. @param {string} text */
+export const search_address = (text) => text_address("search", text, 2000);
 /** The text of such an address; empty if it is gone. @param {Record<string, string>} fields */
 export const searched = (fields) => (fields.value || lists[Number(fields.list) - 1] || "").trim();

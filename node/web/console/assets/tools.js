@@ -160,6 +160,5 @@ export async function show(page) {
     tokens.length === 0 ? empty(t("tools.none"), t("tools.none.next")) : table(t("page.tools"), columns_of(page, started), tokens),
     name ? section(t("tools.out.of", { name }), reach) : null,
   );
-  page.tell("token", "list");
   if (name) reach_fill(reach, name, page.signal).catch(toast);
 }

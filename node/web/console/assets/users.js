@@ -134,5 +134,4 @@ export async function show(page) {
     button(t("users.add"), () => add(page), "main"),
   );
   put(page.main, head(t("page.users"), buttons), table(t("page.users"), columns, users));
-  page.tell("user", "list");
 }

@@ -77,9 +77,10 @@ function related(objects, value) {
 /**
  * @param {any} told the answer of api/value
  * @param {any} search the answer of api/search
+ * @param {import("./show.js").Content} matches what else is known in it
  * @param {import("./app.js").Page} page
  */
-export function value_page(told, search, page) {
+export function value_page(told, search, matches, page) {
   search.objects.sort((a, b) => +(a.object.revoked === true) - +(b.object.revoked === true));
   const objects = search.objects.map((each) => shown(each, page.user)),
     first = objects.find((each) => each.own) || objects[0],
@@ -98,6 +99,7 @@ export function value_page(told, search, page) {
       head(el("span", { class: "value" }, foreign(told.normal || told.value, 200)), buttons),
     ),
     verdict(told, search),
+    matches,
     told.dossiers.length > 0 && section(t("value.dossiers"), el("ul", { class: "plain names leads" }, told.dossiers.map(lead))),
     related(search.objects, told.normal || told.value),
     timeline(told),
