@@ -139,6 +139,10 @@ struct policy_settings {
     struct policy_warninglists warninglists;
     struct policy_score score;
     struct policy_errors errors;
+    struct policy_stale {
+        bool given;
+        unsigned days[OBSERVABLE_KIND_COUNT]; /* after which a report without an end no longer blocks; 0: never */
+    } stale;
     struct policy_agency own;
     struct policy_agency *agencies; /* owned by who made the settings */
     size_t agency_count;

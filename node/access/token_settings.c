@@ -75,6 +75,9 @@ static const struct token_tool {
      "           $U/lists/ipv6.txt\n"
      "Names:     $U/lists/domain.txt\n"
      "URLs:      $U/lists/url.txt\n"
+     "           $U/lists/url.paloalto\n"
+     "           $U/lists/url.fortinet\n"
+     "# Add ?limit=N if the firewall holds only so many: it gets the values with the best scores.\n"
      "User:      $N\n"
      "Password:  $T\n"},
 };

@@ -4,6 +4,7 @@
 #include "gossip/codec/schema_table.h"
 
 SCHEMA(ask_held, UINT(after), BOOL(all));
+SCHEMA(told_scores, BIN(scores, 0, ASK_SCORES_MAX));
 SCHEMA(ask_blocklist, UINT(kinds), UINT(position));
 LAYOUT(blocklist_change, U64(key), U8(value.kind, 1, OBSERVABLE_KIND_COUNT - 1), BIN16(value.value, 0, ITEM_VALUE_BYTES_MAX));
 SCHEMA(told_blocklist, UINT(count), UINT(position), BOOL(reset), BOOL(more));

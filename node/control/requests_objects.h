@@ -10,6 +10,9 @@ REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_sear
 /* Returns the verdict and score of one value, computed from the objects that the principal may see. The request lists every way in
    which the typed value can be interpreted. Reply: a struct told_verdict. */
 REQUEST(200, ASK_VERDICT, "verdict", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, verdict_ask)
+/* The score of each of some hundred values, made of the objects that may enter the principal's blocking exports. Reply: a struct
+   told_scores. */
+REQUEST(177, ASK_SCORES, "scores", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, scores_ask)
 /* The values whose verdict for the principal is "block", or the changes to them since a position. Reply: ANSWER_VALUES frames with
    a series of struct blocklist_change, then a struct told_blocklist. */
 REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS, blocklist_ask)
@@ -72,6 +75,12 @@ struct ask_held {
     bool all;
 };
 SCHEMA_FOR(ask_held);
+
+#define ASK_SCORES_MAX 256
+struct told_scores {
+    struct bytes scores; /* a byte for each value, 0 to 100 */
+};
+SCHEMA_FOR(told_scores);
 
 struct ask_blocklist {
     /* the kinds of values wanted: bit n stands for enum observable_kind n; 0: all. `position` is valid only with the same kinds as

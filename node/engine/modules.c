@@ -90,6 +90,7 @@
 #include "node/engine/policy/sealing.h"
 #include "node/engine/trust/sealing_matters.h"
 #include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/query/blocklist_ask.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/publish/recall_ask.h"
@@ -246,6 +247,7 @@ static const struct module list[] = {
      .free = overrules_free,
      .work = overrules_work,
      .withdrawn = overrules_withdrawn},
+    {.name = "stale reports", STATE(stale), .work = stale_work},
     {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
     {.name = "tallies",
      LATE_STATE(tallies),

@@ -26,19 +26,9 @@ struct export {
 };
 
 const struct export_format *const export_formats[] = {
-    &export_list,
-    &export_csv,
-    &export_hosts,
-    &export_rpz,
-    &export_nftables,
-    &export_zeek,
-    &export_suricata,
-    &export_suricata_datasets,
-    &export_stix,
-    &export_jsonl,
-    &export_misp,
-    &export_misp_feed,
-    NULL,
+    &export_list,     &export_csv,      &export_hosts, &export_rpz,       &export_nftables,
+    &export_paloalto, &export_fortinet, &export_zeek,  &export_suricata,  &export_suricata_datasets,
+    &export_stix,     &export_jsonl,    &export_misp,  &export_misp_feed, NULL,
 };
 
 const struct export_format *export_format_find(const char *name) {
@@ -95,6 +85,9 @@ static const struct {
                      "invalid host name: a label over 63 octets, over 253 in all, other characters, or the ending .rpz-*"},
     [EXPORT_CHARACTERS] = {"bad-characters", "characters that the format cannot carry"},
     [EXPORT_SCHEME] = {"other-scheme", "a URL that does not use HTTP"},
+    [EXPORT_LONG] = {"too-long", "a URL that is longer than the format allows"},
+    [EXPORT_PORT] = {"port", "a URL of only a host and a port: without the port it would block the whole host"},
+    [EXPORT_STALE] = {"stale", "a value that was not reported again within the policy's stale_after"},
 };
 
 const char *export_reason_name(enum export_reason reason) { return reasons[reason].name; }
@@ -224,6 +217,14 @@ static enum export_reason reason_of(enum verdict_reason verdict, const struct it
     }
 }
 
+struct bytes export_pair_of(const struct export_format *format, const struct answer *answer) {
+    const struct paired *pair = &answer->blockable.pair;
+    const struct bytes rest =
+        bytes_of(pair->rest, format->pairs && answer->blockable.answer == BLOCKABLE_JOINED ? pair->rest_size : 0);
+    const bool unfit = paired_form_of(rest) == PAIRED_NAME_ADDRESS && export_value_judge(paired_address(rest)) != EXPORT_FITS;
+    return unfit ? bytes_of(NULL, 0) : rest;
+}
+
 static enum export_reason object_judge(const struct export_format *format, const struct answer *answer) {
     if (answer->problem) return EXPORT_UNSOUND;
     if (!format->row && !format->values) return EXPORT_FITS;
@@ -232,6 +233,7 @@ static enum export_reason object_judge(const struct export_format *format, const
         jsonpick_exists(answer->item.text, "extensions." PERSON_EXTENSION))
         return EXPORT_FITS;
     if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
+    if (export_pair_of(format, answer).size > 0) return EXPORT_FITS;
     return format->blocking ? reason_of(verdict_of_text(&answer->blockable), &answer->item) : EXPORT_FITS;
 }
 
@@ -245,8 +247,10 @@ static enum export_reason moment_judge(const struct export_options *options, con
     return reason_of(verdict_in_time(VERDICT_REPORTED, said->from_ms, said->until_ms, options->now_ms), &answer->item);
 }
 
-/* Was this kind not asked for, or is it another value in the form of older versions? */
-static bool value_passed_over(const struct export_options *options, const struct item *item, size_t index) {
+/* Was this kind not asked for, or is it the second half of a pair, or another value in the form of older versions? */
+static bool value_passed_over(const struct export_options *options, const struct answer *answer, size_t index) {
+    const struct item *item = &answer->item;
+    if (export_pair_of(options->format, answer).size > 0 && index != answer->blockable.pair.index) return true;
     unsigned kind = EXPORT_KIND(item->observables[index].kind);
     const bool carried = (options->format->kinds & kind) || (options->format->takes && kind >= EXPORT_KIND(OBSERVABLE_MD5));
     if (carried && options->kinds_wanted && !(options->kinds_wanted & kind)) return true;
@@ -255,15 +259,17 @@ static bool value_passed_over(const struct export_options *options, const struct
 
 static enum export_reason value_judge(const struct export_format *format, const struct answer *answer, size_t index) {
     struct observable value = answer->item.observables[index];
-    if (format->blocking && !blockable_names(&answer->blockable, index)) return EXPORT_UNASKED;
+    if (format->blocking && !blockable_names(&answer->blockable, index) && export_pair_of(format, answer).size == 0)
+        return EXPORT_UNASKED;
     const enum tlsprint print = format->takes ? (enum tlsprint)answer->blockable.prints[index] : TLSPRINT_NONE;
     if (print != TLSPRINT_NONE ? !format->takes(print, value.kind) : !(format->kinds & EXPORT_KIND(value.kind)))
         return EXPORT_OTHER_KIND;
-    return format->blocking ? export_value_judge(value) : EXPORT_FITS;
+    const enum export_reason reason = format->blocking ? export_value_judge(value) : EXPORT_FITS;
+    return reason == EXPORT_FITS && format->judge ? format->judge(value) : reason;
 }
 
 bool export_value_fits(const struct export_options *options, const struct answer *answer, size_t index) {
-    return !value_passed_over(options, &answer->item, index) && value_judge(options->format, answer, index) == EXPORT_FITS;
+    return !value_passed_over(options, answer, index) && value_judge(options->format, answer, index) == EXPORT_FITS;
 }
 
 /* Objects that come one after the other mostly have the same. */
@@ -287,14 +293,17 @@ static void values_take(struct export *work, const struct answer *answer) {
     for (size_t i = 0; i < item->observable_count && work->error == OK; i++) {
         row.value = item->observables[i];
         row.print = (enum tlsprint)answer->blockable.prints[i];
-        if (value_passed_over(&work->options, item, i)) continue;
+        if (value_passed_over(&work->options, answer, i)) continue;
         enum export_reason reason = value_judge(work->options.format, answer, i);
         if (reason != EXPORT_FITS) {
             export_leave_out(work, reason, item->id);
             continue;
         }
         if (row.id.size == 0) {
+            const struct bytes pair = export_pair_of(work->options.format, answer);
             row.id = export_keep(work, item->id);
+            if (pair.size > 0) row.pair = export_keep(work, pair);
+            if (row.pair.size != pair.size) work->error = ERR_MEMORY;
             if (export_conditions_told(work->options.format)) row.conditions = conditions_of(work, item->marks);
         }
         if (!bytes_equal(work->author_last, answer->author)) work->author_last = export_keep(work, answer->author);
@@ -304,8 +313,9 @@ static void values_take(struct export *work, const struct answer *answer) {
         if (row.value.value.size != kept.value.value.size) work->error = ERR_MEMORY;
         if (work->error == OK) work->error = export_rows_add(&work->rows, &kept);
     }
+    const enum verdict_reason stripped = answer->verdict.own;
     for (size_t i = 0; work->options.format->blocking && i < answer->blockable.missing; i++)
-        export_leave_out(work, answer->verdict.own ? EXPORT_OVERRULED : EXPORT_MISSING, item->id);
+        export_leave_out(work, stripped == VERDICT_POLICY ? EXPORT_STALE : stripped ? EXPORT_OVERRULED : EXPORT_MISSING, item->id);
 }
 
 enum err export_add(struct export *work, const struct answer *answer) {
@@ -407,6 +417,8 @@ enum err export_finish(struct export *work) {
     begin(work);
     if (work->options.format->row && work->error == OK) {
         work->error = export_rows_sort(&work->rows);
+        if (work->error == OK && work->options.limit.values > 0)
+            work->error = export_limit_apply(&work->options.limit, &work->rows, &work->counts.limit);
         for (size_t i = 0; i < work->rows.count; i++) export_conditions_add(&conditions, work->rows.rows[i].conditions);
         rows_write(work, &(struct export_source){&gathered, work->rows.count, rows_label(&work->rows), &conditions, gathered_next});
     }

@@ -4,7 +4,7 @@
 #define NODE_EXPORT_H
 
 #include "gossip/policy/policy_facts.h"
-#include "node/export/export_rows.h"
+#include "node/export/export_limit.h"
 #include "node/control/answer.h"
 #include "node/formats/text/arena.h"
 #include "node/formats/markings/markrefs.h"
@@ -41,6 +41,9 @@ enum export_reason {
     EXPORT_NAME,        /* a name with a label over 63 octets, over 253 in all, or with characters that the format cannot carry */
     EXPORT_CHARACTERS,  /* a value with characters that the format cannot carry */
     EXPORT_SCHEME,      /* a URL that is not asked for by HTTP */
+    EXPORT_LONG,        /* a URL that is longer than the format allows */
+    EXPORT_PORT,        /* a URL that is only a host and a port, in a format without ports */
+    EXPORT_STALE,       /* not reported again within the policy's stale_after */
     EXPORT_REASON_COUNT
 };
 const char *export_reason_name(enum export_reason reason); /* "public-suffix" */
@@ -64,6 +67,9 @@ struct export_format {
     bool dated;      /* its head tells the moment of its making; the sink gets the head alone, before all else */
     /* Can it carry this fingerprint? Null: it knows none, and `kinds` alone decides. */
     bool (*takes)(enum tlsprint print, enum observable_kind kind);
+    bool pairs; /* it can look for both halves of a pair (paired.h) */
+    /* Why it cannot carry this value of one of its kinds; null: it carries all. */
+    enum export_reason (*judge)(struct observable value);
     void (*head)(struct export *work);
     void (*row)(struct export *work, const struct export_row *row);
     void (*object)(struct export *work, const struct answer *answer);
@@ -88,6 +94,7 @@ struct export_options {
     unsigned distribution; /* of MISP events: at most this (core format 2.2.1.14), 0 to 3, and no wider than the label says */
     /* This agency's name, if the MISP that loads the export may be the source of this agency's events; null: it is not. */
     const char *misp_source;
+    struct export_limit limit; /* of a format with `unique`, for export_finish */
 };
 
 /* Borrows nothing but the sink. Null without memory. */
@@ -132,11 +139,14 @@ bool export_carries_values(struct bytes type);
    do not fit. */
 bool export_object_fits(const struct export_options *options, const struct answer *answer);
 bool export_value_fits(const struct export_options *options, const struct answer *answer, size_t index);
+/* If the object is a pair, and the format carries it: what goes with its first value. Otherwise empty. */
+struct bytes export_pair_of(const struct export_format *format, const struct answer *answer);
 
 struct export_counts {
     uint64_t objects; /* taken */
     uint64_t values;  /* written; of formats that carry objects: objects written */
     uint64_t doubles; /* written once already */
+    struct export_cut limit;
     uint64_t left_out[EXPORT_REASON_COUNT];
     struct bytes example[EXPORT_REASON_COUNT]; /* the id of the first object that was left out for it */
 };
@@ -161,6 +171,6 @@ struct bytes export_keep(struct export *work, struct bytes text); /* a copy that
 #define EXPORT_ALL_KINDS ((1u << OBSERVABLE_KIND_COUNT) - 2)
 
 extern const struct export_format export_list, export_csv, export_hosts, export_rpz, export_nftables, export_zeek, export_suricata,
-    export_suricata_datasets, export_stix, export_jsonl, export_misp, export_misp_feed;
+    export_suricata_datasets, export_stix, export_jsonl, export_misp, export_misp_feed, export_paloalto, export_fortinet;
 
 #endif

@@ -25,6 +25,7 @@ static int place_compare(const void *a, const void *b) {
     if (x->high != y->high) return x->high < y->high ? -1 : 1;
     if (x->low != y->low) return x->low < y->low ? -1 : 1;
     int order = bytes_compare(x->row->value.value, y->row->value.value);
+    if (order == 0) order = bytes_compare(x->row->pair, y->row->pair);
     if (order != 0) return order;
     if (x->row->arrived_ms != y->row->arrived_ms) return x->row->arrived_ms > y->row->arrived_ms ? -1 : 1;
     return bytes_compare(x->row->id, y->row->id);
@@ -50,7 +51,7 @@ enum err export_rows_sort(struct export_rows *rows) {
 const struct export_row *export_rows_at(const struct export_rows *rows, size_t place) { return rows->order[place].row; }
 
 bool export_rows_same(const struct export_row *a, const struct export_row *b) {
-    return a->value.kind == b->value.kind && bytes_equal(a->value.value, b->value.value);
+    return a->value.kind == b->value.kind && bytes_equal(a->value.value, b->value.value) && bytes_equal(a->pair, b->pair);
 }
 
 void export_rows_free(struct export_rows *rows) {

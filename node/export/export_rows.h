@@ -9,6 +9,7 @@
 /* One value of one object. Views are the caller's and must live as long as the rows. */
 struct export_row {
     struct observable value;
+    struct bytes pair; /* what a sensor must see with the value (node/formats/stix/paired.h); empty: nothing */
     struct bytes id, author;
     struct bytes conditions; /* a line of node/formats/markings/conditions.h */
     enum tlp tlp;
@@ -28,11 +29,11 @@ struct export_rows {
 
 /* ERR_MEMORY: nothing was added. */
 enum err export_rows_add(struct export_rows *rows, const struct export_row *row) MUST_USE;
-/* By kind and value (memcmp, shorter first); of equal ones the newest arrival first, then by id. ERR_MEMORY. Nothing is added after it. */
+/* By kind, value and pair (memcmp, shorter first); of equal ones the newest arrival first, then by id. ERR_MEMORY. Nothing is added after it. */
 enum err export_rows_sort(struct export_rows *rows) MUST_USE;
 /* After export_rows_sort: the row at this place, below rows->count. */
 const struct export_row *export_rows_at(const struct export_rows *rows, size_t place);
-/* Have two rows the same kind and value? */
+/* Have two rows the same kind, value and pair? */
 bool export_rows_same(const struct export_row *a, const struct export_row *b);
 void export_rows_free(struct export_rows *rows);
 

@@ -39,9 +39,11 @@ static bool sids_ready(struct sids *sids, size_t values) {
     return sids->table != NULL;
 }
 
-static uint32_t sid_of(struct sids *sids, struct observable value) {
-    uint8_t hash[HASH_BYTES], kind = (uint8_t)value.kind;
-    hash_of(hash, "comity-sid", bytes_of(&kind, 1), value.value);
+/* `kind` tells apart the rules of one value. */
+static uint32_t sid_of(struct sids *sids, const struct export_row *row, enum observable_kind kind) {
+    uint8_t hash[HASH_BYTES], head[1 + PAIRED_REST_BYTES_MAX] = {(uint8_t)kind};
+    if (row->pair.size > 0) memcpy(head + 1, row->pair.data, row->pair.size);
+    hash_of(hash, "comity-sid", bytes_of(head, 1 + row->pair.size), row->value.value);
     uint32_t offset = get_be32(hash) % SID_SPAN;
     while (sid_taken(sids, SID_FIRST + offset)) offset = (offset + 1) % SID_SPAN;
     return SID_FIRST + offset;
@@ -101,7 +103,6 @@ static void domain_rules(struct buf *out, const struct export_row *row, struct s
     } rules[] = {{"dns", "dns.query", "a name in a DNS question", OBSERVABLE_DOMAIN},
                  {"tls", "tls.sni", "a name in a TLS handshake", OBSERVABLE_TEXT}};
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
-        struct observable salted = {rules[i].salt, row->value.value};
         buf_put_text(out, "alert ");
         buf_put_text(out, rules[i].protocol);
         buf_put_text(out, " $HOME_NET any -> any any");
@@ -111,7 +112,7 @@ static void domain_rules(struct buf *out, const struct export_row *row, struct s
         buf_put_text(out, "; dotprefix; content:\".");
         buf_put(out, row->value.value); /* letters, digits, '-', '_' and dots: export_value.h */
         buf_put_text(out, "\"; nocase; endswith;");
-        rule_end(out, row, sid_of(sids, salted));
+        rule_end(out, row, sid_of(sids, row, rules[i].salt));
     }
 }
 
@@ -167,7 +168,7 @@ static enum export_reason url_rule(struct buf *out, const struct export_row *row
         buffer_match(out, " http.uri;", bytes_of(url.decoded, url.decoded_size), whole);
     else
         buffer_match(out, " http.uri.raw;", bytes_of(url.sent, url.sent_size), whole);
-    rule_end(out, row, sid_of(sids, row->value));
+    rule_end(out, row, sid_of(sids, row, row->value.kind));
     return EXPORT_FITS;
 }
 
@@ -195,7 +196,41 @@ static void fingerprint_rule(struct buf *out, const struct export_row *row, stru
     else
         export_fingerprint_put(out, row);
     buf_put_text(out, "\";");
-    rule_end(out, row, sid_of(sids, row->value));
+    rule_end(out, row, sid_of(sids, row, row->value.kind));
+}
+
+/* An address with its port: traffic to it, or from it. */
+static void port_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
+    const bool from = paired_form_of(row->pair) == PAIRED_FROM_PORT;
+    buf_put_text(out, from ? "alert ip " : "alert ip $HOME_NET any -> ");
+    observable_text(out, row->value);
+    buf_put_format(out, " %u%s", paired_port(row->pair), from ? " -> $HOME_NET any" : "");
+    rule_message(out, row, "an address and its port");
+    rule_end(out, row, sid_of(sids, row, row->value.kind));
+}
+
+/* With a port in the header, http.host keeps capitals, and takes no `nocase`. */
+static void name_match(struct buf *out, struct bytes name, bool http, unsigned port) {
+    char suffix[16] = "";
+    if (http && port != 80) snprintf(suffix, sizeof suffix, ":%u", port);
+    buf_put_format(out, " %s; content:\"", !http ? "tls.sni" : suffix[0] ? "http.host.raw" : "http.host");
+    buf_put(out, name);
+    content_put(out, bytes_of_text(suffix));
+    buf_put_format(out, "\";%s bsize:%zu;", http && !suffix[0] ? "" : " nocase;", name.size + strlen(suffix));
+}
+
+/* Exactly this name, asked for at its port or its address. A DNS question shows neither. */
+static void server_rules(struct buf *out, const struct export_row *row, struct sids *sids) {
+    const bool port = paired_form_of(row->pair) == PAIRED_NAME_PORT;
+    for (int http = 0; http < 2; http++) {
+        buf_put_format(out, "alert %s $HOME_NET any -> ", http ? "http" : "tls");
+        if (port) buf_put_format(out, "any %u", paired_port(row->pair));
+        if (!port) observable_text(out, paired_address(row->pair));
+        if (!port) buf_put_text(out, " any");
+        rule_message(out, row, port ? "a name and its port" : "a name and its address");
+        name_match(out, row->value.value, http, port ? paired_port(row->pair) : 80);
+        rule_end(out, row, sid_of(sids, row, http ? OBSERVABLE_URL : OBSERVABLE_TEXT));
+    }
 }
 
 static void rules_row(struct export *work, const struct export_row *row) {
@@ -206,7 +241,9 @@ static void rules_row(struct export *work, const struct export_row *row) {
         out->failed = out->memory_failed = true;
         return;
     }
-    if (row->print != TLSPRINT_NONE) {
+    if (row->pair.size > 0) {
+        (row->value.kind == OBSERVABLE_DOMAIN ? server_rules : port_rule)(out, row, &state->sids);
+    } else if (row->print != TLSPRINT_NONE) {
         fingerprint_rule(out, row, &state->sids);
     } else if (row->value.kind == OBSERVABLE_DOMAIN) {
         domain_rules(out, row, &state->sids);
@@ -218,7 +255,7 @@ static void rules_row(struct export *work, const struct export_row *row) {
         observable_text(out, row->value);
         buf_put_text(out, " any");
         rule_message(out, row, "an address");
-        rule_end(out, row, sid_of(&state->sids, row->value));
+        rule_end(out, row, sid_of(&state->sids, row, row->value.kind));
     }
 }
 
@@ -237,6 +274,7 @@ const struct export_format export_suricata = {
     .unique = true,
     .remark = "# ",
     .takes = fingerprint_taken,
+    .pairs = true,
     .head = rules_head,
     .row = rules_row,
     .release = rules_release,

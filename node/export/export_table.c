@@ -18,7 +18,8 @@ struct export_held {
     uint32_t bytes;             /* of all of it */
     uint16_t author, value_count;
     uint8_t id_bytes, label;  /* label: TLP, and PAP from the fifth bit on */
-    uint16_t condition_bytes; /* its conditions of use stand behind its id */
+    uint16_t condition_bytes; /* its conditions of use stand behind its id, */
+    uint8_t pair_bytes;       /* and behind them the rest of its pair */
     uint8_t data[];
 };
 
@@ -44,7 +45,10 @@ static struct bytes id_of(const struct export_held *held) { return bytes_of(held
 static struct bytes conditions_of(const struct export_held *held) {
     return bytes_of(held->data + held->id_bytes, held->condition_bytes);
 }
-static const uint8_t *records_of(const struct export_held *held) { return held->data + held->id_bytes + held->condition_bytes; }
+static struct bytes pair_of(const struct export_held *held) {
+    return bytes_of(held->data + held->id_bytes + held->condition_bytes, held->pair_bytes);
+}
+static const uint8_t *records_of(const struct export_held *held) { return pair_of(held).data + held->pair_bytes; }
 
 /* The order of export_rows_sort, and where that leaves it to who came first, by cursor. */
 static int record_compare(const uint8_t *a, const uint8_t *b) {
@@ -52,6 +56,7 @@ static int record_compare(const uint8_t *a, const uint8_t *b) {
     struct record x = record_of(a), y = record_of(b);
     if (x.value.kind != y.value.kind) return x.value.kind < y.value.kind ? -1 : 1;
     int order = bytes_compare(x.value.value, y.value.value);
+    if (order == 0) order = bytes_compare(pair_of(x.held), pair_of(y.held));
     if (order != 0) return order;
     if (x.held->arrived_ms != y.held->arrived_ms) return x.held->arrived_ms > y.held->arrived_ms ? -1 : 1;
     order = bytes_compare(id_of(x.held), id_of(y.held));
@@ -229,7 +234,8 @@ static struct export_held *held_make(const struct export_table *table, const str
                                      struct bytes conditions, enum err *err) {
     const struct item *item = &answer->item;
     bool fits[ITEM_OBSERVABLES_MAX];
-    size_t count = 0, bytes = sizeof(struct export_held) + item->id.size + conditions.size;
+    const struct bytes pair = export_pair_of(table->options->format, answer);
+    size_t count = 0, bytes = sizeof(struct export_held) + item->id.size + conditions.size + pair.size;
     for (size_t i = 0; i < item->observable_count; i++) {
         fits[i] = export_value_fits(table->options, answer, i);
         if (fits[i]) count++, bytes += RECORD_BYTES + item->observables[i].value.size;
@@ -250,11 +256,14 @@ static struct export_held *held_make(const struct export_table *table, const str
                                  .value_count = (uint16_t)count,
                                  .id_bytes = (uint8_t)item->id.size,
                                  .condition_bytes = (uint16_t)conditions.size,
+                                 .pair_bytes = (uint8_t)pair.size,
                                  .label = (uint8_t)(answer->tlp | markrefs_label_of(item, answer->tlp).pap << 4)};
     memcpy(held->data, item->id.data, item->id.size);
     uint8_t *at = held->data + item->id.size;
     if (conditions.size > 0) memcpy(at, conditions.data, conditions.size);
     at += conditions.size;
+    if (pair.size > 0) memcpy(at, pair.data, pair.size);
+    at += pair.size;
     for (size_t i = 0; i < item->observable_count; i++) {
         struct bytes value = item->observables[i].value;
         uint32_t back = (uint32_t)(at - (uint8_t *)held);
@@ -434,6 +443,7 @@ static bool row_next(void *context, struct export_row *row) {
         if (!written(reading, held)) continue;
         reading->table->shown += at == records_of(held); /* once for each object */
         *row = (struct export_row){.value = record.value,
+                                   .pair = pair_of(held),
                                    .print = record.print,
                                    .id = id_of(held),
                                    .author = table->authors[held->author],

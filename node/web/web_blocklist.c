@@ -65,19 +65,7 @@ static bool sorted_next(void *context, struct export_row *row) {
     return true;
 }
 
-/* Both are in the same order. */
-static void sorted_narrow(struct sorted *sorted, const struct export_rows *only) {
-    size_t kept = 0;
-    for (size_t at = 0, row = 0; at < sorted->count && row < only->count;) {
-        const int order = value_order(value_at(sorted->changes[at]), export_rows_at(only, row)->value);
-        if (order == 0) sorted->changes[kept++] = sorted->changes[at];
-        ++*(order <= 0 ? &at : &row);
-    }
-    sorted->count = kept;
-}
-
-enum err web_blocklist_export(const struct web_blocklist *list, const struct export_options *options,
-                              const struct export_rows *only) {
+enum err web_blocklist_export(const struct web_blocklist *list, const struct export_options *options) {
     struct blocklist_change change;
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes));
     struct sorted sorted = {.changes = calloc(list->told.count + 1, sizeof *sorted.changes)};
@@ -89,7 +77,6 @@ enum err web_blocklist_export(const struct web_blocklist *list, const struct exp
     }
     if (err == OK) {
         qsort(sorted.changes, sorted.count, sizeof *sorted.changes, value_compare);
-        if (only) sorted_narrow(&sorted, only);
         err = export_write_rows(work, &(struct export_source){.context = &sorted, .count = sorted.count, .next = sorted_next});
     }
     export_free(work);

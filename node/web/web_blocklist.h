@@ -19,9 +19,8 @@ enum err web_blocklist_ask(struct web_blocklist *out, struct web_request *reques
 void web_blocklist_free(struct web_blocklist *list);
 
 /* Writes the engine's reply, which must be the complete list of values to block (told.reset), in the export format that `options`
-   names. That format must need only the values, not their objects. `only`: null, or sorted rows; other values are left out. */
-enum err web_blocklist_export(const struct web_blocklist *list, const struct export_options *options,
-                              const struct export_rows *only) MUST_USE;
+   names. That format must need only the values, not their objects. */
+enum err web_blocklist_export(const struct web_blocklist *list, const struct export_options *options) MUST_USE;
 /* Appends a reply as JSON lines: {"reset"} if it has all values, then {"block"} or {"unblock"} for each, and {"position"}. */
 void web_blocklist_lines(const struct web_blocklist *list, struct buf *out);
 

@@ -315,7 +315,7 @@ static enum err subscription_check(const struct web_request *request, const char
     return err;
 }
 
-bool web_filter_good(struct web_request *request, const char *text, enum MHD_Result *result) {
+static bool filter_good(struct web_request *request, const char *text, enum MHD_Result *result) {
     struct filter *filter = NULL;
     struct filter_problem problem;
     enum err err = text ? filter_parse(&filter, bytes_of_text(text), &problem) : OK;
@@ -329,10 +329,9 @@ bool web_filter_good(struct web_request *request, const char *text, enum MHD_Res
     return true;
 }
 
-/* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
-static bool selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {
+bool web_selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result) {
     const char *name = argument(request, "subscription"), *text = argument(request, "filter");
-    if (!web_filter_good(request, text, result)) return false;
+    if (!filter_good(request, text, result)) return false;
     if (text) snprintf(taking->filter, sizeof taking->filter, "%s", text);
     taking->proof = request->user.proof;
     enum err err = web_scope(request->web, &request->user, &taking->scope);
@@ -409,7 +408,7 @@ enum MHD_Result web_feed_events(struct web_request *request) {
     if (!from) from = argument(request, "after");
     struct stream *stream = calloc(1, sizeof *stream);
     struct web_taking *taking = calloc(1, sizeof *taking);
-    bool good = stream && taking && selection_read(request, taking, &result) &&
+    bool good = stream && taking && web_selection_read(request, taking, &result) &&
                 place_read(request, taking, from, "Last-Event-ID", atomic_load(&web->newest_cursor), &result);
     if (good) {
         *stream = (struct stream){
@@ -468,7 +467,7 @@ enum MHD_Result web_feed_lines(struct web_request *request) {
     if (most && (!number_read(most, 0, &limit, &next) || limit == 0 || limit > TAXII_LIMIT_MAX))
         return web_error(request, MHD_HTTP_BAD_REQUEST, "limit: give a number from 1 to %d", TAXII_LIMIT_MAX);
     struct web_taking *taking = calloc(1, sizeof *taking);
-    if (taking && selection_read(request, taking, &result) && place_read(request, taking, after, "after", 0, &result)) {
+    if (taking && web_selection_read(request, taking, &result) && place_read(request, taking, after, "after", 0, &result)) {
         bool asked = (withdrawn && strcmp(withdrawn, "yes") == 0) || taking->subscription[0] || (after && strchr(after, '.'));
         taking->limit = limit;
         result = lines_answer(request, taking, asked);

@@ -104,10 +104,10 @@ static enum err acknowledge(struct web *web, const struct web_taking *taking, st
 }
 
 enum err web_take(struct web *web, struct web_taking *taking, unsigned labels, web_visit *visit, void *context) {
-    struct reading reading = {.web = web, .table = taking->table, .visit = visit, .context = context};
+    struct reading reading = {.web = web, .table = taking->list_exit != 0, .visit = visit, .context = context};
     const struct fetch_question ask = {.subscription = bytes_of_text(taking->subscription),
-                                       .exit = taking->table ? POLICY_LIST : POLICY_LIVE,
-                                       .keeps = taking->table,
+                                       .exit = reading.table ? taking->list_exit : POLICY_LIVE,
+                                       .keeps = reading.table,
                                        .labels = labels,
                                        .limit = taking->limit,
                                        .stored = taking->stored,
@@ -118,9 +118,9 @@ enum err web_take(struct web *web, struct web_taking *taking, unsigned labels, w
     enum err err = page_ask(&reading, &taking->proof, *QUESTION_OF(TAKE, fetch_question, &ask, TOLD(fetch_end, &taking->end)));
     if (err != OK) return err;
     taking->stored = taking->fresh = false;
-    if (taking->end.reset && !taking->table) atomic_fetch_add(&web->feed_resets, 1);
+    if (taking->end.reset && !reading.table) atomic_fetch_add(&web->feed_resets, 1);
     /* Counted when it is sent; the place moves when the client asks behind it. */
-    bool counts = taking->subscription[0] && taking->end.count > 0;
+    bool counts = !reading.table && taking->subscription[0] && taking->end.count > 0;
     return counts ? acknowledge(web, taking, (struct fetch_position){0}, taking->end.count) : OK;
 }
 

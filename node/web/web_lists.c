@@ -1,175 +1,18 @@
-/* web_lists: stored values as plain lists and CSV, for firewalls and resolvers that pull: GET /lists/KIND.txt and KIND.csv, where
-   KIND is ipv4, domain, url, ... or all. Supports ETag, so that a client with the current list gets no body, and gzip for clients
-   that accept it. KIND.txt has the values to block, and KIND.jsonl?after=POSITION the changes to them. Lists and tables take
-   ?filter=, and are then made anew for each request. */
-#include "node/base/clock.h"
-#include "node/control/protocol.h"
-#include "node/export/export.h"
-#include "node/web/web_state.h"
-#include "node/control/requests_objects.h"
+/* web_lists: stored values for firewalls, resolvers and sensors that pull: GET /lists/KIND.FORMAT, where KIND is ipv4, domain,
+   url, ... or all. FORMAT is txt for the values to block, jsonl for the changes to them, or the name of an export format that
+   carries values. Supports ETag, so that a client with the current list gets no body, and gzip for clients that accept it.
+   A parameter that a list cannot obey is refused: a firewall with little room must not get everything instead. */
 #include "node/web/web_blocklist.h"
+#include "node/web/web_list_make.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <zlib.h>
 
-#define ETAG_MAX  40
-#define KNOWN_MAX 256
+#define LIMIT_DIGITS_MAX 9
 
-/* The positions of the lists sent last, by ETag. With its position the engine can say at once that a list is unchanged. */
-static struct {
-    pthread_mutex_t lock;
-    struct known_list {
-        char etag[ETAG_MAX];
-        unsigned kinds;
-        uint64_t position; /* of a list of values to block */
-        /* Of a table: the hash of the token that it was made for, and the state of that consumer. */
-        uint8_t token[HASH_BYTES];
-        struct fetch_end end;
-    } lists[KNOWN_MAX];
-    size_t next;
-} known = {.lock = PTHREAD_MUTEX_INITIALIZER};
-
-static bool same_list(const struct known_list *a, const struct known_list *b) {
-    return a->kinds == b->kinds && memcmp(a->token, b->token, HASH_BYTES) == 0;
-}
-
-/* Completes `list`, which has its kinds and token, if the client's If-None-Match names a list that is known. */
-static bool known_find(struct known_list *list, const struct web_request *request) {
-    const char *etags = web_header(request, "If-None-Match");
-    bool found = false;
-    pthread_mutex_lock(&known.lock);
-    for (size_t i = 0; etags && i < KNOWN_MAX && !found; i++) {
-        found = known.lists[i].etag[0] && same_list(&known.lists[i], list) && strstr(etags, known.lists[i].etag);
-        if (found) *list = known.lists[i];
-    }
-    pthread_mutex_unlock(&known.lock);
-    return found;
-}
-
-static void known_add(const struct known_list *list) {
-    size_t at = 0;
-    pthread_mutex_lock(&known.lock);
-    while (at < KNOWN_MAX && !(same_list(&known.lists[at], list) && strcmp(known.lists[at].etag, list->etag) == 0)) at++;
-    known.lists[at < KNOWN_MAX ? at : known.next++ % KNOWN_MAX] = *list;
-    pthread_mutex_unlock(&known.lock);
-}
-
-static void etag_of(char out[static ETAG_MAX], const struct buf *body) {
-    uint8_t hash[HASH_BYTES];
-    char digits[33];
-    hash_of(hash, "comity-web-list", bytes_of_buf(body), bytes_of(NULL, 0));
-    hex_encode(digits, bytes_of(hash, 16));
-    snprintf(out, ETAG_MAX, "\"%s\"", digits);
-}
-
-struct list_work {
-    const char *filter;    /* null: none */
-    struct export *export; /* takes the objects */
-    /* or else the values of kinds that are asked for, of the indicators among them; with neither, only news is looked for */
-    unsigned kinds;
-    struct export_rows values;
-    struct arena arena;
-    enum err err;
-    bool news, withdrawn;
-};
-
-static enum err sink_open(void *context, const char *name) {
-    (void)context, (void)name;
-    return OK;
-}
-
-static enum err sink_write(void *context, struct bytes text) {
-    struct buf *out = context;
-    buf_put(out, text);
-    return buf_result(out);
-}
-
-static void values_keep(struct list_work *work, const struct item *item) {
-    for (size_t i = 0; work->err == OK && !item->revoked && bytes_equal_text(item->type, "indicator") && i < item->observable_count;
-         i++) {
-        const struct observable value = item->observables[i];
-        if (!(work->kinds & EXPORT_KIND(value.kind))) continue;
-        const struct export_row row = {.value = {value.kind, arena_copy(&work->arena, value.value)}};
-        work->err = row.value.value.size == value.value.size ? export_rows_add(&work->values, &row) : ERR_MEMORY;
-    }
-}
-
-static bool on_record(void *context, const struct web_record *record) {
-    struct list_work *work = context;
-    work->news = true;
-    work->withdrawn |= (record->versions & CONTROL_VERSION_GONE) != 0;
-    if (work->kinds && !(record->versions & CONTROL_VERSION_GONE)) values_keep(work, record->item);
-    if (!work->export || work->err != OK || (record->versions & CONTROL_VERSION_GONE)) return true;
-    struct answer answer = {.cursor = record->cursor,
-                            .author = record->author,
-                            .arrived_ms = record->added_us / 1000,
-                            .tlp = record->tlp,
-                            .item = *record->item};
-    work->err = export_add(work->export, &answer);
-    return true;
-}
-
-/* "domain.txt": which format and which kinds of values. */
-static bool name_read(const char *file, struct export_options *out) {
-    const char *dot = strchr(file, '.');
-    if (!dot) return false;
-    out->format = strcmp(dot, ".txt") == 0 || strcmp(dot, ".jsonl") == 0 ? &export_list
-                  : strcmp(dot, ".csv") == 0                             ? &export_csv
-                                                                         : NULL;
-    size_t size = (size_t)(dot - file);
-    if (size == 3 && memcmp(file, "all", 3) == 0) return out->format != NULL;
-    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++) {
-        const char *name = observable_kind_name((enum observable_kind)kind);
-        if (strlen(name) == size && memcmp(name, file, size) == 0) out->kinds_wanted = EXPORT_KIND(kind);
-    }
-    return out->format && out->kinds_wanted;
-}
-
-/* Reads on from `end`, and moves it. *sure: it still describes all that was read, with the same terms and no reset. */
-static enum err objects_take(struct web_request *request, struct list_work *work, struct fetch_end *end, bool *sure) {
-    struct web_taking *taking = calloc(1, sizeof *taking);
-    enum err err = taking ? OK : ERR_MEMORY;
-    if (!taking) return err;
-    const bool all = work->export || work->kinds;
-    *taking = (struct web_taking){.proof = request->user.proof, .table = true, .limit = all ? TAXII_LIMIT_MAX : 1, .end = *end};
-    if (work->filter) snprintf(taking->filter, sizeof taking->filter, "%s", work->filter);
-    *sure = true;
-    do {
-        err = web_take(request->web, taking, token_labels_any(&request->user.token), on_record, work);
-        const uint64_t until_ms = taking->end.until_ms;
-        if (end->terms == 0) end->terms = taking->end.terms;
-        if (until_ms != 0 && (end->until_ms == 0 || until_ms < end->until_ms)) end->until_ms = until_ms;
-        end->at = taking->end.at;
-        *sure = *sure && !taking->end.reset && taking->end.terms == end->terms;
-    } while (err == OK && taking->end.more && !taking->end.reset && (all || !work->news));
-    if (err == OK && taking->end.reset && all) err = ERR_BUSY;
-    free(taking);
-    return err != OK ? err : work->err;
-}
-
-/* Sets list->etag. Writes no body if the client has the table. */
-static enum err table_make(struct web_request *request, const struct export_options *options, const char *filter,
-                           struct known_list *list) {
-    struct list_work work = {0};
-    bool sure = false;
-    *list = (struct known_list){.kinds = options->kinds_wanted};
-    memcpy(list->token, request->user.token.hash, HASH_BYTES);
-    if (!filter && known_find(list, request) && (list->end.until_ms == 0 || options->now_ms < list->end.until_ms) &&
-        objects_take(request, &work, &list->end, &sure) == OK && sure && !work.news) {
-        known_add(list);
-        return OK;
-    }
-    list->end = (struct fetch_end){0};
-    work = (struct list_work){.filter = filter, .export = export_new(options)};
-    enum err err = work.export ? objects_take(request, &work, &list->end, &sure) : ERR_MEMORY;
-    if (err == OK) err = export_finish(work.export);
-    export_free(work.export);
-    etag_of(list->etag, options->sink.context);
-    if (err == OK && sure && !work.withdrawn && !filter) known_add(list);
-    return err;
-}
+/* --- the answer --- */
 
 static bool gzip(struct buf *body) {
     z_stream stream = {0};
@@ -193,115 +36,124 @@ static bool gzip(struct buf *body) {
     return good;
 }
 
-/* Takes the body over. A null `etag`: the answer has none. */
-static enum MHD_Result list_send(struct web_request *request, struct buf *body, const char *type, const char *etag) {
+static size_t header_add(struct web_answer *answer, size_t at, const char *name, const char *value) {
+    if (!value[0]) return at;
+    answer->headers[at] = name;
+    answer->headers[at + 1] = value;
+    return at + 2;
+}
+
+/* Takes the body over. */
+static enum MHD_Result list_send(struct web_request *request, struct web_list_made *made, const char *type) {
     struct web_answer answer = {.status = MHD_HTTP_OK, .type = type};
     const char *held = web_header(request, "If-None-Match"), *encodings = web_header(request, "Accept-Encoding");
-    size_t at = 0;
-    answer.headers[at++] = etag ? "ETag" : "Cache-Control";
-    answer.headers[at++] = etag ? etag : "no-store";
-    answer.headers[at++] = "Vary";
-    answer.headers[at++] = "Authorization, Accept-Encoding";
-    if (etag && held && (strstr(held, etag) || strcmp(held, "*") == 0)) {
+    size_t at = header_add(&answer, 0, "ETag", made->etag);
+    at = header_add(&answer, at, "Vary", "Authorization, Accept-Encoding");
+    at = header_add(&answer, at, "X-Comity-Limit", made->limit);
+    at = header_add(&answer, at, "X-Comity-Left-Out", made->left_out);
+    if (made->etag[0] && held && (strstr(held, made->etag) || strcmp(held, "*") == 0)) {
         answer.status = MHD_HTTP_NOT_MODIFIED;
-        buf_free(body);
+        buf_free(&made->body);
         atomic_fetch_add(&request->web->lists_same, 1);
-    } else if (encodings && strstr(encodings, "gzip") && body->size > 0 && gzip(body)) {
-        answer.headers[at++] = "Content-Encoding";
-        answer.headers[at++] = "gzip";
+    } else if (encodings && strstr(encodings, "gzip") && made->body.size > 0 && gzip(&made->body)) {
+        header_add(&answer, at, "Content-Encoding", "gzip");
     }
     if (answer.status == MHD_HTTP_OK) atomic_fetch_add(&request->web->lists_sent, 1);
-    answer.body = *body;
+    answer.body = made->body;
     return web_answer(request, &answer);
 }
 
-static enum MHD_Result list_failed(struct web_request *request, struct buf *body, enum err err) {
-    buf_free(body);
+static enum MHD_Result list_failed(struct web_request *request, struct web_list_made *made, enum err err) {
+    buf_free(&made->body);
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s", err_text(err));
 }
 
-static unsigned kinds_of(const struct export_options *options) {
-    return options->format->kinds & (options->kinds_wanted ? options->kinds_wanted : ~0u);
-}
-
-/* Sets list->etag. Writes no body if the client has the list. */
-static enum err values_make(struct web_request *request, const struct export_options *options, struct known_list *list) {
-    struct web_blocklist reply = {0};
-    const unsigned kinds = kinds_of(options);
-    *list = (struct known_list){.kinds = kinds};
-    const bool held = known_find(list, request);
-    enum err err = web_blocklist_ask(&reply, request, kinds, held ? list->position : 0);
-    const bool same = held && !reply.told.more && reply.told.position == list->position;
-    if (err == OK && !same && !reply.told.reset) err = web_blocklist_ask(&reply, request, kinds, 0);
-    if (err == OK && !same) err = web_blocklist_export(&reply, options, NULL);
-    if (err == OK && !same) {
-        *list = (struct known_list){.kinds = kinds, .position = reply.told.position};
-        etag_of(list->etag, options->sink.context);
-        known_add(list);
-    }
-    web_blocklist_free(&reply);
-    return err;
-}
-
-/* The values to block that an indicator names which passes the filter. Sets list->etag. */
-static enum err filtered_make(struct web_request *request, const struct export_options *options, const char *filter,
-                              struct known_list *list) {
-    struct list_work work = {.filter = filter, .kinds = kinds_of(options)};
-    struct web_blocklist reply = {0};
-    struct fetch_end end = {0};
-    bool sure;
-    enum err err = objects_take(request, &work, &end, &sure);
-    if (err == OK) err = export_rows_sort(&work.values);
-    if (err == OK) err = web_blocklist_ask(&reply, request, work.kinds, 0);
-    if (err == OK) err = web_blocklist_export(&reply, options, &work.values);
-    etag_of(list->etag, options->sink.context);
-    web_blocklist_free(&reply);
-    export_rows_free(&work.values);
-    arena_free(&work.arena);
-    return err;
-}
+/* --- the request --- */
 
 static const char *argument(const struct web_request *request, const char *name) {
     const char *value = MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, name);
     return value && *value ? value : NULL;
 }
 
-static enum MHD_Result changes_send(struct web_request *request, const struct export_options *options) {
+static bool kinds_read(struct bytes name, unsigned *out) {
+    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
+        if (bytes_equal_text(name, observable_kind_name((enum observable_kind)kind))) *out = EXPORT_KIND(kind);
+    return *out != 0 || bytes_equal_text(name, "all");
+}
+
+/* KIND.FORMAT, and /FILE behind a format that has several. */
+static bool name_read(const char *name, struct web_list_wish *wish, bool *changes) {
+    const char *dot = strchr(name, '.'), *slash = dot ? strchr(dot, '/') : NULL;
+    char format[32];
+    if (!dot || !kinds_read(bytes_of(name, (size_t)(dot - name)), &wish->kinds)) return false;
+    snprintf(format, sizeof format, "%.*s", (int)strcspn(dot + 1, "/"), dot + 1);
+    *changes = strcmp(format, "jsonl") == 0;
+    wish->format = *changes || strcmp(format, "txt") == 0 ? &export_list : export_format_find(format);
+    wish->file = slash ? slash + 1 : "";
+    return wish->format && wish->format->row && (!slash || wish->format->folder);
+}
+
+static enum MHD_Result name_refuse(struct web_request *request, const char *name) {
+    char formats[200] = "txt, jsonl";
+    for (const struct export_format *const *format = export_formats; *format; format++)
+        if ((*format)->row && *format != &export_list)
+            snprintf(formats + strlen(formats), sizeof formats - strlen(formats), ", %s", (*format)->name);
+    return web_error(request, MHD_HTTP_NOT_FOUND,
+                     "There is no list %.60s; write KIND.FORMAT. Kinds: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, "
+                     "sha512, text. Formats: %s. Whole objects are at /taxii2/, /feed.jsonl and /misp/",
+                     name, formats);
+}
+
+/* Reads `limit` and `zone`. Returns what the list cannot obey; null: nothing. */
+static const char *wish_read(const struct web_request *request, struct web_list_wish *wish, bool changes) {
+    const char *limit = argument(request, "limit");
+    wish->zone = argument(request, "zone");
+    wish->limit = limit && strlen(limit) <= LIMIT_DIGITS_MAX && !limit[strspn(limit, "0123456789")] ? strtoul(limit, NULL, 10) : 0;
+    if (changes && (limit || argument(request, "filter") || argument(request, "subscription")))
+        return "The changes of a list take no filter, subscription or limit: use KIND.txt, or /feed.jsonl";
+    if (limit && wish->limit == 0) return "limit: give the number of values, from 1 to 999999999";
+    if (limit && !wish->format->unique) return "limit: a table has a row for each report of a value: select with filter";
+    if (wish->zone && wish->format != &export_rpz) return "zone: only the format rpz has one";
+    if (wish->zone && !export_zone_valid(wish->zone)) return "zone: write a name such as rpz.example, without a dot at its end";
+    if (web_list_kinds(wish) == 0 && wish->format != &export_list &&
+        !(wish->format->takes && wish->kinds >= EXPORT_KIND(OBSERVABLE_MD5)))
+        return "This format does not carry this kind of value: use KIND.txt";
+    return NULL;
+}
+
+static enum MHD_Result changes_send(struct web_request *request, const struct web_list_wish *wish) {
     struct web_blocklist reply = {0};
-    struct buf body = {0};
+    struct web_list_made made = {0};
     uint8_t position[8] = {0};
     const char *after = MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, "after");
     if (after && (strlen(after) != 2 * sizeof position || !hex_decode(position, sizeof position, bytes_of_text(after))))
         return web_error(request, MHD_HTTP_BAD_REQUEST, "after: give the position from the last line of the previous answer");
-    enum err err = web_blocklist_ask(&reply, request, kinds_of(options), get_be64(position));
-    if (err == OK) web_blocklist_lines(&reply, &body);
+    enum err err = web_blocklist_ask(&reply, request, web_list_kinds(wish), get_be64(position));
+    if (err == OK) web_blocklist_lines(&reply, &made.body);
     web_blocklist_free(&reply);
-    if (err == OK) err = buf_result(&body);
-    return err == OK ? list_send(request, &body, "application/x-ndjson", NULL) : list_failed(request, &body, err);
+    if (err == OK) err = buf_result(&made.body);
+    return err == OK ? list_send(request, &made, "application/x-ndjson") : list_failed(request, &made, err);
+}
+
+static enum MHD_Result list_answer(struct web_request *request, const char *name, struct web_list_wish *wish) {
+    struct web_list_made made = {0};
+    enum MHD_Result result;
+    bool changes;
+    if (!name_read(name, wish, &changes)) return name_refuse(request, name);
+    const char *refusal = wish_read(request, wish, changes);
+    if (refusal) return web_error(request, MHD_HTTP_BAD_REQUEST, "%s", refusal);
+    if (changes) return changes_send(request, wish);
+    if (!web_selection_read(request, &wish->taking, &result)) return result;
+    const enum err err = web_list_make(request, wish, &made);
+    if (err == ERR_NOT_FOUND)
+        return web_error(request, MHD_HTTP_NOT_FOUND, "This format has several files: add /comity.rules, or a file that it names");
+    if (err != OK) return list_failed(request, &made, err);
+    return list_send(request, &made, wish->format == &export_csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8");
 }
 
 enum MHD_Result web_list(struct web_request *request, const char *file) {
-    struct buf body = {0};
-    struct known_list list;
-    struct export_options options = {.now_ms = clock_wall_ms(), .sink = {&body, sink_open, sink_write}};
-    if (!name_read(file, &options))
-        return web_error(request, MHD_HTTP_NOT_FOUND,
-                         "There is no list %.60s; valid values: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512 and "
-                         "text, as .txt, .csv and .jsonl",
-                         file);
-    const char *filter = argument(request, "filter");
-    const bool changes = strcmp(strchr(file, '.'), ".jsonl") == 0;
-    enum MHD_Result result;
-    /* A firewall with little room must not get everything because a parameter of the feeds was passed over. */
-    if (argument(request, "limit") || argument(request, "subscription") || (changes && filter))
-        return web_error(request, MHD_HTTP_BAD_REQUEST,
-                         "Lists take neither limit nor subscription: select with filter, on .txt or .csv");
-    if (!web_filter_good(request, filter, &result)) return result;
-    if (changes) return changes_send(request, &options);
-    const bool csv = options.format == &export_csv;
-    const enum err err = csv      ? table_make(request, &options, filter, &list)
-                         : filter ? filtered_make(request, &options, filter, &list)
-                                  : values_make(request, &options, &list);
-    if (err != OK) return list_failed(request, &body, err);
-    return list_send(request, &body, csv ? "text/csv; charset=utf-8" : "text/plain; charset=utf-8", list.etag);
+    struct web_list_wish *wish = calloc(1, sizeof *wish);
+    const enum MHD_Result result = wish ? list_answer(request, file, wish) : MHD_NO;
+    free(wish);
+    return result;
 }

@@ -128,7 +128,7 @@ struct web_taking {
     struct scope scope;                                 /* of which groups */
     bool stored;                                        /* begin where the subscription stands itself; otherwise at end.at */
     bool fresh;                                         /* end.at is not the client's word: it begins with what comes now */
-    bool table;                                         /* for a list as CSV, which keeps the objects, instead of a feed */
+    enum policy_exit list_exit;                         /* of a list, which keeps the objects; 0: it is a feed */
     uint64_t limit;
     struct fetch_end end; /* the end state of the last page */
 };
@@ -176,7 +176,7 @@ struct web_answer {
     const char *type;
     struct buf body;                                        /* taken over */
     char first[MOMENT_TEXT_BYTES], last[MOMENT_TEXT_BYTES]; /* X-TAXII-Date-Added; "" when there is none */
-    const char *headers[9];
+    const char *headers[11];
 };
 enum MHD_Result web_answer(struct web_request *request, struct web_answer *answer);
 /* Like web_answer, with the body in `response`, which it takes over. */
@@ -264,8 +264,8 @@ void web_feeds_free(struct web *web);
 /* Something is new, or a token was revoked; `quiet`: nothing is, and a sign of life is due. */
 void web_feeds_wake(struct web *web, bool quiet);
 enum MHD_Result web_feed_lines(struct web_request *request);
-/* Checks the parameter `filter`, which may be null. False: the request has been answered. */
-bool web_filter_good(struct web_request *request, const char *text, enum MHD_Result *result);
+/* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
+bool web_selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result);
 enum MHD_Result web_feed_events(struct web_request *request);
 
 /* --- web_lists.c --- */

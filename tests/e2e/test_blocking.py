@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import tempfile
 import time
+import uuid
 
 import capture
 from lib import OK, PATIENCE, check, check_equal, indicator, main, must, must_hold, skip, story
@@ -119,6 +120,56 @@ def kept_current(place):
     check_equal(web("/lists/domain.jsonl", {"after": "yesterday"}).status, 400, "a position that is none is refused")
 
 
+@story
+def lists_that_fit(place):
+    """A list comes in each format that carries values, is cut to the best scores, and refuses what it cannot obey."""
+    a, b = place.mesh("agency.a", "agency.b", start=False)
+    enable(b)
+    place.start(a, b)
+    must(lambda: listens(b), 20, "the web process listens", b.log_tail)
+    web = Web(b, "firewall", token(b, "firewall", "--max-label", "green"))
+    of = lambda kind, value, **more: indicator(value, pattern="[%s:value = '%s']" % (kind, value), valid_from=moment(-60), **more)
+    addresses = [of("ipv4-addr", "203.0.114.%d" % sure, confidence=sure) for sure in (20, 90, 40, 70)]
+    long = "http://long.example/" + "x" * 242
+    urls = ["https://user@one.example/a#top", "http://one.example/a", "http://two.example:8080/b", "http://three.example:81/",
+            "http://four.example", "http://five.example/*", "http://six.example/a^b", "ftp://seven.example/c", long]
+    a.publish_good(addresses + [indicator("name.example")] + [of("url", each) for each in urls], "TLP:GREEN", [b])
+    a.publish_good([of("ipv4-addr", "203.0.114.99", confidence=99)], "TLP:AMBER", [b])
+    must_hold(b, 6 + len(urls), 60, "B has the objects", b.log_tail)
+    lines = lambda name, **query: web("/lists/" + name, query).body.decode().split()
+
+    best = web("/lists/ipv4.txt", {"limit": "2"})
+    check_equal(best.body.split(), [b"203.0.114.70", b"203.0.114.90"], "the best of what the token may see")
+    check(best.headers["x-comity-limit"].startswith("kept=2, cut=2, lowest-score="), "a header says what was cut", best.headers)
+    check_equal(web("/lists/ipv4.txt", {"limit": "4"}).headers["x-comity-limit"], "kept=4, cut=0", "or that nothing was")
+    check_equal(lines("ipv4.txt", limit="1", filter="confidence < 50"), ["203.0.114.40"], "the limit follows the selection")
+    check_equal(b("subscription", "add", "sure", "--filter", "confidence >= 80", "--exit", "live").code, OK, "a subscription")
+    check_equal([lines("all.txt", subscription="sure") for _ in range(2)], [["203.0.114.90"]] * 2, "it selects, and does not move")
+
+    check_equal(lines("url.paloalto"), ["four.example/", "one.example/a", "two.example/b"], "Palo Alto's form")
+    check_equal(web("/lists/url.paloalto").headers["x-comity-left-out"], "bad-characters=2, other-scheme=1, too-long=1, port=1",
+                "and what it cannot carry")
+    check_equal(lines("url.fortinet"), ["http://four.example/", long, "http://one.example/a", "http://six.example/a^b",
+                                        "http://three.example:81/", "http://two.example:8080/b", "https://one.example/a"], "Fortinet's")
+    for form in ("hosts", "nftables", "zeek", "suricata", "paloalto"):
+        check_equal(web("/lists/all." + form).body, b("export", form, "--tlp-max", "green", "--quiet").out, form + " is the export")
+    check_equal(lines("all.suricata-datasets/comity-domains.lst"), ["bmFtZS5leGFtcGxl"], "one file of several")
+    zone = web("/lists/domain.rpz", {"zone": "rpz.team"})
+    check(zone.body.startswith(b"$ORIGIN rpz.team.\n") and b"\nname.example CNAME .\n" in zone.body, "a zone", zone.body)
+    poll = lambda: web("/lists/domain.rpz", {"zone": "rpz.team"}, If_None_Match=zone.headers["etag"]).status
+    a.publish_good([of("ipv4-addr", "203.0.114.1")], "TLP:GREEN", [b])
+    must_hold(b, 7 + len(urls), 60, "B has another address", b.log_tail)
+    check_equal(poll(), 304, "a zone whose names are the same is not sent again")
+    b.publish_good([indicator("name.example", indicator_types=["benign"])], "TLP:GREEN", [a])
+    must(lambda: poll() == 200, 20, "one that has lost a name is")
+
+    refused = ["ipv4.txt?limit=0", "ipv4.txt?limit=-1", "ipv4.txt?limit=9x", "all.jsonl?limit=1", "all.jsonl?subscription=sure",
+               "domain.nftables", "ipv4.paloalto", "all.txt?zone=a.example", "all.rpz?zone=a%20b"]
+    check_equal({each: web("/lists/" + each).status for each in refused}, dict.fromkeys(refused, 400), "what cannot be obeyed")
+    unknown = ["all.stix", "all.txt/x", "all.suricata-datasets", "all.txt?subscription=none"]
+    check_equal({each: web("/lists/" + each).status for each in unknown}, dict.fromkeys(unknown, 404), "what does not exist")
+
+
 HEAD = "%YAML 1.1\n---\nvars:\n  address-groups: {HOME_NET: any, EXTERNAL_NET: any}\noutputs:\n  - eve-log: {enabled: yes, " \
     "filetype: regular, filename: eve.json, types: [alert]}\n"
 # How Suricata undoes escapes depends on whose server it plays.
@@ -193,6 +244,37 @@ def urls(place):
         found = alarms(place, rules, requests, settings)
         check_equal((sorted(meant - found), sorted(found - meant)), ([], []),
                     "the requests that were meant, with settings %d" % settings)
+
+
+@story
+def pairs(place):
+    """MISP's composite attributes alarm when both halves are seen, in an export and in a hook's file. Neither half is blocked."""
+    a, b = place.mesh("agency.a", "agency.b", start=False)
+    path = place.path("kept.rules")
+    with open(os.path.join(b.dir, "hooks.yaml"), "w", encoding="ascii") as file:
+        file.write("version: 1\nhooks:\n  kept:\n    file: %s\n    format: suricata\n    max-label: TLP:GREEN\n" % path)
+    place.start(a, b)
+    told = [("ip-dst|port", capture.SERVER + "|8443"), ("ip-dst|port", capture.SERVER + "|8444"), ("ip-src|port", capture.SERVER + "|25"),
+            ("hostname|port", "port.example|8080"), ("domain|ip", "here.example|" + capture.SERVER),
+            ("domain|ip", "there.example|2001:db8::7"), ("domain|ip", "inner.example|10.0.0.1"), ("hostname|port", "youtube.com|80")]
+    event = {"uuid": str(uuid.uuid4()), "info": "servers", "date": "2026-01-01", "timestamp": "1767225600", "distribution": "3",
+             "Attribute": [{"uuid": str(uuid.uuid4()), "type": kind, "category": "Network activity", "value": value, "to_ids": True,
+                            "timestamp": "1767225600"} for kind, value in told]}
+    result = a.publish(json.dumps({"Event": event}).encode(), "TLP:GREEN", [b])
+    check_equal(result.code, OK, "the event is published", result)
+    read = lambda: open(path, "rb").read() if os.path.exists(path) else b""
+    must(lambda: read().count(b"alert ") == 9, 20, "a rule for each address, and two for each name that may be looked for", read)
+    check_equal((b("export", "suricata", "--quiet").out, b("export", "list", "--quiet").out), (read(), b""), "only the sensor gets them")
+    if not shutil.which("suricata"):
+        skip("suricata is not installed")
+    request = lambda host: capture.http(host, "/")
+    hello = capture.tls("Here.example", "ECDHE-ECDSA-AES128-GCM-SHA256")[0]
+    meant = [(8443, request("any.example")), (8444, request("any.example")), (25, request("any.example")),
+             (8080, request("Port.example:8080")), (80, request("here.example")), (443, hello)]
+    others = [(8445, request("any.example")), (80, request("port.example")), (8080, request("sub.port.example")),
+              (80, request("there.example"))]
+    found = events(place, path, meant + others, "app-layer: {protocols: {http: {enabled: yes}, tls: {enabled: yes}}}\n")
+    check_equal({max(each["src_port"], each["dest_port"]) - capture.PORT for each in found}, set(range(len(meant))), "the alarms", found)
 
 
 @story

@@ -184,7 +184,7 @@ def lists(place):
     chosen = "?filter=value%20%3D%20two.example"
     check_equal((values("all.txt" + chosen), len(values("all.csv" + chosen))), (["two.example"], 2), "a filter selects")
     check_equal(web("/lists/domain.txt" + chosen, If_None_Match=answer.headers["etag"]).status, 200, "which is another list")
-    check_equal([web("/lists/" + each).status for each in ("all.txt?filter=%28", "all.txt?limit=1", "all.jsonl" + chosen)],
+    check_equal([web("/lists/" + each).status for each in ("all.txt?filter=%28", "all.csv?limit=1", "all.jsonl" + chosen)],
                 [400] * 3, "what cannot be obeyed is refused")
 
     # A MISP subscribes: it asks for the manifest, and for the events whose time rose.

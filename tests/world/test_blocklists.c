@@ -1,6 +1,8 @@
 /* The list of what may be blocked is kept current: a consumer that asks for changes always holds what a fresh export has. */
 #include "crypto/random.h"
+#include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/shared_access.h"
 #include "tests/world/blockers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
@@ -143,6 +145,57 @@ static void benign_network(void **state) {
     world_close(world);
 }
 
+static void stale_policy(struct world *world, const char *text) {
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", bytes_of_text(text), 0600), OK);
+    world_must(world, A, "reload");
+    world_run(world, 2 * SECOND);
+}
+
+/* A report without an end stops blocking when nobody repeats it, and blocks again when somebody does. */
+static void stale_reports(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 4);
+    blocker.told.position = 0;
+    world_publish(world, B, "198.51.100.1\n198.51.100.2\nname.example", "green", "a");
+    said_publish(world, B, (struct said){1, "198.51.100.3", .expires_ms = 30 * DAY});
+    span_fill(world);
+    stale_policy(world, "version: 1\nstale_after: {address: 2 days}\n");
+    world_sleep(world, 2 * DAY - HOUR);
+    equals_export(world);
+    assert_int_equal(blocker.count, STORE_SPAN_CURSORS + 4);
+    world_publish(world, B, "198.51.100.2", "green", "a");
+    world_sleep(world, DAY + 2 * HOUR);
+    equals_export(world);
+    assert_false(blocker_has(&blocker, "198.51.100.1"));
+    assert_int_equal(blocker.count, STORE_SPAN_CURSORS + 3);
+    assert_non_null(strstr(world_must(world, A, "export list --json --out %s", world_file(world, "out", "")), "\"stale\":1"));
+    assert_non_null(strstr(world_must(world, A, "search 198.51.100.1 --json"), "\"verdict\":\"detect\""));
+
+    world_publish(world, B, "198.51.100.1", "green", "a");
+    world_run(world, 2 * MINUTE);
+    equals_export(world);
+    assert_true(blocker_has(&blocker, "198.51.100.1"));
+    world_sleep(world, 3 * DAY);
+    equals_export(world);
+    assert_int_equal(blocker.count, STORE_SPAN_CURSORS + 2);
+    stale_policy(world, "version: 1\n");
+    equals_export(world);
+    assert_int_equal(blocker.count, STORE_SPAN_CURSORS + 4);
+    world_close(world);
+}
+
+/* 0.3.0 takes a policy whose count of earlier versions, without the highest bit, is at most 16. */
+static void stale_policy_is_kept_from_0_3_0(void **state) {
+    (void)state;
+    struct access_line line;
+    struct world *world = world_open(1, 5);
+    stale_policy(world, "version: 1\nstale_after: {url: 9 days}\n");
+    assert_true(access_said(world->nodes[A].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
+    assert_true((line.text.data[0] & 0x7f) > 16);
+    assert_true(bytes_equal_text(policy_entry_file(line.text), "version: 1\nstale_after: {url: 9 days}\n"));
+    world_close(world);
+}
+
 static void deed(struct world *world, struct random *random) {
     static const char *const values[] = {"one.example", "two.example", "three.example", "198.51.100.7", "198.51.100.0/24"};
     static const char *const more[] = {NULL, NULL, NULL, SAID_BENIGN, SAID_REVOKED};
@@ -183,8 +236,9 @@ static void random_stories(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes), world_test(benign_network),
-                                       world_test(random_stories)};
+    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes),
+                                       world_test(benign_network),     world_test(random_stories),
+                                       world_test(stale_reports),      world_test(stale_policy_is_kept_from_0_3_0)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

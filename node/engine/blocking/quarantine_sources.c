@@ -1,6 +1,7 @@
 /* Implements the policy setting min_sources: counts the agencies that report a value, and each agency's objects that are
    quarantined until another agency reports their values too. None of this runs unless the policy sets min_sources. */
 #include "node/engine/objects/walk.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/recall/recalls.h"
@@ -74,6 +75,7 @@ enum err quarantine_terms(struct engine *engine) {
     enum err err = store_meta(engine->store, META_QUARANTINE_TERMS, &told);
     if (err == ERR_NOT_FOUND) err = OK;
     terms_put(&now, &engine->policy);
+    stale_terms_put(&now, engine);
     if (now.failed) err = ERR_MEMORY;
     if (err == OK && !bytes_equal(bytes_of_buf(&told), bytes_of_buf(&now))) {
         struct store_batch *batch = store_batch_new(engine->store);

@@ -4,6 +4,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/reading_facts.h"
@@ -205,6 +206,13 @@ static enum verdict_reason rule_reason(const char *rule) {
     return strncmp(rule, "handling.", 9) == 0 || strncmp(rule, "iep.", 4) == 0 ? VERDICT_HANDLING : VERDICT_POLICY;
 }
 
+static bool is_stale(struct verdict_reader *reader, const struct report *report, struct observable value) {
+    struct claim read;
+    if (report->view->item.valid_until_ms != 0 || !stale_is(reader->engine, report->view, value.kind)) return false;
+    if (!report->claim) claim_read(&read, &report->view->item);
+    return (report->claim ? report->claim->until_ms : read.until_ms) == 0;
+}
+
 /* Decides what one object justifies for one of its values, and returns the reason; VERDICT_REPORTED means "block". `said` is what
    the object's text says about the value. All verdicts are made here. */
 static enum verdict_reason weigh(struct verdict_reader *reader, struct report *report, struct observable value,
@@ -216,8 +224,8 @@ static enum verdict_reason weigh(struct verdict_reader *reader, struct report *r
     if (reason == VERDICT_UNREPORTED) reason = value_obstacle(reader, report, value);
     if (reason != VERDICT_REPORTED) return reason;
     if (said != VERDICT_REPORTED) return said;
-    report->detail = report->rule;
-    if (report->rule) return rule_reason(report->rule);
+    report->detail = report->rule ? report->rule : is_stale(reader, report, value) ? STALE_RULE : NULL;
+    if (report->detail) return rule_reason(report->detail);
     return quarantined(reader, report, value) ? VERDICT_QUARANTINE : VERDICT_REPORTED;
 }
 

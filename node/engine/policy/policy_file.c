@@ -114,27 +114,31 @@ const struct policy_errors *policy_errors_of(const struct policy_settings *setti
     return settings->errors.given ? &settings->errors : &errors_defaults;
 }
 
-/* Some kinds of observables, such as IPv4 and IPv6, share one setting for the half-life of their score in the policy file. Copies
-   that setting to each of these kinds. */
-static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
-    unsigned *days = ((struct policy_score *)record)->half_life_days;
-    (void)tree;
-    (void)map;
+/* Some kinds of observables, such as IPv4 and IPv6, share one setting in the policy file. Copies it to each of these kinds. */
+static bool kinds_spread(unsigned days[static OBSERVABLE_KIND_COUNT]) {
     days[OBSERVABLE_IPV6] = days[OBSERVABLE_IPV4];
     days[OBSERVABLE_SHA1] = days[OBSERVABLE_SHA256] = days[OBSERVABLE_SHA512] = days[OBSERVABLE_MD5];
     return true;
 }
 
-#define HALF_LIFE(key, kind) DURATION(key, half_life_days[kind], 1000, 36500 * DAY_MS, .unit = DAY_MS)
-static YAML_TABLE(half_life_table, policy_score, "kind of value", half_life_whole,
-                  {
-                      HALF_LIFE("address", OBSERVABLE_IPV4),
-                      HALF_LIFE("domain", OBSERVABLE_DOMAIN),
-                      HALF_LIFE("url", OBSERVABLE_URL),
-                      HALF_LIFE("email", OBSERVABLE_EMAIL),
-                      HALF_LIFE("hash", OBSERVABLE_MD5),
-                      HALF_LIFE("other", OBSERVABLE_TEXT),
-                  });
+static bool half_life_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
+    (void)tree;
+    (void)map;
+    return kinds_spread(((struct policy_score *)record)->half_life_days);
+}
+
+static bool stale_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
+    (void)tree;
+    (void)map;
+    return kinds_spread(((struct policy_stale *)record)->days);
+}
+
+#define DAYS(key, member) DURATION(key, member, 1000, 36500 * DAY_MS, .unit = DAY_MS)
+#define DAYS_BY_KIND(days)                                                                                                         \
+    DAYS("address", days[OBSERVABLE_IPV4]), DAYS("domain", days[OBSERVABLE_DOMAIN]), DAYS("url", days[OBSERVABLE_URL]),            \
+        DAYS("email", days[OBSERVABLE_EMAIL]), DAYS("hash", days[OBSERVABLE_MD5]), DAYS("other", days[OBSERVABLE_TEXT])
+static YAML_TABLE(half_life_table, policy_score, "kind of value", half_life_whole, {DAYS_BY_KIND(half_life_days)});
+static YAML_TABLE(stale_table, policy_stale, "kind of value", stale_whole, {DAYS_BY_KIND(days)});
 
 static YAML_TABLE(score_table, policy_score, "parameter of the score", NULL,
                   {
@@ -312,6 +316,7 @@ YAML_TABLE(
         TABLE("never_block", warninglists, never_block_table),
         TABLE("score", score, score_table, .said_at = offsetof(record, score.given), .defaults = &score_defaults),
         TABLE("source_errors", errors, errors_table, .said_at = offsetof(record, errors.given), .defaults = &errors_defaults),
+        TABLE("stale_after", stale, stale_table, .said_at = offsetof(record, stale.given), .json = "stale_after_days"),
     });
 
 /* Rewrites the list in "{accept: 2 of [a, b]}" as "(a; b)" before parsing, because inside braces YAML ends a plain value at a
@@ -352,6 +357,7 @@ const char *policy_file_beyond(const struct policy_settings *settings, uint32_t 
     }
     for (size_t exit = 0; exit < POLICY_EXIT_END; exit++)
         if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
+    if (settings->stale.given && !(features & FEATURE_STALE)) return "stale_after";
     return NULL;
 }
 

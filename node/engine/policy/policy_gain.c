@@ -255,6 +255,7 @@ enum err policy_take_back(struct policy_settings *now, const struct policy_setti
     BACK(warninglists_back, warninglists);
     RESTORE(score);
     RESTORE(errors);
+    RESTORE(stale);
     if (memcmp(&before->own_sources, &after->own_sources, sizeof now->own_sources) != 0 ||
         memcmp(&before->own_source_texts, &after->own_source_texts, sizeof now->own_source_texts) != 0) {
         now->own_sources = before->own_sources;

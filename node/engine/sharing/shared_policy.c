@@ -4,6 +4,7 @@
 
    The entry's text: a count (1 byte), that many hashes (32 bytes each, newest first), the file. Meta "secret/policy-here": the hash
    of the file that this node last sent or accepted. */
+#include "gossip/records/features.h"
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_file.h"
@@ -18,9 +19,10 @@
 
 #define FILE_BYTES (36 * 1024) /* a longer policy file is not sent to the agency's other nodes */
 #define BEFORE_MAX 16
-/* A shared policy file is sent with a byte that counts the hashes of its earlier versions. This flag is set in that byte if the
-   file has a setting that earlier releases refuse. Those releases then see too high a count, and ignore the file. */
-#define NEW_SETTINGS 0x80
+/* A shared policy file is sent with a byte that counts the hashes of its earlier versions. These flags are set in that byte if the
+   file has a setting that the release refuses. It then sees too high a count, and ignores the file. */
+#define BEYOND_0_2_0 0x80
+#define BEYOND_0_3_0 0x40
 
 struct told_policy {
     size_t count;
@@ -29,7 +31,7 @@ struct told_policy {
 
 static bool told_read(struct told_policy *out, struct bytes text) {
     struct cursor in = cursor_of(text);
-    out->count = cursor_u8(&in) & (NEW_SETTINGS - 1);
+    out->count = cursor_u8(&in) & (BEYOND_0_3_0 - 1);
     out->before = cursor_take(&in, out->count * HASH_BYTES);
     out->file = cursor_take(&in, in.left);
     return !in.failed && out->count <= BEFORE_MAX;
@@ -116,13 +118,14 @@ static void heard(struct engine *engine, const struct access_line *line) {
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
 }
 
-static bool has_new_settings(struct bytes file) {
+static unsigned beyond_flags(struct bytes file) {
     static struct policy_settings settings; /* static because it is large; only one thread runs this */
     char message[POLICY_FILE_ERROR_MAX];
-    if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return false;
-    const bool found = policy_file_beyond(&settings, 0) != NULL;
+    if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return 0;
+    const unsigned flags = (policy_file_beyond(&settings, 0) ? BEYOND_0_2_0 : 0u) |
+                           (policy_file_beyond(&settings, FEATURES_0_3_0) ? BEYOND_0_3_0 : 0u);
     policy_file_free(&settings);
-    return found;
+    return flags;
 }
 
 static void tell(struct engine *engine, struct bytes file) {
@@ -137,7 +140,7 @@ static void tell(struct engine *engine, struct bytes file) {
         file_hash(there, told.file);
         if (first || !said || memcmp(there, before.data, HASH_BYTES) != 0) told = (struct told_policy){0};
         if (told.count == BEFORE_MAX) told.count--;
-        buf_put_u8(&text, (uint8_t)(told.count + !first + (has_new_settings(file) ? NEW_SETTINGS : 0)));
+        buf_put_u8(&text, (uint8_t)(told.count + !first + beyond_flags(file)));
         buf_put(&text, bytes_of_buf(&before));
         buf_put_raw(&text, told.before.data, told.count * HASH_BYTES);
         buf_put(&text, file);

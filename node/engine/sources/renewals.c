@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/renewal.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/runtime.h"
@@ -154,6 +155,7 @@ void renewal_take(struct engine *engine, struct store_batch *batch, const struct
     struct renewal renewal;
     struct renewal_row row;
     struct buf minutes = {0};
+    uint32_t oldest = UINT32_MAX; /* of the times that are replaced */
     if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
     const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
     const size_t at = row_find(rows, seen->node_id, renewal.seq, &row);
@@ -161,8 +163,11 @@ void renewal_take(struct engine *engine, struct store_batch *batch, const struct
     zeros_append(&minutes, renewal.items.size * 8 * TIME_BYTES);
     for (size_t i = 0; i < 8 * renewal.items.size && !minutes.failed; i++) {
         uint8_t *time = minutes.data + i * TIME_BYTES;
-        if ((renewal.items.data[i / 8] >> i % 8 & 1) && get_be32(time) < minute) put_be32(time, minute);
+        if (!(renewal.items.data[i / 8] >> i % 8 & 1) || get_be32(time) >= minute) continue;
+        if (get_be32(time) < oldest) oldest = get_be32(time);
+        put_be32(time, minute);
     }
+    if (oldest != UINT32_MAX) stale_renewed(engine, seen->node_id, renewal.seq, oldest * MINUTE_MS);
     row = (struct renewal_row){.seq = renewal.seq, .minutes = bytes_of_buf(&minutes)};
     memcpy(row.node_id, seen->node_id, NODE_ID_BYTES);
     const struct records_cause cause = {seen->agency_id, may_go, NULL};
@@ -187,6 +192,7 @@ enum err renewals_load(struct engine *engine) {
     struct renewal_row row;
     if (!renewals) return ERR_MEMORY;
     renewals_set(engine, renewals);
+    stale_of(engine)->renewed_ms = renewals_last_ms;
     renewals->rows = (struct records){.max = ROWS_MAX, .each_max = ROWS_OF_EACH};
     const enum err err = records_load(&renewals->rows, engine->store, META_RENEWAL, engine->agency_id);
     for (size_t i = 0; i < renewals->rows.count; i++)

@@ -60,6 +60,7 @@ void blockable_begin(struct blockable_reader *reader, const struct item *item, s
     *reader = (struct blockable_reader){.arena = arena, .item = item, .out = out};
     out->answer = BLOCKABLE_NOTHING;
     out->joined = false;
+    out->pair.rest_size = 0;
     out->from_ms = out->until_ms = out->missing = 0;
     memset(out->prints, 0, item->observable_count);
     memset(out->named, 0, (item->observable_count + 63) / 64 * sizeof *out->named);
@@ -159,6 +160,7 @@ static void observable_find(struct blockable_reader *reader, struct observable w
 struct pattern_walk {
     struct blockable_reader *reader;
     struct conjuncts conjuncts;
+    struct paired_reader pair;
 };
 
 /* Returns the kind of TLS fingerprint that a pattern's object path names, if the value fits it. STIX has no property for JA3 or
@@ -177,6 +179,7 @@ static void on_comparison(void *context, const struct pattern_comparison *compar
     struct pattern_walk *walk = context;
     struct observable observable;
     conjuncts_compare(&walk->conjuncts, comparison);
+    paired_compare(&walk->pair, comparison, &walk->reader->arena);
     if (walk->conjuncts.narrowed || !pattern_observable(&observable, comparison, &walk->reader->arena)) return;
     observable_find(walk->reader, observable, fingerprint_of(&comparison->path, observable));
 }
@@ -188,6 +191,7 @@ static void on_join(void *context, const struct pattern_join *join) {
     struct blockable_reader *reader = walk->reader;
     uint64_t start_ms, stop_ms;
     conjuncts_join(&walk->conjuncts, join);
+    paired_join(&walk->pair, join);
     if (join->joint != PATTERN_BETWEEN) return;
     if (!moment_parse(&start_ms, join->from) || !moment_parse(&stop_ms, join->to)) {
         reader->broken = true;
@@ -214,6 +218,7 @@ static void pattern_read_values(struct blockable_reader *reader, struct bytes pa
         reader->broken = true;
     reader->out->joined = walk.conjuncts.narrowed || reader->broken;
     if (reader->out->joined) reader->out->missing = 0;
+    paired_end(&walk.pair, item, &reader->out->pair);
 }
 
 /* --- walking the object's JSON --- */

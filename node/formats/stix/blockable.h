@@ -7,6 +7,7 @@
 
 #include "gossip/records/item.h"
 #include "node/formats/json/jsonwalk.h"
+#include "node/formats/stix/paired.h"
 #include "node/formats/values/tlsprint.h"
 
 enum blockable_answer {
@@ -39,6 +40,7 @@ struct blockable {
     uint64_t named[(ITEM_OBSERVABLES_MAX + 63) / 64]; /* a bit for each of the item's observables, set if it is to be blocked */
     /* for each of the item's observables, the kind of TLS fingerprint (enum tlsprint) that the pattern says it is */
     uint8_t prints[ITEM_OBSERVABLES_MAX];
+    struct paired pair; /* with BLOCKABLE_JOINED: the pattern, if it is a pair */
 };
 
 static inline bool blockable_names(const struct blockable *blockable, size_t index) {

@@ -69,7 +69,7 @@ static const struct {
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
-    {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,page,take,taken,subscription "
+    {BY_TOKEN, ",publish,publish items,publish commit,verdict,scores,blocklist,page,take,taken,subscription "
                "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},

@@ -1,0 +1,61 @@
+#include "node/engine/blocking/stale.h"
+
+#include "node/engine/blocking/quarantine.h"
+#include "node/engine/runtime/runtime.h"
+
+#define DAY_MS UINT64_C(86400000)
+
+/* The fewest days after which some kind of value goes stale; 0: none does. */
+static unsigned days_least(const struct engine *engine) {
+    unsigned least = 0;
+    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) {
+        const unsigned days = engine->policy.stale.days[kind];
+        if (days != 0 && (least == 0 || days < least)) least = days;
+    }
+    return least;
+}
+
+static uint64_t today(const struct engine *engine) { return engine_wall_ms(engine) / DAY_MS; }
+static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days < today(engine); }
+
+bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind) {
+    const unsigned days = engine->policy.stale.days[kind];
+    if (days == 0 || !over(engine, view->head.arrived_ms, days)) return false;
+    return !stale_of(engine)->renewed_ms || over(engine, stale_of(engine)->renewed_ms(engine, view), days);
+}
+
+void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t before_ms) {
+    const unsigned days = days_least(engine);
+    struct page_head head;
+    uint64_t cursor;
+    uint32_t items;
+    if (days == 0 || !over(engine, before_ms, days)) return;
+    const bool known =
+        store_block(engine->store, node_id, seq, &cursor, &items) && store_page_head(engine->store, cursor, &head) == OK;
+    stale_of(engine)->revived |= !known || over(engine, head.arrived_ms, days);
+}
+
+void stale_terms_put(struct buf *out, const struct engine *engine) {
+    if (days_least(engine) == 0) return;
+    buf_put_u64(out, today(engine));
+    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) buf_put_u32(out, engine->policy.stale.days[kind]);
+}
+
+void stale_work(struct engine *engine) {
+    struct stale *stale = stale_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (days_least(engine) == 0) return;
+    if (stale->day != today(engine)) {
+        stale->day = today(engine);
+        const enum err err = quarantine_terms(engine);
+        if (err != OK) engine_fail(engine, "the day on which reports go stale cannot be stored: %s", err_text(err));
+        engine_wake_at(engine, 0);
+    }
+    if (stale->revived && now_ms >= stale->revived_ms) {
+        stale->revived = false;
+        stale->revived_ms = now_ms + STALE_REVIVED_MS;
+        quarantine_of(engine)->fence = true;
+        engine_wake_at(engine, 0);
+    }
+    engine_wake_at(engine, stale->revived ? stale->revived_ms : now_ms + DAY_MS - engine_wall_ms(engine) % DAY_MS);
+}

@@ -1,0 +1,35 @@
+/* web_list_make: the body of a list (web_lists.c). The plain list of the values to block comes from the engine's blocklist, which
+   is kept current. Every other list is an export of the objects. If the client has the list, no body is made. */
+#ifndef NODE_WEB_LIST_MAKE_H
+#define NODE_WEB_LIST_MAKE_H
+
+#include "node/export/export.h"
+#include "node/web/web_state.h"
+
+#define WEB_LIST_ETAG_BYTES   40
+#define WEB_LIST_HEADER_BYTES 256
+
+/* What is asked for. */
+struct web_list_wish {
+    const struct export_format *format;
+    unsigned kinds;   /* 0: all that the format carries */
+    const char *file; /* of a format with several files: the one to send */
+    const char *zone;
+    size_t limit;
+    struct web_taking taking; /* its filter and subscription */
+};
+
+struct web_list_made {
+    struct buf body;
+    char etag[WEB_LIST_ETAG_BYTES];
+    char limit[WEB_LIST_HEADER_BYTES], left_out[WEB_LIST_HEADER_BYTES]; /* the headers' values; "": no header */
+};
+
+static inline unsigned web_list_kinds(const struct web_list_wish *wish) {
+    return wish->format->kinds & (wish->kinds ? wish->kinds : ~0u);
+}
+
+/* `out` is zeroed, and its body is the caller's also after an error. ERR_NOT_FOUND: the format has no such file. */
+enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out) MUST_USE;
+
+#endif
