@@ -12,6 +12,8 @@
 #define CONTROL_RULE_EARLY "early"
 /* Item flag: the item's references would not fit into a frame with it, so the engine takes them from its text. */
 #define CONTROL_ITEM_UNLISTED 64
+/* The item is the first of a further input, such as the next event of a MISP feed, which is a publication of its own. */
+#define CONTROL_ITEM_FIRST 128
 
 /* Appends an item with its CONTROL_ITEM_ flags, the ids that it refers to, and the user's answers on what its unknown markings
    mean; `references` and `answers` may be empty. ERR_TOO_BIG: the body has no room for the item. After an error `out` is

@@ -36,6 +36,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/requests_observed.h"
 #include "node/control/requests_processes.h"
+#include "node/control/requests_publications.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_reach.h"
 #include "node/control/requests_sharing.h"

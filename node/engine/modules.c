@@ -68,6 +68,9 @@
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/publications/asking.h"
+#include "node/engine/publications/parts.h"
+#include "node/engine/publications/whole_recall.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/policy/principals.h"
@@ -103,11 +106,19 @@
 
 /* Who is told when a sibling's fact of a kind has changed the agency's memory. */
 static const struct memory_kind fact_kinds[] = {
-    {MEMORY_END, ending_learned},        {MEMORY_END_KEY, ending_learned},
-    {MEMORY_END_OF_ONE, ending_learned}, {FACT_RECALL, recall_due_learned},
-    {FACT_RECEIPT, receipt_learned},     {FACT_EPOCH, makeup_learned},
-    {FACT_AUDIENCE, makeup_learned},     {FACT_ADDRESS, makeup_addressed},
-    {FACT_SOURCE_ENDED, traces_learned}, {0},
+    {MEMORY_END, ending_learned},
+    {MEMORY_END_KEY, ending_learned},
+    {MEMORY_END_OF_ONE, ending_learned},
+    {FACT_RECALL, recall_due_learned},
+    {FACT_RECEIPT, receipt_learned},
+    {FACT_EPOCH, makeup_learned},
+    {FACT_AUDIENCE, makeup_learned},
+    {FACT_ADDRESS, makeup_addressed},
+    {FACT_SOURCE_ENDED, traces_learned},
+    {FACT_PUBLICATION, register_learned},
+    {FACT_PUBLICATION_PARTS, register_learned},
+    {FACT_PUBLICATION_RECALLED, register_learned},
+    {0},
 };
 
 static enum err memory_open(struct engine *engine) {
@@ -313,6 +324,19 @@ static const struct module list[] = {
     {.name = "deconfliction", STATE(deconflict), .free = deconflict_free, .work = deconflict_work},
     {.name = "hits", STATE(finds), .free = finds_free, .work = finds_work, .matters = finds_matters},
     {.name = "publications", CLIENT(publishing), .left = publish_left},
+    {.name = "register of publications",
+     STATE(registry),
+     .free = register_free,
+     .work = register_work,
+     CLIENT(parts),
+     .left = parts_left},
+    {.name = "recalls of publications",
+     STATE(whole_recalls),
+     .load = whole_recalls_load,
+     .work = whole_recalls_work,
+     .busy = publication_asking_busy,
+     CLIENT(publication_asking),
+     .left = publication_asking_end},
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
     {.name = "queries", CLIENT(query_client), .left = query_left},

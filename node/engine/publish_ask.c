@@ -2,6 +2,7 @@
 #include "node/control/items_body.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
+#include "node/engine/publications/parts.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
@@ -83,6 +84,7 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
 enum err publish_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct publication *publication = &publishing_of(client)->publication;
     struct buf rows = {0}, body = {0};
+    parts_close(engine, client);
     publisher_drop(engine, publication);
     publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
@@ -152,6 +154,7 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
 /* Aborts the client's publication, and refuses further requests for it. The connection stays open, because a process such as the
    web server shares it among users. */
 static void stop(struct engine *engine, struct client *client, const char *why) {
+    parts_close(engine, client);
     publisher_drop(engine, &publishing_of(client)->publication);
     publishing_of(client)->stalled = false;
     publishing_of(client)->over = why;
@@ -227,6 +230,20 @@ static enum err item_take(struct engine *engine, struct client *client, struct b
                               : items_publish(engine, publication, encoded, flags, verdict);
 }
 
+/* Takes the item as a part of the client's publication. */
+static enum err part_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                          struct item_verdict *verdict) {
+    struct item item;
+    const bool good = item_decode(&item, encoded) == OK;
+    if (good && parts_bar(engine, &publishing_of(client)->publication, &item, flags)) {
+        *verdict = ITEMS_RECALLED;
+        return OK;
+    }
+    const enum err err = item_take(engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict);
+    if (good && err == OK) parts_note(engine, client, &item, flags, verdict);
+    return err;
+}
+
 static enum err items_go_on(struct engine *engine, struct client *client);
 
 static enum err items_pause(struct client *client) {
@@ -253,8 +270,9 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         publication->references = row.references;
         publication->answers = row.answers;
         const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &groups_of(engine)->marked);
+        if (row.flags & CONTROL_ITEM_FIRST) parts_close(engine, client);
         bool barred = item_barred(engine, client, encoded, &verdict);
-        enum err err = barred ? OK : item_take(engine, client, encoded, row.flags, &verdict);
+        enum err err = barred ? OK : part_take(engine, client, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY && !publication->lint ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;
@@ -294,6 +312,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
 }
 
 void publish_left(struct engine *engine, struct client *client) {
+    if (!engine->stopping) parts_close(engine, client);
     publisher_drop(engine, &publishing_of(client)->publication);
     buf_free(&publishing_of(client)->answer);
 }
@@ -329,6 +348,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
     struct publication *publication = &publishing_of(client)->publication;
     publishing_of(client)->route.bytes = 0;
     renewals_send(engine);
+    parts_close(engine, client);
     if (publication->accepted > 0 && !publication->lint) {
         char about[48];
         snprintf(about, sizeof about, "%llu object%s", (unsigned long long)publication->accepted,

@@ -94,12 +94,12 @@ static struct bytes without_number(struct bytes text) {
     return numbered ? bytes_of(text.data, size) : text;
 }
 
-/* Leaves out runs of 32 and more hexadecimal digits, which are random ids. */
+/* Leaves out runs of 16 and more hexadecimal digits, which are random ids. */
 static void text_put(struct buf *out, struct bytes text) {
     for (size_t at = 0, end; at < text.size; at = end) {
         for (end = at; end < text.size && isxdigit(text.data[end]);) end++;
         if (end == at) end++;
-        if (end - at < 32) buf_put_raw(out, text.data + at, end - at);
+        if (end - at < 16) buf_put_raw(out, text.data + at, end - at);
     }
 }
 

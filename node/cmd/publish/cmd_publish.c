@@ -6,6 +6,8 @@
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/control/items_body.h"
+#include "node/control/requests_publications.h"
+#include "node/formats/json/document.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/publish/neverblock_warning.h"
 #include "node/base/dir.h"
@@ -124,6 +126,7 @@ static void on_engine_refused(void *context, const struct intake_place *place, s
     struct work *work = context;
     work->sourceless += bytes_equal_text(rule, DERIVED_HELD);
     if (work->ids) id_remove(work->ids, id);
+    cover_drop(&work->cover, id);
     (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, false);
 }
 
@@ -132,6 +135,7 @@ static void on_engine_recalled(void *context, const struct intake_place *place, 
     struct work *work = context;
     (void)place, (void)reason;
     if (work->ids) id_remove(work->ids, id);
+    cover_drop(&work->cover, id);
     if (bytes_equal_text(rule, CONTROL_RULE_REPLACED))
         work->replaced++;
     else
@@ -221,13 +225,14 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct intake_place here = place_here(work, place);
     struct marking_talk *talk = work->task->talk;
     char why[STIXCHECK_REASON_BYTES];
-    if (talk && !marking_talk_takes(talk)) return OK;
+    if (talk && !work->covering && !marking_talk_takes(talk)) return OK;
     if (!publish_validate(work, item, place, why)) {
         work->refused_here++;
         on_engine_refused(context, &here, item->id, bytes_of_text("stix.invalid"), bytes_of_text(why));
         return OK;
     }
     if (work->ids) id_add(work->ids, item->id);
+    if (work->task->cover.title.size > 0 && !work->covering) cover_add(&work->cover, item);
     neverblock_warning_item(work->neverblock_warning, item);
     if (talk) publication_answers(work->publication, bytes_of_buf(&talk->used));
     enum err err = publication_add(work->publication, item, &here);
@@ -330,9 +335,37 @@ static enum outcome settle(struct work *work) {
     return outcome;
 }
 
+/* The report comes last, so that it names only what the node has taken. */
+static enum outcome cover_publish(struct work *work) {
+    if (work->task->cover.title.size == 0 || !work->complete) return OUTCOME_SUCCESS;
+    publication_drain(work->publication);
+    work->covering = true;
+    const enum err err = cover_deliver(&work->cover, &work->options, &work->task->cover);
+    return err == OK || err == ERR_CLOSED ? OUTCOME_SUCCESS : command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+}
+
+static enum err id_take(void *context, const struct frame *frame) {
+    const struct bytes id = document_string(frame->body, "id");
+    snprintf(context, PUBLISH_ID_BYTES, "%.*s", (int)id.size, (const char *)id.data);
+    return OK;
+}
+
+/* All is on disk by now, so the publication succeeds also if its id cannot be had. */
+static void id_fetch(struct work *work, struct client *client) {
+    struct link_question question = *QUESTION(PUBLICATION, ask_verb, asked_text("last"));
+    struct link_end end = {0};
+    question.part = id_take;
+    question.context = work->publication_id;
+    if (work->lint || work->folder || link_ask(&client->link, &question, &end) != OK) work->publication_id[0] = 0;
+    if (work->task->continues && work->publication_id[0]) memcpy(work->task->continues, work->publication_id, PUBLISH_ID_BYTES);
+}
+
 static enum outcome publish(struct work *work, struct client *client, const struct audience_request *request, int fd) {
     struct buf audience = {0};
     enum outcome outcome = audience_open(client, request, &audience), commit;
+    if (outcome == OUTCOME_SUCCESS && work->task->continues && work->task->continues[0])
+        outcome = client_exchange(
+            client, QUESTION(PUBLICATION, ask_named, asked_text("continue"), asked_text(work->task->continues)), NULL, NULL, NULL);
     if (work->lint) client_policy_note(work->invocation);
     if (outcome == OUTCOME_SUCCESS && work->folder &&
         misp_folder_begin(work->folder, work->options.agency_id, bytes_of_buf(&audience), request->tlp, work->options.marks) != OK)
@@ -341,7 +374,9 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         progress_start(&work->progress, command_has(work->invocation, "quiet"));
         if (!command_has(work->invocation, "quiet")) work->neverblock_warning = neverblock_warning_new(work->invocation->dir);
         outcome = work->folder ? folder_read(work) : input_read(work, fd);
+        if (outcome == OUTCOME_SUCCESS) outcome = cover_publish(work);
         commit = publication_commit(work->publication, &work->counts);
+        if (commit == OUTCOME_SUCCESS) id_fetch(work, client);
         progress_end(&work->progress);
         if (outcome == OUTCOME_SUCCESS) outcome = commit;
         if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
@@ -440,6 +475,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     if (task->sourceless) *task->sourceless = work->sourceless;
     publication_free(work->publication);
     derived_free(&work->derived);
+    cover_free(&work->cover);
     survey_free(&work->survey);
     buf_free(&work->refusals);
     buf_free(&work->layout);

@@ -5,9 +5,11 @@
 #include "gossip/records/marks.h"
 #include "node/cmd/publish/audience.h"
 #include "node/cmd/publish/marking_questions.h"
+#include "node/formats/cover.h"
 #include "node/formats/table/list.h"
 
-#define PUBLISH_IDS_MAX 256
+#define PUBLISH_IDS_MAX  256
+#define PUBLISH_ID_BYTES 17 /* a publication's id as a text */
 
 /* The ids of the objects that went out or were out already, in the order of the file: canonical str, one after the other. */
 struct publish_ids {
@@ -42,9 +44,12 @@ struct publish_task {
     struct publish_ids *ids;   /* null: nobody asks for them */
     struct marking_talk *talk; /* null: markings that are not understood are refused object by object */
     uint64_t *sourceless;      /* how many were refused for want of a word on their source; null: likewise */
-    bool strict;               /* objects that are no valid STIX are refused */
-    bool recall_missing;       /* of MISP events and feeds: however much is gone from them */
-    uint64_t *missing;         /* how many attributes were kept, because too much was gone; null: likewise */
+    struct cover_words cover;  /* of the report that is made of the input; no title: none */
+    /* The id of the publication that the input continues, or ""; afterwards, that of its own. Null: a publication of its own. */
+    char *continues;
+    bool strict;         /* objects that are no valid STIX are refused */
+    bool recall_missing; /* of MISP events and feeds: however much is gone from them */
+    uint64_t *missing;   /* how many attributes were kept, because too much was gone; null: likewise */
 };
 
 /* Publishes as `comity publish` does, and reports it. The options format (for a file), verbose and quiet must stand in the invocation's

@@ -4,7 +4,10 @@
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
-#include "node/cmd/cli/client.h"
+#include "node/control/requests_publications.h"
+#include "node/cmd/publish/recalling.h"
+#include "node/formats/stix/subject.h"
+#include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/formats/json/document.h"
@@ -122,19 +125,65 @@ static void sums_tell(const uint64_t *sums, bool dry, struct bytes id) {
     buf_free(&out);
 }
 
-/* A recall is an entry of this node's log, so it waits while the node may not write one, as after a start without any peer. */
-static void waiting_tell(struct recalling *recalling) {
+void recalling_wait_tell(struct client *client) {
     struct buf status = {0};
-    if (client_document(&recalling->client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
+    if (client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
         document_flag(bytes_of_buf(&status), "publishing")) {
         const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
         if (why.size > 0)
             command_fail(
-                recalling->client.invocation, OUTCOME_SUCCESS,
+                client->invocation, OUTCOME_SUCCESS,
                 "note: the recall waits, and readers keep the objects until it is written: %.*s. `comity peers` shows the links",
                 (int)why.size, (const char *)why.data);
     }
     buf_free(&status);
+}
+
+/* A report is one object, and its parts stay. */
+struct rest {
+    struct bytes report;
+    uint64_t parts;
+    char publication[ITEM_ID_BYTES_MAX + 1];
+};
+
+/* A publication that is not in the register goes by one of its objects, which must be one that stays. */
+static void rest_name(void *context, struct bytes object) {
+    struct rest *rest = context;
+    const struct bytes id = document_string(object, "id");
+    if (bytes_equal(id, rest->report) || id.size > ITEM_ID_BYTES_MAX) return;
+    snprintf(rest->publication, sizeof rest->publication, "%.*s", (int)id.size, (const char *)id.data);
+}
+
+static enum err rest_take(void *context, const struct frame *frame) {
+    struct rest *rest = context;
+    const struct bytes id = document_string(frame->body, "id");
+    if (!document_flag(frame->body, "own") || document_number(frame->body, "parts") == 0) return OK;
+    rest->parts = document_number(frame->body, "parts") - 1;
+    snprintf(rest->publication, sizeof rest->publication, "%.*s", (int)id.size, (const char *)id.data);
+    if (stixid_type(id).size > 0) document_each(frame->body, "objects", rest_name, rest);
+    return OK;
+}
+
+/* If this fails, the recall says why. */
+static void rest_find(struct recalling *recalling, struct rest *rest) {
+    struct link_question question = *QUESTION(PUBLICATION, ask_publication, .id = rest->report, .limit = 2);
+    struct link_end end = {0};
+    question.part = rest_take;
+    question.context = rest;
+    if (subject_class_of(stixid_type(rest->report)) != SUBJECT_REPORT) return;
+    if (link_ask(&recalling->client.link, &question, &end) != OK || end.err != OK) rest->parts = 0;
+}
+
+static void rest_tell(const struct rest *rest) {
+    struct buf out = {0};
+    if (rest->parts > 0)
+        buf_put_format(&out,
+                       "%" PRIu64 " other part%s of its publication remain%s with the readers: `comity publication recall %s "
+                                  "--reason TEXT` takes %s too.\n",
+                       rest->parts, rest->parts == 1 ? "" : "s", rest->parts == 1 ? "s" : "", rest->publication,
+                       rest->parts == 1 ? "it" : "them");
+    command_print_buf(&out);
+    buf_free(&out);
 }
 
 /* In requests of RECALL_IDS_MAX ids. */
@@ -145,7 +194,9 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     uint64_t sums[3] = {0};
     struct buf document = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
-    if (!dry) waiting_tell(recalling);
+    struct rest rest = {.report = bytes_of_buf(&recalling->last)};
+    if (!recalling->filter) rest_find(recalling, &rest);
+    if (!dry) recalling_wait_tell(&recalling->client);
     for (uint32_t left = recalling->id_count; left > 0 && outcome == OUTCOME_SUCCESS;) {
         uint32_t count = left < RECALL_IDS_MAX ? left : RECALL_IDS_MAX;
         left -= count;
@@ -163,12 +214,15 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
         sums[2] += document_number(bytes_of_buf(&document), "versions");
     }
     buf_clear(&document);
-    document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]), KEY("versions", sums[2]));
+    document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]),
+                 KEY_IF(rest.parts > 0, KEY("parts_remaining", rest.parts)),
+                 KEY_IF(rest.parts > 0, KEY("publication", rest.publication)), KEY("versions", sums[2]));
     if (outcome == OUTCOME_SUCCESS && !invocation->json)
         sums_tell(sums, dry,
                   recalling->last.size > 0 && !recalling->filter ? bytes_of_buf(&recalling->last) : bytes_of_text("OBJECT-ID"));
     else if (outcome == OUTCOME_SUCCESS)
         outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) rest_tell(&rest);
     buf_free(&document);
     return outcome;
 }
@@ -192,14 +246,20 @@ static enum outcome one_add(struct recalling *recalling, const char *name) {
     return OUTCOME_SUCCESS;
 }
 
+enum outcome recalling_reason(const struct invocation *invocation) {
+    const char *reason = command_value(invocation, "reason");
+    if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the readers");
+    if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
+        return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
+    return OUTCOME_SUCCESS;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const char *filter = command_value(invocation, "filter"), *reason = command_value(invocation, "reason");
     if (invocation->argument_count > 0 && strcmp(invocation->arguments[0], "status") == 0) return status(invocation);
     if ((filter != NULL) == (invocation->argument_count == 1) || invocation->argument_count > 1)
         return command_usage(invocation, "give one OBJECT-ID or REQUEST-ID, or --filter FILTER");
-    if (!reason || !*reason) return command_usage(invocation, "give a reason: --reason TEXT; it goes to the readers");
-    if (!pack_utf8_valid(bytes_of_text(reason)) || strlen(reason) > RECALL_REASON_BYTES_MAX)
-        return command_usage(invocation, "--reason: at most %d bytes of UTF-8", RECALL_REASON_BYTES_MAX);
+    if (recalling_reason(invocation) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (!filter && !pack_utf8_valid(bytes_of_text(invocation->arguments[0])))
         return command_usage(invocation, "this is not an object id");
     struct recalling *recalling = calloc(1, sizeof *recalling);
@@ -230,6 +290,7 @@ const struct command cmd_recall = {
     .summary = "recall objects that this agency published, and see which readers complied",
     .details =
         "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
+        "A report is one object: its parts remain, and `comity publication recall` takes them too.\n"
         "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
         "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency can recall an object.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"

@@ -31,6 +31,7 @@ struct publication {
     struct buf references; /* of the item that is being added */
     struct buf answers;    /* by which it may go */
     uint64_t refused_here;
+    bool begun, further;  /* an input was begun; the next item is the first of a further one */
     enum outcome outcome; /* of a failure that was said already */
     struct item *item;    /* scratch for refusals */
 };
@@ -62,6 +63,8 @@ void publication_tell_allowed(struct publication *publication, publication_refus
 void publication_input_begin(struct publication *publication, struct derived *derived, const struct source *source) {
     publication->derived = derived;
     publication->source = source;
+    publication->further = publication->begun;
+    publication->begun = true;
 }
 
 void publication_tell_recalled(struct publication *publication, publication_refused *recalled) { publication->recalled = recalled; }
@@ -165,8 +168,8 @@ static enum err batch_send(struct publication *publication) {
 
 static unsigned flags_of(const struct publication *publication, const struct item *item, const struct intake_place *place) {
     const bool early = publication->derived && publication->derived->put_off;
-    return (early ? CONTROL_ITEM_EARLY : 0) | (place->generated ? CONTROL_ITEM_GENERATED : 0) |
-           (place->converted ? CONTROL_ITEM_CONVERTED : 0) |
+    return (early ? CONTROL_ITEM_EARLY : 0) | (publication->further ? CONTROL_ITEM_FIRST : 0) |
+           (place->generated ? CONTROL_ITEM_GENERATED : 0) | (place->converted ? CONTROL_ITEM_CONVERTED : 0) |
            (publication->again && publication->again(publication->context, item->id) ? CONTROL_ITEM_AGAIN : 0);
 }
 
@@ -216,6 +219,7 @@ static enum err item_add(struct publication *publication, const struct item *ite
         if (err == OK) err = batch_append(batch, flags, item, place, references, answers);
     }
     if (err != OK) return err;
+    publication->further = false;
     if (batch->items.size < PUBLICATION_BATCH_BYTES && batch->count < PUBLICATION_BATCH_ITEMS_MAX) return OK;
     return batch_send(publication);
 }
@@ -260,6 +264,8 @@ void publication_input_end(struct publication *publication) {
     if (publication->derived->put_off) (void)all_answered(publication); /* publication_commit returns a failure */
     publication->source = NULL;
 }
+
+void publication_drain(struct publication *publication) { (void)all_answered(publication); }
 
 enum outcome publication_commit(struct publication *publication, struct publication_counts *counts) {
     uint64_t told[4];

@@ -46,6 +46,8 @@ struct publication_counts {
     uint64_t cursor;
 };
 
+/* Sends what is queued, and waits for the answers. publication_commit returns a failure. */
+void publication_drain(struct publication *publication);
 /* Sends the rest, waits for all answers and for the engine's sync. On anything but success it was said why, and the counts tell only
    what was answered. */
 enum outcome publication_commit(struct publication *publication, struct publication_counts *counts) MUST_USE;

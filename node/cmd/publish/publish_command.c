@@ -35,6 +35,13 @@ static enum outcome run_forked(const struct invocation *invocation) {
     return forked_again(invocation, !rehearses(invocation));
 }
 
+static enum outcome cover_check(const struct invocation *invocation, const struct cover_words *words) {
+    const char *fault = cover_words_fault(words);
+    if (words->title.size > 0 && (command_has(invocation, "follow") || command_has(invocation, "misp-feed")))
+        fault = "a report is made of one whole input, and not of a stream or a feed";
+    return fault ? command_usage(invocation, "--title: %s", fault) : OUTCOME_SUCCESS;
+}
+
 static enum outcome run(const struct invocation *invocation) {
     struct audience_request request;
     struct marking_talk talk;
@@ -53,7 +60,12 @@ static enum outcome run(const struct invocation *invocation) {
     request.lint = rehearses(invocation);
     uint64_t sourceless = 0, missing = 0;
     char source[AUDIENCE_SOURCE_BYTES + 1];
+    char publication[PUBLISH_ID_BYTES] = ""; /* the parts of a stream, and the runs after a question, are one */
     struct publish_task task = {.request = &request,
+                                .continues = publication,
+                                .cover = {asked_text(command_value(invocation, "title")),
+                                          asked_text(command_value(invocation, "summary")),
+                                          asked_text(command_value(invocation, "source"))},
                                 .marks = &marks,
                                 .path = invocation->arguments[0],
                                 .sourceless = &sourceless,
@@ -61,6 +73,7 @@ static enum outcome run(const struct invocation *invocation) {
                                 .strict = command_has(invocation, "strict"),
                                 .recall_missing = command_has(invocation, "recall-missing"),
                                 .missing = &missing};
+    if (outcome == OUTCOME_SUCCESS) outcome = cover_check(invocation, &task.cover);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
     struct buf file = {0};
     if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, &file);
@@ -95,6 +108,9 @@ static const struct command_option options_known[] = {
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
+    {"title", "TEXT", "also publish a report of this name, which lists the objects and has the strictest of their labels"},
+    {"summary", "TEXT", "with --title, the report's description"},
+    {"source", "TEXT", "with --title, where the report comes from: a name or a URL, which readers see"},
     {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
     FOLLOW_OPTION,
     FILE_LINK_OPTIONS("with --file, "),

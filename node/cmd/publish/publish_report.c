@@ -33,7 +33,8 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     }
     json_out_keys(&json, KEY("refused", work->counts.refused + work->refused_here));
     if (!work->lint) {
-        json_out_keys(&json, KEY("cursor", work->counts.cursor), KEY("committed", committed));
+        json_out_keys(&json, KEY("cursor", work->counts.cursor), KEY("committed", committed),
+                      KEY_IF(work->publication_id[0] != 0, KEY("publication", work->publication_id)));
         json_out_key(&json, "waiting_for_link");
         links_awaited_json(&json, work->invocation, audience);
     }
@@ -133,12 +134,16 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     if (work->complete && !work->folder && !part &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
+    if (!part && work->publication_id[0] && work->counts.accepted + work->counts.known > 1)
+        buf_put_format(&out, "Publication %s: `comity publication` shows or recalls it as a whole.\n", work->publication_id);
     buf_put_format(&out, "%" PRIu64 " accepted, %" PRIu64 " known already, %" PRIu64 " refused (%s).", work->counts.accepted,
                    work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
                    intake_format_name(work->format));
     if (part) publish_part_text(&out, part->lines_before + part->lines, publish_part_resume_line(part));
     if (committed && !part) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
     if (committed && !part && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
+    if (work->cover.left_out > 0)
+        buf_put_format(&out, "note: the report names the first %d objects; the publication has all.\n", COVER_PARTS_MAX);
     if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which creates no duplicates.\n");
     if (!work->complete && !part)
         buf_put_format(&out, "%s was not read to its end: correct it and publish again, which creates no duplicates.\n",

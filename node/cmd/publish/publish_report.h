@@ -51,6 +51,9 @@ struct work {
     enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
     uint64_t replaced; /* known objects that go to no further recipient, because they have a later version */
+    struct cover cover;
+    bool covering;                         /* the report is being sent */
+    char publication_id[PUBLISH_ID_BYTES]; /* "": nothing went out, or several publications did */
     const struct publish_task *task;
     struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */
 };

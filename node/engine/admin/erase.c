@@ -202,7 +202,8 @@ static void objects_end(struct erasing *erasing) {
     buf_free(&erasing->ended);
 }
 
-static bool waiting_erase(void *context, const struct item *item) {
+static bool waiting_erase(void *context, const struct item *item, struct bytes agencies) {
+    (void)agencies;
     struct erasing *erasing = context;
     bool tells = false;
     for (size_t i = 0; i < erasing->candidate_count && !tells; i++) tells = ledger_asked_tells(item, erasing->candidates[i]);

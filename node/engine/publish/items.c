@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#define KEEP_PAUSE_MS     20
 #define SURELY_FITS_BYTES (250 * 1024) /* an item of this size fits into a block even if it does not compress */
 
 static void refuse(struct item_verdict *verdict, enum err err, const char *rule, const char *reason) {
@@ -163,8 +164,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                "`modified` to "
                "the time of the change");
     else if (ended && !(flags & CONTROL_ITEM_AGAIN))
-        refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED,
-               "it was recalled, and stays so until it is changed or published with --again");
+        *verdict = ITEMS_RECALLED;
     else
         items_look(engine, publication, item, flags, verdict);
     if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
@@ -275,4 +275,22 @@ enum err items_copy(struct engine *engine, struct publication *publication, stru
     refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
     if (ends_bar(engine, &item, false)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
     return verdict->err == OK ? item_put(engine, publication, &item, encoded, 0, decision->carriage, verdict) : OK;
+}
+
+enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
+    struct item item;
+    enum err err = item_decode(&item, encoded);
+    if (err != OK) return err;
+    /* The end is dated after all stored versions, whose nodes' clocks may be ahead. */
+    const struct version version = {.modified_ms = item.modified_ms, .written_ms = engine_wall_ms(engine)};
+    if (standing_ended(ends_of(engine, (struct object_name){engine->agency_id, item.id}), &version) &&
+        !ends_bar(engine, &item, false)) {
+        outbox_wake_at(engine, engine_monotonic_ms(engine) + KEEP_PAUSE_MS);
+        return ERR_BUSY;
+    }
+    err = items_copy(engine, publication, encoded, verdict);
+    if (err != OK || verdict->err != OK) return err;
+    struct buf *effects = &publication->builders[items_decide(engine, publication, &item)->carriage].effects;
+    buf_put_u8(effects, EFFECT_NONE);
+    return buf_result(effects);
 }

@@ -14,6 +14,10 @@ struct item_verdict {
     bool ends; /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
 };
 #define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
+#define ITEMS_RECALLED                                                                                                             \
+    ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
+                           .rule = CONTROL_RULE_RECALLED,                                                                          \
+                           .reason = "it was recalled, and stays so until it is changed or published with --again"})
 /* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
@@ -22,6 +26,10 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
 /* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. Results are as for
    items_publish. */
 enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded,
+                    struct item_verdict *verdict) MUST_USE;
+/* Publishes anew a version that was ended only to take it from some of its readers (publications/staying.h). It is not compared
+   with the stored ones, and ends none. Results are as for items_publish. */
+enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded,
                     struct item_verdict *verdict) MUST_USE;
 /* Checks an item's form, the policy, and whether it is already published, as items_publish does, but adds it to no block. */
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,

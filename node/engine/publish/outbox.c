@@ -54,10 +54,8 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
     if (verdict->ends) return OK;
     /* A known item that is now published for everybody is marked as such when it leaves the outbox. */
     if (verdict->err != OK && !publication->unmarked) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
-    buf_put_u8(&publication->box,
-               (uint8_t)(flags & ~(unsigned)CONTROL_ITEM_AGAIN)); /* that has had its effect; a later recall counts */
-    buf_put_u32(&publication->box, (uint32_t)encoded.size);
-    buf_put(&publication->box, encoded);
+    /* --again has had its effect; a later recall counts. */
+    outbox_record_item(&publication->box, flags & ~(unsigned)CONTROL_ITEM_AGAIN, encoded);
     publication->box_items++;
     return buf_result(&publication->box);
 }
@@ -96,6 +94,17 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
     return batch ? OK : ERR_MEMORY;
 }
 
+void outbox_add(struct engine *engine, struct store_batch *batch, struct bytes value) {
+    struct outbox *outbox = outbox_of(engine);
+    struct outbox_record record;
+    char name[OUTBOX_NAME_BYTES];
+    outbox_record_name(name, outbox->next++);
+    store_batch_meta(batch, name, value);
+    if (outbox_record_read(&record, value)) outbox->items += outbox_record_count(&record);
+    outbox->bytes += value.size;
+    outbox->urgent_end = outbox->next;
+}
+
 void outbox_commit(struct engine *engine, struct publication *publication, struct store_batch *batch) {
     publication->box_ticket = ++outbox_of(engine)->tickets;
     store_commit(engine->store, batch, ticket_of(TICKET_OUTBOX, publication->box_ticket));
@@ -112,13 +121,14 @@ void outbox_stored(struct engine *engine, uint64_t ticket) {
 /* --- taking items back --- */
 
 /* Appends the record's items that `takes` leaves. Returns the number of the others. */
-static uint64_t items_keep(struct buf *out, struct bytes items, outbox_takes_back *takes, void *context) {
+static uint64_t items_leave(struct buf *out, const struct outbox_record *record, outbox_takes_back *takes, void *context) {
+    const struct bytes items = record->items;
     struct item item;
     struct cursor cursor = cursor_of(items);
     uint64_t dropped = 0;
     struct items_row row;
     for (const uint8_t *at = items.data; cursor.left > 0 && items_body_next(&row, &cursor); at = cursor.at) {
-        const bool taken = item_decode(&item, row.encoded) == OK && takes(context, &item);
+        const bool taken = item_decode(&item, row.encoded) == OK && takes(context, &item, record->agencies);
         dropped += taken;
         if (!taken) buf_put_raw(out, at, (size_t)(cursor.at - at));
     }
@@ -148,7 +158,7 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
         }
         size_t head = value.size - record.items.size;
         buf_put_raw(&kept, value.data, head);
-        uint64_t count = items_keep(&kept, record.items, takes, context);
+        uint64_t count = items_leave(&kept, &record, takes, context);
         err = buf_result(&kept);
         if (count == 0 || err != OK || !batch) continue;
         if (kept.size > head)

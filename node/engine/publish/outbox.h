@@ -56,6 +56,8 @@ enum err outbox_flush(struct engine *engine, struct publication *publication) MU
 enum err outbox_item(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                      struct item_verdict *verdict) MUST_USE;
 enum err outbox_put(struct engine *engine, struct publication *publication) MUST_USE; /* stores the accepted items as a record */
+/* Adds a whole record (outbox_record.h) of the node's own, which does not wait for the pace. Commit the batch in this round. */
+void outbox_add(struct engine *engine, struct store_batch *batch, struct bytes value);
 /* Commits the publication's data other than its blocks; outbox_durable reports when that data is durable. */
 void outbox_commit(struct engine *engine, struct publication *publication, struct store_batch *batch);
 bool outbox_durable(const struct engine *engine, const struct publication *publication);
@@ -66,7 +68,7 @@ uint64_t outbox_due_ms(const struct engine *engine);
 void outbox_round_close(struct engine *engine); /* gives up the round; its records stay */
 /* Erases the waiting items that `takes` chooses, from all files too. No write may be in progress, and the batch must be on disk
    before the outbox continues. Without a batch nothing changes: `takes` only sees the items. */
-typedef bool outbox_takes_back(void *context, const struct item *item);
+typedef bool outbox_takes_back(void *context, const struct item *item, struct bytes agencies);
 enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
                           uint64_t *dropped) MUST_USE;
 /* Discards all waiting objects without publishing them; returns their number. */

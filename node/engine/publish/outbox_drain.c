@@ -204,7 +204,8 @@ static enum err part_feed(struct engine *engine, struct outbox_round *round) {
         struct item_verdict verdict;
         struct items_row row;
         if (!items_body_next(&row, &round->items_left)) break;
-        enum err err = items_publish(engine, &round->publication, row.encoded, row.flags, &verdict);
+        enum err err = row.flags & OUTBOX_ITEM_KEPT ? items_keep(engine, &round->publication, row.encoded, &verdict)
+                                                    : items_publish(engine, &round->publication, row.encoded, row.flags, &verdict);
         if (err == OK && items_key_missing(&verdict)) err = ERR_DENIED;
         if (err != OK) {
             round->items_left = before;

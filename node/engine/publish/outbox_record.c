@@ -36,6 +36,12 @@ bool outbox_record_read(struct outbox_record *out, struct bytes bytes) {
     return schema_read(out, form, bytes) == OK;
 }
 
+void outbox_record_item(struct buf *items, unsigned flags, struct bytes encoded) {
+    buf_put_u8(items, (uint8_t)flags);
+    buf_put_u32(items, (uint32_t)encoded.size);
+    buf_put(items, encoded);
+}
+
 uint64_t outbox_record_count(const struct outbox_record *record) {
     struct cursor cursor = cursor_of(record->items);
     struct items_row row;

@@ -5,6 +5,7 @@
 
 #include "crypto/hash.h"
 #include "gossip/records/label.h"
+#include "node/control/protocol.h"
 #include "node/engine/runtime/principal.h"
 
 #define OUTBOX_NAME_BYTES 40
@@ -14,6 +15,9 @@ enum outbox_recipients {
     OUTBOX_EVERYBODY = 2, /* all pinned agencies, none excluded; earlier versions wrote 0 */
     OUTBOX_EXCEPTION = 3, /* named, and with an exception for personal data */
 };
+
+/* The flag of an item that is published anew for the readers that keep it (items_keep). No client's item has it in the outbox. */
+#define OUTBOX_ITEM_KEPT CONTROL_ITEM_AGAIN
 
 struct outbox_record {
     uint8_t version;
@@ -31,6 +35,7 @@ struct outbox_record {
 void outbox_record_name(char out[static OUTBOX_NAME_BYTES], uint64_t number);               /* its key in the store */
 enum err outbox_record_write(struct buf *out, const struct outbox_record *record) MUST_USE; /* ignores record->version */
 bool outbox_record_read(struct outbox_record *out, struct bytes bytes) MUST_USE;
-uint64_t outbox_record_count(const struct outbox_record *record); /* the number of its items */
+void outbox_record_item(struct buf *items, unsigned flags, struct bytes encoded); /* appends one */
+uint64_t outbox_record_count(const struct outbox_record *record);                 /* the number of its items */
 
 #endif

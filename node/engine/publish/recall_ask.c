@@ -87,8 +87,9 @@ static struct name *name_find(const struct recalling *recalling, struct bytes te
 }
 
 /* No search finds an object that waits, so the command passes on a value as it was typed. */
-static bool waiting_take(void *context, const struct item *item) {
+static bool waiting_take(void *context, const struct item *item, struct bytes agencies) {
     struct recalling *recalling = context;
+    (void)agencies;
     struct name *name = name_find(recalling, item->id);
     struct buf text = {0};
     for (size_t i = 0; i < item->observable_count && !name; i++) {

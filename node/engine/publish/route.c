@@ -71,7 +71,7 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
 bool route_holds(struct engine *engine, struct client *client, const struct request *request) {
     struct route *route = &publishing_of(client)->route;
     struct outbox *outbox = outbox_of(engine);
-    const bool recalls = request->type == FRAME_ASK_RECALL;
+    const bool recalls = request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL;
     if (!recalls && (route->asked || client->process != 0 || !(request->flags & REQUEST_SHOWS))) return false;
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (route->awaited == 0) {

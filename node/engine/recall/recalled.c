@@ -233,12 +233,35 @@ static void from_add(struct gathering *gathering, struct own_block block, const 
     buf_free(&text);
 }
 
+static bool version_of_fact(const struct memory_fact *fact, struct own_block *block, struct recalled_version *out) {
+    if (fact->key.size != KEY_BYTES || !recalled_version_read(out, fact->value)) return false;
+    *block = (struct own_block){.seq = get_be64(fact->key.data + 14)};
+    memcpy(block->node_id, out->node_id, NODE_ID_BYTES);
+    return true;
+}
+
+struct objects_walk {
+    recalled_object_visit *visit;
+    void *context;
+};
+
+static bool object_visit(void *context, const struct memory_fact *fact) {
+    const struct objects_walk *walk = context;
+    struct recalled_version version;
+    struct own_block block;
+    if (version_of_fact(fact, &block, &version)) walk->visit(walk->context, get_be64(fact->key.data), block);
+    return true;
+}
+
+enum err recalled_objects_each(const struct engine *engine, recalled_object_visit *visit, void *context) {
+    return memory_each(engine, FACT_RECALLED_OBJECT, bytes_of(NULL, 0), object_visit, &(struct objects_walk){visit, context});
+}
+
 static bool version_visit(void *context, const struct memory_fact *fact) {
     struct gathering *gathering = context;
     struct recalled_version version;
-    if (fact->key.size != KEY_BYTES || !recalled_version_read(&version, fact->value)) return true;
-    struct own_block block = {.seq = get_be64(fact->key.data + 14)};
-    memcpy(block.node_id, version.node_id, NODE_ID_BYTES);
+    struct own_block block;
+    if (!version_of_fact(fact, &block, &version)) return true;
     from_add(gathering, block, &version.object);
     return gathering->err == OK;
 }

@@ -50,6 +50,10 @@ typedef bool recalled_visit(void *context, struct own_block block, const struct 
 enum err recalled_each(const struct engine *engine, recalled_visit *visit, void *context) MUST_USE;
 bool recalled_of_fact(const struct memory_fact *fact, struct own_block *block, struct own_recall *out);
 
+/* Visits every object that was recalled, with each block from which it was. */
+typedef void recalled_object_visit(void *context, uint64_t mark, struct own_block block);
+enum err recalled_objects_each(const struct engine *engine, recalled_object_visit *visit, void *context) MUST_USE;
+
 /* All that is known of one object's recall. Zero-initialise. */
 struct object_recall {
     struct recalled_from {

@@ -16,7 +16,7 @@
 
 #define NAMESAKES_MAX 64 /* rows of one input with the same name and date of birth, and different details */
 
-static void space_of(uint8_t out[static UUID_BYTES], const uint8_t *agency_id) {
+void generate_space(uint8_t out[static UUID_BYTES], const uint8_t agency_id[static INTAKE_AGENCY_BYTES]) {
     static const uint8_t space[UUID_BYTES] = GENERATE_SPACE;
     char agency[2 * INTAKE_AGENCY_BYTES + 1];
     hex_encode(agency, bytes_of(agency_id, INTAKE_AGENCY_BYTES));
@@ -32,7 +32,7 @@ void generate_init(struct generate *generate, const struct intake_options *optio
     buf_init(&generate->text, ITEM_TEXT_BYTES_MAX);
     buf_init(&generate->scratch, 0);
     buf_init(&generate->marks, 0);
-    space_of(generate->space, options->agency_id);
+    generate_space(generate->space, options->agency_id);
     moment_text(generate->now, options->now_ms);
 }
 
@@ -130,7 +130,7 @@ bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const st
     char id[UUID_CHARS + 1];
     struct buf name = {0};
     bool made = false;
-    space_of(space, agency_id);
+    generate_space(space, agency_id);
     for (size_t i = 0; i < item->observable_count && item->id.size > UUID_CHARS && !made; i++) {
         buf_clear(&name);
         value_name_put(&name, &(struct generate_source){.observable = item->observables[i]});

@@ -61,6 +61,8 @@ struct generate {
 void generate_init(struct generate *generate, const struct intake_options *options);
 void generate_free(struct generate *generate);
 
+/* The namespace of the ids that this agency makes. */
+void generate_space(uint8_t out[static UUID_BYTES], const uint8_t agency_id[static INTAKE_AGENCY_BYTES]);
 /* Is the item what this agency makes of a plain value of a list? Its id says so. */
 bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item);
 

@@ -1,0 +1,154 @@
+/* comity publication: lists, shows and recalls publications as wholes. */
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/print.h"
+#include "node/cmd/publish/recalling.h"
+#include "node/control/requests_publications.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+static enum outcome number_option(const struct invocation *invocation, const char *name, uint64_t *out) {
+    const char *text = command_value(invocation, name);
+    char *end = NULL;
+    *out = text && *text >= '0' && *text <= '9' ? strtoull(text, &end, 10) : 0;
+    return !text || (end && *end == 0) ? OUTCOME_SUCCESS : command_usage(invocation, "--%s needs a number", name);
+}
+
+static void recipients_cell(struct buf *out, struct bytes row, struct bytes document) {
+    (void)document;
+    if (document_flag(row, "to_all"))
+        buf_put_text(out, "all");
+    else if (document_flag(row, "own") && document_string(row, "group").size == 0)
+        document_cell(out, row, "to");
+    if (document_string(row, "group").size > 0) buf_put_text(out, "group:");
+    buf_put(out, document_string(row, "group"));
+}
+
+static void title_cell(struct buf *out, struct bytes row, struct bytes document) {
+    (void)document;
+    buf_put(out, document_string(row, "title"));
+    if (document_number(row, "parts") > 0) return;
+    buf_put_format(out, "(%s; it had %" PRIu64 ")", document_number(row, "recalled_ms") != 0 ? "recalled" : "no part is stored",
+                   document_number(row, "published"));
+}
+
+static const struct print_own cells[] = {{"to", recipients_cell}, {"title", title_cell}, {0}};
+
+static enum err list_words(struct buf *out, struct bytes document, const char *columns) {
+    const enum err err = print_list(out, document, "publications", columns, cells, "No publications.");
+    if (document_number(document, "cursor") != 0)
+        buf_put_format(out, "For older ones, add --before %" PRIu64 ".\n", document_number(document, "cursor"));
+    return err == OK ? buf_result(out) : err;
+}
+
+static enum err own_words(struct buf *out, struct bytes document) {
+    return list_words(out, document, "id, published (UTC): time_ms, label, parts, to, title");
+}
+
+static enum err received_words(struct buf *out, struct bytes document) {
+    return list_words(out, document, "id, arrived (UTC): time_ms, from: author, label, parts, title");
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    const bool received = command_has(invocation, "received");
+    struct ask_publications ask = {asked_text(received ? "received" : "own"), asked_text(command_value(invocation, "search")), 0,
+                                   0};
+    enum outcome outcome = number_option(invocation, "before", &ask.before);
+    if (outcome == OUTCOME_SUCCESS) outcome = number_option(invocation, "limit", &ask.limit);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return client_print(invocation, QUESTION_OF(PUBLICATION, ask_publications, &ask), received ? received_words : own_words);
+}
+
+static enum err show_words(struct buf *out, struct bytes document) {
+    print_facts(
+        out, document,
+        "publication: id, title, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): recalled_ms, "
+        "parts stored: parts, parts published: published");
+    if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
+    (void)print_table(out, document, "readers", "reader: agency, state, linked", NULL);
+    const size_t shown = print_table(out, document, "objects", "part: id, label, name", NULL);
+    if (shown < document_number(document, "parts"))
+        buf_put_format(out, "%zu of %" PRIu64 " parts; --offset and --limit show others.\n", shown,
+                       document_number(document, "parts"));
+    return buf_result(out);
+}
+
+static enum outcome show_run(const struct invocation *invocation) {
+    struct ask_publication ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "from")), 0, 0};
+    enum outcome outcome = number_option(invocation, "offset", &ask.offset);
+    if (outcome == OUTCOME_SUCCESS) outcome = number_option(invocation, "limit", &ask.limit);
+    return outcome == OUTCOME_SUCCESS ? client_print(invocation, QUESTION_OF(PUBLICATION, ask_publication, &ask), show_words)
+                                      : outcome;
+}
+
+static enum err recall_words(struct buf *out, struct bytes document) {
+    const uint64_t ended = document_number(document, "ended"), kept = document_number(document, "kept");
+    const struct bytes id = document_string(document, "id");
+    const bool dry = document_flag(document, "dry_run");
+    buf_put_format(out, "%" PRIu64 " part%s %s", ended, ended == 1 ? "" : "s", dry ? "would be recalled" : "withdrawn");
+    if (kept > 0)
+        buf_put_format(out, "; %" PRIu64 " more %s with the readers of other publications alone", kept,
+                       dry         ? "would stay"
+                       : kept == 1 ? "stays"
+                                   : "stay");
+    if (dry)
+        buf_put_text(out, ". Nothing was done.\n");
+    else
+        buf_put_format(out, ". `comity publication show %.*s` shows which readers erased.\n", (int)id.size, (const char *)id.data);
+    return buf_result(out);
+}
+
+static enum outcome recall_run(const struct invocation *invocation) {
+    const struct ask_whole_recall ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "reason")),
+                                         command_has(invocation, "erasure"), command_has(invocation, "dry-run")};
+    struct client client;
+    struct buf document = {0};
+    enum outcome outcome = recalling_reason(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS && !ask.dry_run) recalling_wait_tell(&client);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_document(&client, QUESTION_OF(WHOLE_RECALL, ask_whole_recall, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), recall_words);
+    client_close(&client);
+    buf_free(&document);
+    return outcome;
+}
+
+static const struct command_verb verbs[] = {
+    {"list", "", list_run},
+    {"show", "PUBLICATION|OBJECT-ID", show_run},
+    {"recall", "PUBLICATION|OBJECT-ID", recall_run},
+    {0},
+};
+
+static const struct command_option options[] = {
+    {"received", NULL, "list: the partners' publications, and not this agency's"},
+    {"search", "WORDS", "list: only those with a part that has all these words"},
+    {"before", "POSITION", "list: go on where an earlier list ended"},
+    {"limit", "N", "list, show: so many publications or parts; 50 by default, 1,000 at most"},
+    {"offset", "N", "show: pass over so many parts"},
+    {"from", "NAME", "show: the object's author, if several agencies have an object with that id"},
+    {"reason", "TEXT", "recall: the reason, sealed to the readers; list, show: the reason for looking, for the ledger"},
+    {"erasure", NULL, "recall: the law requires it, so the parts are erased from all other publications too"},
+    {"dry-run", NULL, "recall: count what would be recalled, and change nothing"},
+    {0},
+};
+
+const struct command cmd_publication = {
+    .name = "publication",
+    .synopsis = "list [--received] [--search WORDS] | show PUBLICATION|OBJECT-ID | recall PUBLICATION|OBJECT-ID --reason TEXT",
+    .summary = "list what was published or received, see who has it, and recall it as a whole",
+    .details =
+        "A publication is what one `comity publish`, one upload or one TAXII POST sent: a list, a bundle, a MISP event. An input\n"
+        "that mostly repeats an earlier one to the same recipients continues it. An object stands for its newest publication.\n"
+        "`recall` takes all parts back. A part that another publication of this agency has too stays at that one's readers alone.\n"
+        "Any node of the agency can do it, and completes it even if the command is interrupted.\n"
+        "Partners' objects, and those that earlier releases published, are grouped as they arrived.",
+    .prints_json = true,
+    .looks = "list show",
+    .options = options,
+    .verbs = verbs,
+    .verb_optional = true,
+};

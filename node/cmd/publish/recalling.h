@@ -1,0 +1,13 @@
+/* recalling: what the commands that recall have in common (cmd_recall.c). */
+#ifndef NODE_RECALLING_H
+#define NODE_RECALLING_H
+
+#include "node/cmd/cli/client.h"
+
+/* Checks --reason. */
+enum outcome recalling_reason(const struct invocation *invocation) MUST_USE;
+/* A recall is an entry of this node's log, so it waits while the node may not write one, as after a start without any peer. Says
+   so. */
+void recalling_wait_tell(struct client *client);
+
+#endif

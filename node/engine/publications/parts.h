@@ -1,0 +1,33 @@
+/* parts: notes what a client publishes, and enters it in the register as one publication. An input that mostly repeats an earlier
+   one of the same user to the same recipients continues that publication, so a list that is published every hour stays one. */
+#ifndef NODE_PARTS_H
+#define NODE_PARTS_H
+
+#include "node/engine/publications/register.h"
+#include "node/engine/publish/items.h"
+
+struct parts {
+    struct buf notes;
+    uint64_t stored;       /* how many of the noted objects were stored before */
+    bool covered;          /* one of them is a new report, which makes a new publication */
+    struct secrecy source; /* of all of them */
+    uint64_t continues;    /* the publication that they belong to in any case; 0: not decided */
+    uint64_t last;         /* the publication that was last entered for this connection; 0: none */
+};
+CLIENT_STATE(parts);
+
+/* Call with the verdict on each item that a client has sent. */
+void parts_note(struct engine *engine, struct client *client, const struct item *item, unsigned flags,
+                const struct item_verdict *verdict);
+/* Call at the end of an input, also if it is broken off, and before its publication is dropped. */
+void parts_close(struct engine *engine, struct client *client);
+void parts_left(struct engine *engine, struct client *client);
+
+/* Did the recall of a publication take this object from one of the recipients, and leave it to others? Then it stays recalled for
+   them like any other part. */
+bool parts_bar(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
+
+/* Sorts the readers of a head that is being made, and cuts them to its limit. The head then points into `readers`. */
+void parts_readers_set(struct publication_head *head, struct buf *readers);
+
+#endif

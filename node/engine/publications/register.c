@@ -1,0 +1,236 @@
+#include "node/engine/publications/register.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/objects/ends.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PART_BYTES     12
+#define PARTS_PER_FACT (MEMORY_VALUE_BYTES_MAX / PART_BYTES)
+#define SLOTS_MIN      256
+#define IDLE_MS        (10 * 60 * 1000ull)
+
+SCHEMA(publication_head, UINT(time_ms), UINT(last_count), BOOL(everybody), BOOL(others), FIXED_OR_EMPTY(group_id),
+       BIN(readers, 0, REGISTER_READERS_MAX *REGISTER_READER_BYTES), BIN(withheld, 0, REGISTER_WITHHELD_BYTES),
+       RECORD(source, secrecy), CHARS(by));
+
+uint32_t part_version(const struct item *item) {
+    uint8_t key[crypto_shorthash_KEYBYTES] = {[8] = (uint8_t)item->tlp}, hash[crypto_shorthash_BYTES];
+    put_be64(key, item->modified_ms);
+    crypto_shorthash(hash, item->marks.size > 0 ? item->marks.data : key, item->marks.size, key);
+    return get_be32(hash);
+}
+
+bool publication_grouped(const struct publication_head *head) { return !sodium_is_zero(head->group_id, HASH_BYTES); }
+
+enum publication_reach publication_reaches(const struct publication_head *head, const uint8_t *agency_id, const uint8_t *group_id) {
+    for (size_t at = 0; at + REGISTER_READER_BYTES <= head->readers.size; at += REGISTER_READER_BYTES)
+        if (memcmp(head->readers.data + at, agency_id, REGISTER_READER_BYTES) == 0) return REACH_NAMED;
+    const bool member = group_id && memcmp(head->group_id, group_id, HASH_BYTES) == 0;
+    return head->everybody || head->others || member ? REACH_OPEN : REACH_NONE;
+}
+
+void register_id_text(char out[static REGISTER_ID_CHARS + 1], uint64_t id) {
+    uint8_t bytes[8];
+    put_be64(bytes, id);
+    hex_encode(out, bytes_of(bytes, sizeof bytes));
+}
+
+uint64_t register_id_read(struct bytes text) {
+    uint8_t bytes[8];
+    return text.size == REGISTER_ID_CHARS && hex_decode(bytes, sizeof bytes, text) ? get_be64(bytes) : 0;
+}
+
+/* --- the index --- */
+
+void register_free(struct engine *engine) {
+    struct registry *registry = registry_of(engine);
+    for (size_t i = 0; i < registry->count; i++) buf_free(&registry->list[i].head);
+    free(registry->list);
+    free(registry->slots);
+    buf_free(&registry->found);
+    *registry = (struct registry){0};
+}
+
+static size_t place_of(const struct registry *registry, uint64_t id) {
+    size_t low = 0, high = registry->count;
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (registry->list[middle].id < id)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+static struct registered *row_take(struct registry *registry, uint64_t id) {
+    const size_t at = place_of(registry, id);
+    if (at < registry->count && registry->list[at].id == id) return &registry->list[at];
+    struct registered *grown = array_room(registry->list, registry->count, &registry->capacity, sizeof *grown);
+    if (!grown) return NULL;
+    registry->list = grown;
+    memmove(grown + at + 1, grown + at, (registry->count++ - at) * sizeof *grown);
+    grown[at] = (struct registered){.id = id};
+    return &grown[at];
+}
+
+static size_t slot_first(const struct registry *registry, uint64_t mark) { return mark & (registry->slot_capacity - 1); }
+
+static size_t slot_next(const struct registry *registry, size_t at) { return (at + 1) & (registry->slot_capacity - 1); }
+
+static bool slots_grow(struct registry *registry) {
+    struct inclusion *before = registry->slots;
+    const size_t count = registry->slot_capacity;
+    struct inclusion *slots = calloc(count ? 2 * count : SLOTS_MIN, sizeof *slots);
+    if (!slots) return false;
+    registry->slots = slots;
+    registry->slot_capacity = count ? 2 * count : SLOTS_MIN;
+    for (size_t i = 0; i < count; i++) {
+        size_t at = slot_first(registry, before[i].mark);
+        while (before[i].id != 0 && slots[at].id != 0) at = slot_next(registry, at);
+        if (before[i].id != 0) slots[at] = before[i];
+    }
+    free(before);
+    return true;
+}
+
+static bool part_index(struct registry *registry, struct registered *row, struct part part) {
+    bool counted = false;
+    if (4 * (registry->slot_count + 1) > 3 * registry->slot_capacity && !slots_grow(registry)) return false;
+    size_t at = slot_first(registry, part.mark);
+    for (; registry->slots[at].id != 0; at = slot_next(registry, at)) {
+        const struct inclusion *other = &registry->slots[at];
+        if (other->mark != part.mark || other->id != row->id) continue;
+        if (other->version == part.version) return true;
+        counted = true;
+    }
+    registry->slots[at] = (struct inclusion){part.mark, row->id, part.version};
+    registry->slot_count++;
+    row->parts += !counted;
+    return true;
+}
+
+/* False: out of memory. */
+static bool fact_index(void *context, const struct memory_fact *fact) {
+    struct registry *registry = context;
+    if (fact->key.size < 8 || get_be64(fact->key.data) == 0) return true;
+    struct registered *row = row_take(registry, get_be64(fact->key.data));
+    bool good = row != NULL;
+    if (good && fact->kind == FACT_PUBLICATION) {
+        buf_clear(&row->head);
+        if (publication_head_read(&(struct publication_head){0}, fact->value)) buf_put(&row->head, fact->value);
+        good = !row->head.failed;
+    }
+    if (good && fact->kind == FACT_PUBLICATION_RECALLED && fact->value.size == 8) row->recalled_ms = get_be64(fact->value.data);
+    for (size_t at = 0; good && fact->kind == FACT_PUBLICATION_PARTS && at + PART_BYTES <= fact->value.size; at += PART_BYTES)
+        good = part_index(registry, row, (struct part){get_be64(fact->value.data + at), get_be32(fact->value.data + at + 8)});
+    registry->loaded = good;
+    return good;
+}
+
+void register_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    (void)batch;
+    if (registry_of(engine)->loaded) fact_index(registry_of(engine), fact);
+}
+
+enum err register_open(struct engine *engine) {
+    struct registry *registry = registry_of(engine);
+    enum err err = OK;
+    if (!registry->loaded) {
+        register_free(engine);
+        registry->loaded = true;
+        for (uint8_t kind = FACT_PUBLICATION; kind <= FACT_PUBLICATION_RECALLED && err == OK && registry->loaded; kind++)
+            err = memory_each(engine, kind, bytes_of(NULL, 0), fact_index, registry);
+    }
+    registry->used_ms = engine_monotonic_ms(engine);
+    if (err != OK) registry->loaded = false;
+    return err == OK && !registry->loaded ? ERR_MEMORY : err;
+}
+
+void register_work(struct engine *engine) {
+    const struct registry *registry = registry_of(engine);
+    if (registry->count > 0 && engine_monotonic_ms(engine) > registry->used_ms + IDLE_MS) register_free(engine);
+}
+
+/* --- reading --- */
+
+const struct registered *register_find(const struct engine *engine, uint64_t id, struct publication_head *head) {
+    const struct registry *registry = registry_of(engine);
+    const size_t at = place_of(registry, id);
+    if (at == registry->count || registry->list[at].id != id || registry->list[at].head.size == 0) return NULL;
+    return !head || publication_head_read(head, bytes_of_buf(&registry->list[at].head)) ? &registry->list[at] : NULL;
+}
+
+static struct inclusions found_add(struct engine *engine, uint64_t mark) {
+    struct registry *registry = registry_of(engine);
+    for (size_t at = slot_first(registry, mark); registry->slots && registry->slots[at].id != 0; at = slot_next(registry, at))
+        if (registry->slots[at].mark == mark) buf_put_raw(&registry->found, &registry->slots[at], sizeof *registry->slots);
+    if (registry->found.failed) engine_fail(engine, "out of memory for the register of publications");
+    return (struct inclusions){(const void *)registry->found.data, registry->found.size / sizeof *registry->slots};
+}
+
+struct inclusions register_of_mark(struct engine *engine, uint64_t mark) {
+    buf_clear(&registry_of(engine)->found);
+    return found_add(engine, mark);
+}
+
+struct inclusions register_of_object(struct engine *engine, struct bytes id) {
+    struct inclusions found = {0};
+    uint8_t hash[END_HASH_BYTES];
+    buf_clear(&registry_of(engine)->found);
+    for (size_t key = 0; key < end_table_of(engine)->key_count; key++) {
+        ends_hash(engine, key, (struct object_name){engine->agency_id, id}, hash);
+        found = found_add(engine, get_be64(hash));
+    }
+    return found;
+}
+
+enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) {
+    uint8_t key[8];
+    put_be64(key, id);
+    enum err err = memory_get(engine, FACT_PUBLICATION_RECALLED, bytes_of(key, sizeof key), NULL);
+    if (err != ERR_NOT_FOUND) return err == OK ? ERR_NOT_FOUND : err;
+    err = memory_get(engine, FACT_PUBLICATION, bytes_of(key, sizeof key), value);
+    return err == OK && !publication_head_read(head, bytes_of_buf(value)) ? ERR_CORRUPT : err;
+}
+
+/* --- writing --- */
+
+uint64_t register_id_new(struct engine *engine) { return random_u64(&engine->random) | 1; }
+
+static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t kind, uint64_t id, const struct buf *value) {
+    uint8_t key[8 + HASH_BYTES] = {0};
+    const bool parts = kind == FACT_PUBLICATION_PARTS;
+    const struct memory_fact fact = {.kind = kind, .key = bytes_of(key, parts ? 16 : 8), .value = bytes_of_buf(value)};
+    put_be64(key, id);
+    if (parts) hash_of(key + 8, "comity-parts", fact.value, bytes_of(NULL, 0));
+    const enum err err = value->failed ? ERR_MEMORY : memory_put(engine, batch, &fact);
+    if (err == OK) register_learned(engine, batch, &fact);
+    if (err != OK) engine_notice(engine, "the register of publications cannot be written: %s", err_text(err));
+}
+
+void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count) {
+    struct buf value = {0};
+    value.failed = publication_head_write(&value, head) != OK;
+    fact_put(engine, NULL, FACT_PUBLICATION, id, &value);
+    for (size_t first = 0; first < count; first += PARTS_PER_FACT) {
+        buf_clear(&value);
+        for (size_t i = first; i < count && i < first + PARTS_PER_FACT; i++) {
+            buf_put_u64(&value, parts[i].mark);
+            buf_put_u32(&value, parts[i].version);
+        }
+        fact_put(engine, NULL, FACT_PUBLICATION_PARTS, id, &value);
+    }
+    buf_free(&value);
+}
+
+void register_recall(struct engine *engine, struct store_batch *batch, uint64_t id) {
+    struct buf value = {0};
+    buf_put_u64(&value, engine_wall_ms(engine));
+    fact_put(engine, batch, FACT_PUBLICATION_RECALLED, id, &value);
+    buf_free(&value);
+}

@@ -1,0 +1,105 @@
+/* register: this agency's publications, as facts of its memory, so that all of its nodes list and recall them alike. A publication
+   is what one command, upload or POST sent: its recipients, and its parts. A part stands under its mark (recall/recalled.h), so the
+   register has no id, value or title that an erasure would have to find. gossip/AGENCY.md 6.6 */
+#ifndef NODE_REGISTER_H
+#define NODE_REGISTER_H
+
+#include "node/control/secrecy.h"
+#include "node/engine/memory/memory.h"
+#include "node/engine/runtime/principal.h"
+
+#define FACT_PUBLICATION          56 /* publication: a struct publication_head */
+#define FACT_PUBLICATION_PARTS    57 /* publication, a hash: some parts, each a mark (8 bytes) and a version (4) */
+#define FACT_PUBLICATION_RECALLED 58 /* publication: when it was recalled (8 bytes) */
+
+#define REGISTER_READER_BYTES   8 /* of an agency's id */
+#define REGISTER_READERS_MAX    160
+#define REGISTER_WITHHELD_BYTES (1 + 12 * HASH_BYTES)
+#define REGISTER_ID_CHARS       16
+
+struct item;
+
+struct publication_head {
+    uint64_t time_ms;    /* when it was published or last continued; first, so that the later head wins */
+    uint64_t last_count; /* the parts of that input */
+    bool everybody;
+    bool others;                  /* it has readers that `readers` lacks: too many, or not known */
+    uint8_t group_id[HASH_BYTES]; /* zeros: none */
+    struct bytes readers;         /* sorted, without this agency */
+    struct bytes withheld;        /* ownlog/exclusion.h */
+    struct secrecy source;        /* of all parts */
+    char by[PRINCIPAL_TEXT_BYTES];
+};
+SCHEMA_FOR(publication_head);
+
+struct part {
+    uint64_t mark;
+    uint32_t version; /* part_version */
+};
+/* Tells the versions of one object apart, by date, label and marks. */
+uint32_t part_version(const struct item *item);
+
+/* How a publication reaches an agency. Of two publications of one object, the nearer one decides about that agency. */
+enum publication_reach {
+    REACH_NONE,
+    REACH_OPEN, /* it may have got the parts later, as a new partner or a new member of the group */
+    REACH_NAMED
+};
+/* `group_id`: that of the version which the agency holds; null: none. */
+enum publication_reach publication_reaches(const struct publication_head *head, const uint8_t *agency_id, const uint8_t *group_id);
+bool publication_grouped(const struct publication_head *head);
+
+/* --- writing --- */
+
+uint64_t register_id_new(struct engine *engine);
+/* Records a publication, or continues it with more parts. */
+void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count);
+void register_recall(struct engine *engine, struct store_batch *batch, uint64_t id);
+
+/* --- reading: an index is made from the facts when it is first needed, and dropped when it has been idle for a while --- */
+
+struct registered {
+    uint64_t id, recalled_ms; /* recalled_ms 0: it stands */
+    uint64_t parts;
+    struct buf head; /* encoded; empty: a sibling's fact is still on its way */
+};
+
+/* That one publication has an object in one version. */
+struct inclusion {
+    uint64_t mark, id; /* id 0: a free slot */
+    uint32_t version;
+};
+struct inclusions {
+    const struct inclusion *list;
+    size_t count;
+};
+
+struct registry {
+    bool loaded;
+    uint64_t used_ms;
+    struct registered *list; /* by id */
+    size_t count, capacity;
+    struct inclusion *slots; /* open addressing */
+    size_t slot_count, slot_capacity;
+    struct buf found;
+};
+MODULE_STATE(registry);
+
+/* Call in each round before the functions below. Their results are valid until the next call of a function of this file. */
+enum err register_open(struct engine *engine) MUST_USE;
+/* Null: unknown. `head`, which may be null, points into the register. */
+const struct registered *register_find(const struct engine *engine, uint64_t id, struct publication_head *head);
+struct inclusions register_of_mark(struct engine *engine, uint64_t mark);
+struct inclusions register_of_object(struct engine *engine, struct bytes id);
+
+/* Needs no index: a publication's head, which points into `value`. ERR_NOT_FOUND: unknown, or recalled. */
+enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;
+
+void register_id_text(char out[static REGISTER_ID_CHARS + 1], uint64_t id);
+uint64_t register_id_read(struct bytes text); /* 0: it is none */
+
+memory_handler register_learned;
+void register_work(struct engine *engine);
+void register_free(struct engine *engine);
+
+#endif

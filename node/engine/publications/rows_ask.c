@@ -1,0 +1,369 @@
+/* The requests that list and show publications (node/control/requests_publications.h). */
+#include "node/engine/publications/asking.h"
+
+#include "gossip/core/delivery.h"
+#include "node/control/requests_publications.h"
+#include "node/engine/blocking/sight.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/receipts.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/reply.h"
+#include "node/formats/stix/subject.h"
+#include "node/formats/values/observable.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define WINDOW_FIRST 16384 /* cursors */
+#define TITLE_BYTES  200
+#define ROW_KEYS     15
+
+enum err publication_asking_begin(struct client *client, const struct frame *frame) {
+    struct publication_asking *asking = publication_asking_of(client);
+    publication_asking_end(NULL, client);
+    asking->sorting = calloc(1, sizeof *asking->sorting);
+    buf_put(&asking->body, frame->body);
+    return asking->sorting ? buf_result(&asking->body) : ERR_MEMORY;
+}
+
+void publication_asking_end(struct engine *engine, struct client *client) {
+    struct publication_asking *asking = publication_asking_of(client);
+    (void)engine;
+    if (asking->sorting) sorting_free(asking->sorting);
+    free(asking->sorting);
+    free(asking->words);
+    buf_free(&asking->body);
+    buf_free(&asking->parts);
+    *asking = (struct publication_asking){0};
+}
+
+bool publication_asking_busy(const struct engine *engine) {
+    for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
+        if (engine->clients[i].used && engine->clients[i].go_on && publication_asking_of(&engine->clients[i])->sorting) return true;
+    return false;
+}
+
+static uint64_t limit_of(uint64_t asked) {
+    return asked == 0 ? PUBLICATIONS_LIMIT_USUAL : asked < PUBLICATIONS_LIMIT_MAX ? asked : PUBLICATIONS_LIMIT_MAX;
+}
+
+/* Only those who may ask for the readers of an object learn those of a publication. */
+static bool sees_readers(const struct client *client) { return (client->principal.role & (BY_LOGIN | BY_ANALYSTS)) != 0; }
+
+static void shown_record(struct engine *engine, struct client *client, uint64_t count) {
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
+    ledger_session_look(engine, client, sight_exit(&sight), client->principal.name);
+    ledger_session_shown(engine, client, sight_exit(&sight), client->principal.name, count);
+}
+
+/* --- a row --- */
+
+/* The object's name, or else its first value. With `cover`, the title of its MISP event comes first, and *cover gets the id of the
+   event or report. */
+static void name_put(struct buf *out, const struct item *item, struct buf *cover) {
+    struct jsontree tree;
+    struct subject subject;
+    out->failed |= jsontree_init(&tree) != OK;
+    if (!out->failed && subject_read(&subject, &tree, item)) {
+        buf_put(out, cover && subject.title.size > 0 ? subject.title : jsontree_string(&tree, subject.root, "name"));
+        if (cover && subject.class == SUBJECT_REPORT) buf_put(cover, subject.id);
+    }
+    if (out->size == 0 && item->observable_count > 0) observable_text(out, item->observables[0]);
+    if (out->size > TITLE_BYTES) out->size = TITLE_BYTES;
+    while (!pack_utf8_valid(bytes_of_buf(out))) out->size--;
+    jsontree_free(&tree);
+}
+
+static uint32_t names_put(const struct engine *engine, struct buf *out, const struct publication_head *head) {
+    uint32_t count = 0;
+    for (size_t i = 0; i < engine->name_count; i++) {
+        if (publication_reaches(head, engine->names[i].agency_id, NULL) != REACH_NAMED) continue;
+        pack_write_str(out, bytes_of_text(engine->names[i].name));
+        count++;
+    }
+    return count;
+}
+
+/* Writes ROW_KEYS keys. */
+static void row_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row) {
+    const struct sorting *sorting = publication_asking_of(client)->sorting;
+    struct publication_head head = {0};
+    struct object_view view;
+    struct marks marks;
+    struct document_rows types = {0}, to = {0};
+    struct buf readers = {0}, title = {0}, cover = {0};
+    char id[ITEM_ID_BYTES_MAX + 1] = "";
+    uint8_t author[AGENCY_ID_BYTES];
+    memcpy(author, engine->agency_id, AGENCY_ID_BYTES);
+    if (sorting->own && !sorting_head(engine, row, &head, &readers)) head = (struct publication_head){0};
+    if (row->parts > 0 && object_view_at(engine, &view, row->title) == OK) {
+        name_put(&title, &view.item, &cover);
+        memcpy(id, view.item.id.data, view.item.id.size);
+        memcpy(author, view.author, AGENCY_ID_BYTES);
+        if (marks_decode(&marks, view.item.marks) == OK && marks.group.size == HASH_BYTES && !sorting->own)
+            memcpy(head.group_id, marks.group.data, HASH_BYTES);
+    }
+    const struct registered *entry = row->id != 0 ? register_find(engine, row->id, NULL) : NULL;
+    const bool whole = entry && secrecy_shown(engine, &client->principal, &head.source);
+    const struct group_known *group = publication_grouped(&head) ? groups_find(engine, head.group_id) : NULL;
+    if (entry) register_id_text(id, row->id);
+    if (sees_readers(client)) to.count = names_put(engine, &to.values, &head);
+    for (const struct row_type *type = row->types; type < row->types + ROW_TYPES_MAX && type->count > 0; type++)
+        document_row(&types, KEY("count", type->count), KEY("type", sorting->types[type->type]));
+    document_keys(out, KEY("author", AGENCY(engine, author)), KEY("by", sees_readers(client) ? head.by : ""),
+                  KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""), KEY("id", id),
+                  KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
+                  KEY("parts", row->parts), KEY("published", whole ? entry->parts : row->parts),
+                  KEY("recalled_ms", entry ? entry->recalled_ms : 0), KEY("time_ms", entry ? head.time_ms : row->time_ms),
+                  KEY("title", bytes_of_buf(&title)), KEY("to", &to), KEY("to_all", head.everybody), KEY("types", &types));
+    out->failed |= title.failed || cover.failed;
+    buf_free(&readers);
+    buf_free(&title);
+    buf_free(&cover);
+    buf_free(&types.values);
+    buf_free(&to.values);
+}
+
+/* --- the list --- */
+
+/* Own rows are ordered by time, others by their runs. */
+static uint64_t position(const struct row *row) { return row->run != 0 ? row->run : row->time_ms; }
+
+static int row_compare(const void *one, const void *other) {
+    const struct row *a = one, *b = other;
+    if (position(a) != position(b)) return position(a) < position(b) ? 1 : -1;
+    return a->first != b->first ? (a->first < b->first ? 1 : -1) : a->id < b->id ? 1 : -(a->id > b->id);
+}
+
+/* Dates the rows of the register, and adds those of which no part is left. */
+static enum err own_rows_complete(struct engine *engine, struct client *client, struct sorting *sorting) {
+    const struct registry *registry = registry_of(engine);
+    struct publication_head head;
+    for (size_t i = 0; i < registry->count; i++) {
+        if (!register_find(engine, registry->list[i].id, &head)) continue;
+        struct row *row = sorting_row(sorting, registry->list[i].id);
+        if (!row) return ERR_MEMORY;
+        row->time_ms = head.time_ms;
+        row->matches |= row->parts == 0 && !sorting->words && secrecy_shown(engine, &client->principal, &head.source);
+    }
+    for (size_t i = 0; i < sorting->count; i++) sorting->rows[i].run = 0;
+    return OK;
+}
+
+static bool is_listed(const struct row *row, uint64_t before) {
+    return row->matches && (row->parts > 0 || row->id != 0) && (before == 0 || position(row) < before);
+}
+
+static enum err list_answer(struct engine *engine, struct client *client, const struct ask_publications *ask) {
+    struct sorting *sorting = publication_asking_of(client)->sorting;
+    struct document_rows rows = {0};
+    struct buf document = {0};
+    uint64_t last = 0, next = sorting->own ? 0 : sorting->from;
+    const enum err err = sorting->own ? own_rows_complete(engine, client, sorting) : OK;
+    if (err != OK) return err;
+    if (sorting->count > 1) qsort(sorting->rows, sorting->count, sizeof *sorting->rows, row_compare);
+    for (const struct row *row = sorting->rows; row < sorting->rows + sorting->count; row++) {
+        if (!is_listed(row, ask->before)) continue;
+        /* Rows of one position stay together. */
+        if (rows.count >= limit_of(ask->limit) && position(row) != last) {
+            next = last;
+            break;
+        }
+        last = position(row);
+        rows.count++;
+        pack_write_map(&rows.values, ROW_KEYS);
+        row_put(engine, client, &rows.values, row);
+    }
+    shown_record(engine, client, rows.count);
+    document_map(&document, KEY("cursor", next), KEY("publications", &rows));
+    buf_free(&rows.values);
+    return server_document(client, client->tag, &document);
+}
+
+/* Received publications are read in growing windows, from the newest. False: no further one is needed. */
+static bool window_next(struct publication_asking *asking, uint64_t until, const struct ask_publications *ask) {
+    uint64_t count = 0;
+    for (size_t i = 0; i < asking->sorting->count; i++) count += is_listed(&asking->sorting->rows[i], 0);
+    if (until == 0 || count > limit_of(ask->limit)) return false;
+    asking->window = asking->window ? 2 * asking->window : WINDOW_FIRST;
+    sorting_all(asking->sorting, false, until > asking->window ? until - asking->window : 0, until);
+    return true;
+}
+
+static enum err list_go_on(struct engine *engine, struct client *client) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct ask_publications ask;
+    enum err err = ask_publications_read(&ask, bytes_of_buf(&asking->body)) ? OK : ERR_FORMAT;
+    if (err == OK) err = sorting_turn(asking->sorting, engine, &client->principal);
+    if (err == OK && (!asking->sorting->done || (!asking->sorting->own && window_next(asking, asking->sorting->from, &ask))))
+        return OK;
+    if (err == OK) err = list_answer(engine, client, &ask);
+    publication_asking_end(engine, client);
+    return err;
+}
+
+enum err publications_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct ask_publications ask;
+    const uint64_t end = store_cursor_end(engine->store);
+    const enum err err = publication_asking_begin(client, frame);
+    if (err != OK || !ask_publications_read(&ask, bytes_of_buf(&asking->body))) return ERR_MEMORY;
+    if (ask.words.size > 0 && !(asking->sorting->words = asking->words = malloc(sizeof *asking->words))) return ERR_MEMORY;
+    if (asking->words) words_read(asking->words, ask.words);
+    if (bytes_equal_text(ask.side, "received"))
+        (void)window_next(asking, ask.before != 0 && ask.before < end ? ask.before : end, &ask);
+    else
+        sorting_all(asking->sorting, true, 0, end);
+    server_later(client, frame->tag, list_go_on);
+    return OK;
+}
+
+/* --- the readers of an own publication --- */
+
+struct answers {
+    struct engine *engine;
+    uint64_t id;
+    struct buf blocks; /* struct own_block */
+    struct answer_of {
+        const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
+        bool awaited;
+        enum recall_state reached;
+    } * by_name;
+};
+
+static void block_note(void *context, uint64_t mark, struct own_block block) {
+    struct answers *answers = context;
+    const struct inclusions found = register_of_mark(answers->engine, mark);
+    size_t i = 0;
+    while (i < found.count && found.list[i].id != answers->id) i++;
+    for (size_t at = 0; at < answers->blocks.size && i < found.count; at += sizeof block)
+        if (memcmp(answers->blocks.data + at, &block, sizeof block) == 0) return;
+    if (i < found.count) buf_put_raw(&answers->blocks, &block, sizeof block);
+}
+
+static void answer_note(void *context, const struct recall_reader *reader) {
+    const struct answers *answers = context;
+    for (size_t i = 0; i < answers->engine->name_count && reader->agency; i++) {
+        struct answer_of *answer = &answers->by_name[i];
+        if (strcmp(answers->engine->names[i].name, reader->agency) != 0) continue;
+        const bool behind = reader->awaited != answer->awaited ? reader->awaited : reader->receipt.state < answer->reached;
+        if (!answer->state || behind) *answer = (struct answer_of){reader->state, reader->awaited, reader->receipt.state};
+    }
+}
+
+static enum err answers_gather(struct answers *answers) {
+    enum err err = recalled_objects_each(answers->engine, block_note, answers);
+    for (size_t at = 0; err == OK && at < answers->blocks.size; at += sizeof(struct own_block)) {
+        struct own_block block;
+        memcpy(&block, answers->blocks.data + at, sizeof block);
+        err = recall_readers(answers->engine, block, answer_note, answers);
+        if (err == ERR_NOT_FOUND) err = OK;
+    }
+    return err == OK ? buf_result(&answers->blocks) : err;
+}
+
+static bool is_waiting(const struct engine *engine, const struct sorting *sorting, const uint8_t *agency_id) {
+    const struct member *members = (const void *)sorting->members.data;
+    for (size_t i = 0; owed_list_of(engine, agency_id) && i < sorting->members.size / sizeof *members; i++)
+        if (owed_has(engine, agency_id, members[i].cursor)) return true;
+    return false;
+}
+
+/* New partners and new members of a group get a publication whole, so its first part tells who they are. */
+static void later_find(struct engine *engine, const struct row *row, struct holders *out) {
+    struct object_view view;
+    uint8_t id[ITEM_ID_BYTES_MAX];
+    if (row->parts == 0 || object_view_at(engine, &view, row->first) != OK) return;
+    const uint64_t modified_ms = view.item.modified_ms;
+    const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
+    holders_of(engine, held_versions(engine, name), modified_ms, NULL, out);
+}
+
+static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,
+                            struct document_rows *out) {
+    struct answers answers = {engine, row->id, .by_name = calloc(engine->name_count + 1, sizeof *answers.by_name)};
+    struct publication_head head;
+    struct holders later = {0};
+    struct buf readers = {0};
+    const bool recalled = row->id != 0 && register_find(engine, row->id, NULL)->recalled_ms != 0;
+    enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
+    later_find(engine, row, &later);
+    if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
+    for (size_t i = 0; err == OK && i < engine->name_count; i++) {
+        const uint8_t *agency_id = engine->names[i].agency_id;
+        const enum publication_reach reach =
+            publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
+        const char *state = answers.by_name[i].state;
+        if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
+        if (!state) state = recalled ? "nothing recalled" : is_waiting(engine, sorting, agency_id) ? "waits" : "sent";
+        document_row(out, KEY("agency", engine->names[i].name),
+                     KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
+                     KEY("state", state));
+    }
+    holders_free(&later);
+    buf_free(&readers);
+    buf_free(&answers.blocks);
+    free(answers.by_name);
+    return err;
+}
+
+/* --- one publication --- */
+
+static void objects_put(struct engine *engine, const struct sorting *sorting, const struct ask_publication *ask,
+                        struct document_rows *out) {
+    const struct member *members = (const void *)sorting->members.data;
+    struct object_view view;
+    struct buf name = {0};
+    for (uint64_t i = ask->offset; i < sorting->members.size / sizeof *members && out->count < limit_of(ask->limit); i++) {
+        if (object_view_at(engine, &view, members[i].cursor) != OK) continue;
+        buf_clear(&name);
+        name_put(&name, &view.item, NULL);
+        document_row(out, KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)), KEY("name", bytes_of_buf(&name)),
+                     KEY("type", view.item.type));
+    }
+    buf_free(&name);
+}
+
+static enum err show_answer(struct engine *engine, struct client *client, const struct ask_publication *ask) {
+    struct sorting *sorting = publication_asking_of(client)->sorting;
+    const struct row *row = sorting_found(sorting, engine, &client->principal);
+    struct document_rows objects = {0}, readers = {0};
+    struct buf document = {0};
+    if (!row) return server_refuse(client, ERR_NOT_FOUND, NO_PUBLICATION);
+    enum err err = sorting->own && sees_readers(client) ? readers_put(engine, sorting, row, &readers) : OK;
+    if (err == OK) {
+        objects_put(engine, sorting, ask, &objects);
+        pack_write_map(&document, ROW_KEYS + 3);
+        row_put(engine, client, &document, row);
+        document_keys(&document, KEY("objects", &objects), KEY("readers", &readers), KEY("shared", row->shared));
+        shown_record(engine, client, objects.count);
+        err = server_document(client, client->tag, &document);
+    }
+    buf_free(&objects.values);
+    buf_free(&readers.values);
+    return err;
+}
+
+static enum err show_go_on(struct engine *engine, struct client *client) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct ask_publication ask;
+    enum err err = ask_publication_read(&ask, bytes_of_buf(&asking->body)) ? register_open(engine) : ERR_FORMAT;
+    if (err == OK && !asking->sorting->done) err = sorting_turn(asking->sorting, engine, &client->principal);
+    if (err == OK && !asking->sorting->done) return OK;
+    if (err == OK) err = show_answer(engine, client, &ask);
+    publication_asking_end(engine, client);
+    return err;
+}
+
+enum err publications_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_publication *ask = frame->record;
+    enum err err = publication_asking_begin(client, frame);
+    if (err == OK) err = sorting_one(publication_asking_of(client)->sorting, engine, client, ask->id, ask->author);
+    if (err == OK) server_later(client, frame->tag, show_go_on);
+    return err;
+}

@@ -1,0 +1,259 @@
+#include "node/engine/publications/staying.h"
+
+#include "node/engine/objects/holders.h"
+#include "node/engine/policy/facts.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/table/generate.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A publication of the object. */
+struct claim {
+    struct publication_head head;
+    uint32_t version;
+    bool recalled;
+};
+
+/* A shown version of the object. */
+struct shown {
+    const struct held_version *held;
+    uint32_t version;
+    bool listed; /* a value of a list: each list has a version of its own, and none replaces another */
+    struct holders holders;
+};
+
+struct weighing {
+    struct engine *engine;
+    struct staying *out;
+    struct claim *claims;
+    struct shown *shown; /* the newest first */
+    size_t claim_count, shown_count;
+    bool ended; /* the object has ends, so a publication's readers may have lost it */
+};
+
+static void stays_clear(struct staying *staying) {
+    for (size_t i = 0; i < staying->count; i++) {
+        buf_free(&staying->list[i].agencies);
+        buf_free(&staying->list[i].withheld);
+    }
+    *staying = (struct staying){.list = staying->list, .capacity = staying->capacity};
+}
+
+void staying_free(struct staying *staying) {
+    stays_clear(staying);
+    free(staying->list);
+    *staying = (struct staying){0};
+}
+
+/* --- the facts --- */
+
+static enum err claims_gather(struct weighing *weighing, struct recalled_publication recalled, struct bytes id) {
+    const struct inclusions found = register_of_object(weighing->engine, id);
+    weighing->claims = calloc(found.count + 1, sizeof *weighing->claims);
+    if (!weighing->claims) return ERR_MEMORY;
+    if (recalled.id == 0) weighing->claims[weighing->claim_count++] = (struct claim){.head = *recalled.head, .recalled = true};
+    for (const struct inclusion *each = found.list; each < found.list + found.count; each++) {
+        struct claim *claim = &weighing->claims[weighing->claim_count];
+        const struct registered *row = register_find(weighing->engine, each->id, &claim->head);
+        if (!row) continue;
+        claim->version = each->version;
+        claim->recalled = row->recalled_ms != 0 || row->id == recalled.id;
+        weighing->claim_count++;
+    }
+    return OK;
+}
+
+static enum err shown_gather(struct weighing *weighing, struct held_versions held, const struct principal *principal) {
+    struct engine *engine = weighing->engine;
+    struct buf copy = {0};
+    enum err err = (weighing->shown = calloc(held.count + 1, sizeof *weighing->shown)) ? held.err : ERR_MEMORY;
+    for (size_t i = held.count; i-- > 0 && err == OK;) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        size_t same = 0;
+        if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
+        if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
+        weighing->out->unseen |= principal && !principal_sees(principal, &item);
+        const uint32_t version = part_version(&item);
+        while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
+        if (same < weighing->shown_count) continue;
+        struct shown *shown = &weighing->shown[weighing->shown_count++];
+        *shown = (struct shown){.held = &held.list[i], .version = version};
+        shown->listed = held.count > 1 && generate_made(engine->agency_id, &item);
+        buf_clear(&copy);
+        buf_put(&copy, encoded); /* its page may leave the cache */
+        err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
+        if (err == OK) holders_of(engine, held, item.modified_ms, &item, &shown->holders);
+    }
+    buf_free(&copy);
+    return err;
+}
+
+/* Was the claim's version recalled since? Then the object is back through another publication, and not through this one. */
+static bool is_void(const struct weighing *weighing, const struct claim *claim, struct ends ends) {
+    uint64_t modified_ms = 0;
+    for (size_t i = 0; i < weighing->shown_count; i++)
+        if (weighing->shown[i].version == claim->version) modified_ms = weighing->shown[i].held->version.modified_ms;
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
+        if (end->kind <= END_ERASED && end->at_ms > claim->head.time_ms && end->modified_ms >= modified_ms) return true;
+    return false;
+}
+
+static void claims_sift(struct weighing *weighing, struct bytes id) {
+    const struct ends ends = ends_of(weighing->engine, (struct object_name){weighing->engine->agency_id, id});
+    size_t kept = 0;
+    for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++)
+        if (claim->recalled || !is_void(weighing, claim, ends)) weighing->claims[kept++] = *claim;
+    weighing->claim_count = kept;
+    weighing->ended = ends.count > 0;
+}
+
+/* --- who keeps which version --- */
+
+static enum publication_reach nearest(const struct weighing *weighing, bool recalled, const uint8_t *agency_id,
+                                      const struct shown *shown) {
+    enum publication_reach most = REACH_NONE;
+    for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++) {
+        const uint8_t *group_id = shown->held->grouped ? shown->held->group_id : NULL;
+        const enum publication_reach reach = publication_reaches(&claim->head, agency_id, group_id);
+        if (claim->recalled == recalled && reach > most) most = reach;
+    }
+    return most;
+}
+
+/* Does a standing publication keep exactly this version alive? An older one must not become current again. */
+static bool keeps(const struct weighing *weighing, const struct claim *claim, const struct shown *shown) {
+    const bool newest = shown->held->version.modified_ms == weighing->shown->held->version.modified_ms;
+    return !claim->recalled && claim->version == shown->version && (newest || shown->listed);
+}
+
+/* The holders do not tell of a copy that a sibling sealed to one partner alone, but the register does. */
+static bool was_sent(const struct weighing *weighing, const struct shown *shown, const uint8_t *agency_id) {
+    if (weighing->ended && !holders_agency(&shown->holders, agency_id)) return false;
+    for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++)
+        if (keeps(weighing, claim, shown) && publication_reaches(&claim->head, agency_id, NULL) == REACH_NAMED) return true;
+    return false;
+}
+
+/* Publishing refuses an item for all recipients if one of them may not have it, so that one is left out here. */
+static bool may_have(struct engine *engine, uint64_t cursor, const uint8_t *agency_id) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct marks marks;
+    struct policy_object object;
+    struct policy_facts facts;
+    struct verdict verdict;
+    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || !policy_object_of(&object, &marks, &item)) return false;
+    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
+    facts.reader.recipients = 1;
+    facts.reader.named = facts.reader.exception = true;
+    policy_decide(&verdict, &object, &facts.reader, &facts.context);
+    return verdict.allow;
+}
+
+static struct stay *stay_of(struct weighing *weighing, const struct shown *shown) {
+    struct staying *out = weighing->out;
+    for (size_t i = 0; i < out->count; i++)
+        if (out->list[i].cursor == shown->held->cursor) return &out->list[i];
+    struct stay *grown = array_room(out->list, out->count, &out->capacity, sizeof *grown);
+    if (!grown) return NULL;
+    out->list = grown;
+    struct stay *stay = &grown[out->count++];
+    *stay = (struct stay){.cursor = shown->held->cursor};
+    for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++) {
+        if (!keeps(weighing, claim, shown)) continue;
+        stay->everybody |= claim->head.everybody;
+        if (stay->grouped || !publication_grouped(&claim->head)) continue;
+        stay->grouped = true;
+        memcpy(stay->group_id, claim->head.group_id, HASH_BYTES);
+        buf_put(&stay->withheld, claim->head.withheld);
+    }
+    return stay;
+}
+
+/* The newest version that a standing publication sent the agency; otherwise the newest that it holds, if it is to keep that. */
+static const struct shown *kept_by(const struct weighing *weighing, const uint8_t *agency_id) {
+    const struct shown *shown = weighing->shown, *end = shown + weighing->shown_count;
+    for (const struct shown *each = shown; each < end; each++)
+        if (was_sent(weighing, each, agency_id)) return each;
+    while (shown < end && !holders_agency(&shown->holders, agency_id)) shown++;
+    return shown < end && nearest(weighing, false, agency_id, shown) >= nearest(weighing, true, agency_id, shown) ? shown : NULL;
+}
+
+static enum err stays_find(struct weighing *weighing) {
+    struct engine *engine = weighing->engine;
+    for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
+        const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
+        const struct shown *shown = kept_by(weighing, agency_id);
+        if (!shown || !may_have(engine, shown->held->cursor, agency_id)) continue;
+        struct stay *stay = stay_of(weighing, shown);
+        if (stay) buf_put_raw(&stay->agencies, agency_id, AGENCY_ID_BYTES);
+        if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
+    }
+    return OK;
+}
+
+/* --- is there anything to take? --- */
+
+static bool includes(const struct publication_head *head, const struct publication_head *other) {
+    if (other->others || (other->everybody && !head->everybody)) return false;
+    if (head->withheld.size > 0 && !bytes_equal(head->withheld, other->withheld)) return false;
+    for (size_t at = 0; at + REGISTER_READER_BYTES <= other->readers.size; at += REGISTER_READER_BYTES)
+        if (publication_reaches(head, other->readers.data + at, NULL) != REACH_NAMED) return false;
+    return true;
+}
+
+static bool is_unchanged(const struct weighing *weighing, const struct publication_head *recalled) {
+    for (size_t i = 0; i < weighing->claim_count && weighing->shown_count == 1; i++)
+        if (keeps(weighing, &weighing->claims[i], weighing->shown) && includes(&weighing->claims[i].head, recalled)) return true;
+    return false;
+}
+
+enum err staying_find(struct staying *out, struct engine *engine, struct recalled_publication recalled, struct bytes id,
+                      const struct principal *principal) {
+    struct weighing weighing = {.engine = engine, .out = out};
+    stays_clear(out);
+    enum err err = claims_gather(&weighing, recalled, id);
+    if (err == OK) err = shown_gather(&weighing, held_versions(engine, id), principal);
+    if (err == OK && weighing.shown_count > 0) {
+        claims_sift(&weighing, id);
+        for (size_t i = 0; i < weighing.claim_count; i++) out->claimed |= !weighing.claims[i].recalled && !recalled.erasure;
+        out->cursor = weighing.shown->held->cursor;
+        out->modified_ms = weighing.shown->held->version.modified_ms;
+        out->fate = !recalled.erasure && is_unchanged(&weighing, recalled.head) ? FATE_UNCHANGED : FATE_ENDS;
+    }
+    if (out->fate == FATE_ENDS && !recalled.erasure) err = stays_find(&weighing);
+    if (out->count > 0) out->fate = FATE_NARROWS;
+    for (size_t i = 0; i < weighing.shown_count; i++) holders_free(&weighing.shown[i].holders);
+    free(weighing.shown);
+    free(weighing.claims);
+    return err;
+}
+
+bool staying_claimed(struct engine *engine, struct bytes id) {
+    const struct inclusions found = register_of_object(engine, id);
+    for (size_t i = 0; i < found.count; i++) {
+        const struct registered *row = register_find(engine, found.list[i].id, NULL);
+        if (row && row->recalled_ms == 0) return true;
+    }
+    return false;
+}
+
+bool staying_awaited(struct engine *engine, struct bytes id, struct bytes agencies) {
+    const struct inclusions found = register_of_object(engine, id);
+    for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
+        bool reached = memcmp(agencies.data + at, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        for (const struct inclusion *each = found.list; each < found.list + found.count && !reached; each++) {
+            struct publication_head head;
+            const struct registered *row = register_find(engine, each->id, &head);
+            reached = row && row->recalled_ms == 0 &&
+                      publication_reaches(&head, agencies.data + at, NULL) >= (head.others ? REACH_OPEN : REACH_NAMED);
+        }
+        if (!reached) return false;
+    }
+    return true;
+}

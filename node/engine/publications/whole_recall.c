@@ -1,0 +1,357 @@
+#include "node/engine/publications/whole_recall.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_publications.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/publications/asking.h"
+#include "node/engine/publications/staying.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/publish/outbox_record.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define STEP_ITEMS 8192 /* that one step of a job looks at */
+#define TURN_PARTS 1024 /* that a request weighs in one round */
+#define RETRY_MS   10000
+
+SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX));
+
+static void job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t id) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_WHOLE_RECALL "%016" PRIx64, id);
+}
+
+static enum err job_keep(struct store_batch *batch, const struct whole_job *job) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    const enum err err = whole_job_write(&value, job);
+    job_name(name, job->id);
+    if (err == OK) store_batch_meta(batch, name, bytes_of_buf(&value));
+    buf_free(&value);
+    return err;
+}
+
+static bool is_part(struct engine *engine, uint64_t publication, struct bytes id) {
+    const struct inclusions found = register_of_object(engine, id);
+    for (size_t i = 0; i < found.count; i++)
+        if (found.list[i].id == publication) return true;
+    return false;
+}
+
+/* --- a step of a job --- */
+
+struct step {
+    struct engine *engine;
+    struct store_batch *batch;
+    const struct whole_job *job;
+    struct publication_head head;
+    struct staying staying;
+    struct buf *records; /* for the outbox, one for each set of readers */
+    size_t record_count, record_capacity;
+};
+
+static enum err stay_queue(struct step *step, const struct stay *stay) {
+    struct page_head page;
+    struct item item;
+    struct bytes encoded;
+    struct marks marks;
+    struct buf agencies = {0}, head = {0};
+    enum err err = store_item(step->engine->store, stay->cursor, &page, &item, &encoded);
+    if (err == OK) err = marks_decode(&marks, item.marks);
+    if (err != OK) return err;
+    buf_put_raw(&agencies, step->engine->agency_id, AGENCY_ID_BYTES);
+    buf_put(&agencies, bytes_of_buf(&stay->agencies));
+    /* Personal data that went by an exception is not new to those who keep it. */
+    struct outbox_record record = {.recipients = stay->everybody  ? OUTBOX_EVERYBODY
+                                                 : marks.personal ? OUTBOX_EXCEPTION
+                                                                  : OUTBOX_NAMED,
+                                   .group_set = stay->grouped,
+                                   .agencies = bytes_of_buf(&agencies),
+                                   .withheld = bytes_of_buf(&stay->withheld)};
+    memcpy(record.group_id, stay->group_id, HASH_BYTES);
+    err = agencies.failed ? ERR_MEMORY : outbox_record_write(&head, &record);
+    struct buf *out = step->records, *end = out + step->record_count;
+    while (out < end && (out->size < head.size || memcmp(out->data, head.data, head.size) != 0)) out++;
+    if (err == OK && out == end && (out = array_room(step->records, step->record_count, &step->record_capacity, sizeof *out))) {
+        step->records = out;
+        out += step->record_count++;
+        *out = head;
+        head = (struct buf){0};
+    }
+    if (err == OK && out) outbox_record_item(out, OUTBOX_ITEM_KEPT, encoded);
+    buf_free(&agencies);
+    buf_free(&head);
+    return err != OK ? err : out ? buf_result(out) : ERR_MEMORY;
+}
+
+/* `said`: the content that stays barred (struct end). */
+static void end_put(struct step *step, struct bytes id, uint64_t modified_ms, enum end_kind kind, uint64_t said) {
+    const struct object_name name = {step->engine->agency_id, id};
+    struct end end = ending_upto(step->engine, name, step->job->erasure ? END_ERASED : kind, modified_ms);
+    end.said = said;
+    ending_put(step->engine, step->batch, name, &end, (struct ending_reason){step->job->reason, step->head.source});
+}
+
+static enum err part_end(struct step *step, struct bytes id) {
+    struct engine *engine = step->engine;
+    const struct staying *staying = &step->staying;
+    struct page_head page;
+    struct item item;
+    struct bytes encoded;
+    enum err err = staying_find(&step->staying, engine,
+                                (struct recalled_publication){step->job->id, &step->head, step->job->erasure}, id, NULL);
+    if (err != OK || staying->fate == FATE_GONE || staying->fate == FATE_UNCHANGED) return err;
+    for (size_t i = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i]);
+    if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
+    if (err != OK) return err;
+    if (staying->fate == FATE_NARROWS || staying->claimed)
+        end_put(step, id, staying->modified_ms, END_DROPPED, 0);
+    else
+        end_put(step, id, staying->modified_ms, END_RECALLED, ends_said(engine, step->batch, &item));
+    return OK;
+}
+
+static uint64_t foreign_skip(void *context, uint64_t cursor) {
+    const struct engine *engine = context;
+    struct page_head head;
+    for (size_t i = 0; i < STEP_ITEMS && store_page_head(engine->store, cursor, &head) == OK; i++) {
+        if (memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) break;
+        cursor = head.cursor + head.item_count;
+    }
+    return cursor;
+}
+
+/* Ends the next parts, and stores how far it has come. */
+static enum err step_make(struct step *step, struct whole_job *job) {
+    struct engine *engine = step->engine;
+    struct walk walk = {.engine = engine,
+                        .depth = WALK_CURRENT,
+                        .after = job->after,
+                        .before = job->before,
+                        .items_max = STEP_ITEMS,
+                        .skip = foreign_skip,
+                        .context = engine};
+    struct object_view view;
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    enum err err = OK;
+    while (err == OK && walk_next(&walk, &view)) {
+        const bool own = !view.via && memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        if (own && is_part(engine, job->id, view.item.id)) err = part_end(step, view.item.id);
+        if (err != OK) walk_back(&walk);
+    }
+    const enum err read = walk_end(&walk);
+    for (size_t i = 0; i < step->record_count; i++)
+        if (!step->records[i].failed) outbox_add(engine, step->batch, bytes_of_buf(&step->records[i]));
+    if (err == OK) err = read;
+    job->after = walk.after;
+    job_name(name, job->id);
+    if (err == OK && walk.done)
+        store_batch_erase_meta(step->batch, name); /* the reason may name a person */
+    else if (job_keep(step->batch, job) != OK)
+        err = ERR_MEMORY;
+    return err;
+}
+
+static bool job_first(void *context, const char *key, struct bytes value) {
+    (void)key;
+    buf_put(context, value);
+    return false;
+}
+
+void whole_recalls_work(struct engine *engine) {
+    struct whole_recalls *recalls = whole_recalls_of(engine);
+    struct step step = {.engine = engine};
+    struct whole_job job;
+    struct buf value = {0};
+    if (!recalls->due) return;
+    engine_wake_at(engine, recalls->retry_ms);
+    if (engine_monotonic_ms(engine) < recalls->retry_ms) return;
+    engine_settle(engine);
+    enum err err = store_meta_each(engine->store, META_WHOLE_RECALL, job_first, &value);
+    recalls->due = err != OK || value.size > 0;
+    if (err == OK && recalls->due) err = whole_job_read(&job, bytes_of_buf(&value)) ? register_open(engine) : ERR_CORRUPT;
+    if (err == OK && recalls->due && !register_find(engine, job.id, &step.head)) err = ERR_CORRUPT;
+    if (err == OK && recalls->due && !(step.batch = store_batch_new(engine->store))) err = ERR_MEMORY;
+    if (step.batch) {
+        step.job = &job;
+        err = step_make(&step, &job);
+        recalls->wait.end = ending_of(engine)->next;
+        store_commit(engine->store, step.batch, 0);
+    }
+    if (err != OK && recalls->retry_ms == 0)
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "a publication cannot be recalled whole: %s; the node keeps trying",
+                     err_text(err));
+    recalls->retry_ms = err == OK ? 0 : engine_monotonic_ms(engine) + RETRY_MS;
+    for (size_t i = 0; i < step.record_count; i++) buf_free(&step.records[i]);
+    free(step.records);
+    staying_free(&step.staying);
+    buf_free(&value);
+}
+
+enum err whole_recalls_load(struct engine *engine) {
+    struct buf value = {0};
+    const enum err err = store_meta_each(engine->store, META_WHOLE_RECALL, job_first, &value);
+    whole_recalls_of(engine)->due = value.size > 0;
+    buf_free(&value);
+    return err;
+}
+
+/* --- the request --- */
+
+static enum err answer(struct client *client, bool dry) {
+    const struct publication_asking *asking = publication_asking_of(client);
+    struct buf body = {0};
+    char id[REGISTER_ID_CHARS + 1] = "";
+    if (asking->id != 0) register_id_text(id, asking->id);
+    document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended), KEY("id", id), KEY("kept", asking->kept),
+                 KEY("parts", asking->ended + asking->kept));
+    return server_document(client, client->tag, &body);
+}
+
+static enum err job_await(struct engine *engine, struct client *client) {
+    const struct whole_recalls *recalls = whole_recalls_of(engine);
+    const enum err err = recalls->retry_ms != 0 ? ERR_CORRUPT : recalls->due ? ERR_BUSY : ending_done(engine, recalls->wait);
+    const char *why = recalls->due ? NULL : publisher_barred(engine);
+    if (err == OK) return outbox_awaits(engine, outbox_of(engine)->urgent_end) ? OK : answer(client, false);
+    if (err != ERR_BUSY)
+        return server_refuse(client, err,
+                             "some parts could not be recalled yet, and the node keeps trying: `comity status` says why");
+    return why ? server_refuse(client, ERR_DENIED, "the recall stopped: %s", why) : OK;
+}
+
+/* A part that waits in the outbox leaves it, unless it waits for the readers of another publication. */
+static bool waiting_take(void *context, const struct item *item, struct bytes agencies) {
+    struct step *step = context;
+    struct engine *engine = step->engine;
+    if (!is_part(engine, step->job->id, item->id)) return false;
+    if (!step->job->erasure && staying_awaited(engine, item->id, agencies)) return false;
+    if (held_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
+        end_put(step, item->id, item->modified_ms, END_RECALLED, ends_said(engine, step->batch, item));
+    return true;
+}
+
+/* A run becomes a publication of the register first. */
+static enum err job_begin(struct engine *engine, struct client *client, const struct ask_whole_recall *ask,
+                          struct publication_head head) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct whole_recalls *recalls = whole_recalls_of(engine);
+    char id[REGISTER_ID_CHARS + 1];
+    uint64_t waited = 0;
+    if (asking->id == 0) {
+        asking->id = register_id_new(engine);
+        head.source = asking->secrecy;
+        register_put(engine, asking->id, &head, (const void *)asking->parts.data, asking->parts.size / sizeof(struct part));
+    }
+    memory_work(engine); /* the register is on disk before the job that reads it */
+    engine_settle(engine);
+    const struct whole_job job = {asking->id, 0, store_cursor_end(engine->store), ask->erasure, ask->reason};
+    struct step step = {.engine = engine, .job = &job, .head = head, .batch = store_batch_new(engine->store)};
+    if (!step.batch) return ERR_MEMORY;
+    if (!recalls->due && ending_done(engine, recalls->wait) != ERR_BUSY)
+        recalls->wait = (struct ending_wait){ending_of(engine)->next, ending_of(engine)->next, true};
+    register_recall(engine, step.batch, asking->id);
+    enum err err = job_keep(step.batch, &job);
+    if (err == OK) err = outbox_take_back(engine, step.batch, waiting_take, &step, &waited);
+    register_id_text(id, asking->id);
+    ledger_act(engine, step.batch, client, "publication recall", id);
+    store_commit(engine->store, step.batch, 0);
+    engine_settle(engine); /* the outbox reads its records again */
+    asking->ended += waited;
+    recalls->due = true;
+    recalls->retry_ms = 0;
+    engine_wake_at(engine, 0);
+    log_event(LOG_RECALL_ASKED, LOG_FIELDS(LOG_NUMBER("objects", asking->ended + asking->kept), LOG_NUMBER("uid", client->uid)),
+              "user %u recalled the publication %s", (unsigned)client->uid, id);
+    return err;
+}
+
+static enum err not_whole(struct client *client) {
+    return server_refuse(client, ERR_DENIED,
+                         "this %s may not see all of this publication, and so may not recall it: ask the node's operator",
+                         principal_role_name(client->principal.role));
+}
+
+static enum err members_weigh(struct engine *engine, struct client *client, struct recalled_publication recalled) {
+    struct publication_asking *asking = publication_asking_of(client);
+    const struct member *members = (const void *)asking->sorting->members.data;
+    const size_t count = asking->sorting->members.size / sizeof *members, end = asking->at + TURN_PARTS;
+    struct staying staying = {0};
+    enum err err = OK;
+    for (; err == OK && asking->at < count && asking->at < end; asking->at++) {
+        struct object_view view;
+        uint8_t room[ITEM_ID_BYTES_MAX];
+        if (object_view_at(engine, &view, members[asking->at].cursor) != OK) continue;
+        const struct bytes id = bytes_of(memcpy(room, view.item.id.data, view.item.id.size), view.item.id.size);
+        if (recalled.id == 0) {
+            buf_put_raw(&asking->parts, &(struct part){recalled_mark(engine, NULL, id), part_version(&view.item)},
+                        sizeof(struct part));
+            secrecy_join(&asking->secrecy, object_secrecy(engine, &view));
+        }
+        err = staying_find(&staying, engine, recalled, id, &client->principal);
+        if (err == OK && staying.unseen) err = not_whole(client);
+        asking->ended += staying.fate == FATE_ENDS;
+        asking->kept += staying.fate == FATE_UNCHANGED || staying.fate == FATE_NARROWS;
+    }
+    staying_free(&staying);
+    return err != OK ? err : asking->parts.failed ? ERR_MEMORY : asking->at < count ? ERR_BUSY : OK;
+}
+
+/* ERR_BUSY: it goes on in the next round. */
+static enum err request_turn(struct engine *engine, struct client *client, const struct ask_whole_recall *ask) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct sorting *sorting = asking->sorting;
+    struct publication_head head;
+    struct buf readers = {0};
+    enum err err = register_open(engine);
+    if (err == OK && !sorting->done) err = sorting_turn(sorting, engine, &client->principal);
+    if (err != OK || !sorting->done) return err != OK ? err : ERR_BUSY;
+    const struct row *row = sorting_found(sorting, engine, &client->principal);
+    if (!row) return server_refuse(client, ERR_NOT_FOUND, NO_PUBLICATION);
+    if (!sorting->own)
+        return server_refuse(client, ERR_DENIED, "this is another agency's publication: only its author can recall it");
+    asking->id = row->id;
+    err = sorting_head(engine, row, &head, &readers) ? OK : ERR_CORRUPT;
+    if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&
+        (sorting->hidden || !secrecy_shown(engine, &client->principal, &head.source)))
+        err = not_whole(client);
+    if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
+    if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);
+    buf_free(&readers);
+    return err;
+}
+
+static enum err request_go_on(struct engine *engine, struct client *client) {
+    struct publication_asking *asking = publication_asking_of(client);
+    struct ask_whole_recall ask;
+    const enum err err = ask_whole_recall_read(&ask, bytes_of_buf(&asking->body)) ? request_turn(engine, client, &ask) : ERR_FORMAT;
+    if (err == ERR_BUSY) return OK;
+    sorting_free(asking->sorting);
+    free(asking->sorting);
+    asking->sorting = NULL;
+    if (err != OK || ask.dry_run) return err != OK ? err : answer(client, true);
+    server_later(client, client->tag, job_await);
+    return OK;
+}
+
+enum err whole_recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_whole_recall *ask = frame->record;
+    if (client->principal.role != BY_LOGIN && (ask->erasure || !client->principal.writes))
+        return server_refuse(client, ERR_DENIED, "this %s may not %s; nothing was recalled",
+                             principal_role_name(client->principal.role), ask->erasure ? "erase" : "recall");
+    if (ask->reason.size > RECALL_REASON_BYTES_MAX)
+        return server_refuse(client, ERR_RANGE, "the reason may have %d bytes; nothing was recalled", RECALL_REASON_BYTES_MAX);
+    engine_settle(engine);
+    enum err err = publication_asking_begin(client, frame);
+    if (err == OK) err = sorting_one(publication_asking_of(client)->sorting, engine, client, ask->id, bytes_of(NULL, 0));
+    if (err == OK) server_later(client, frame->tag, request_go_on);
+    return err;
+}

@@ -1,0 +1,29 @@
+/* whole_recall: recalls a publication. The request weighs every part, and marks the publication in the register. A durable job
+   then walks this agency's objects, gives each part its end (recall/ending.h), and puts what stays (staying.h) into the outbox, in
+   the same batch.
+
+   Meta key "secret/whole-recall/PUBLICATION": a struct whole_job, deleted when every part has its end. */
+#ifndef NODE_WHOLE_RECALL_H
+#define NODE_WHOLE_RECALL_H
+
+#include "node/engine/recall/ending.h"
+
+struct whole_job {
+    uint64_t id;
+    uint64_t after, before; /* the cursors that are left; what is published anew lies beyond them */
+    bool erasure;
+    struct bytes reason;
+};
+SCHEMA_FOR(whole_job);
+
+struct whole_recalls {
+    bool due;                /* a job may be stored */
+    uint64_t retry_ms;       /* the last step has failed; 0: it has not */
+    struct ending_wait wait; /* the ends of the jobs so far */
+};
+MODULE_STATE(whole_recalls);
+
+enum err whole_recalls_load(struct engine *engine) MUST_USE;
+void whole_recalls_work(struct engine *engine);
+
+#endif

@@ -1,0 +1,94 @@
+#include "node/formats/cover.h"
+
+#include "gossip/codec/pack.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/table/made.h"
+
+#include <string.h>
+
+const char *cover_words_fault(const struct cover_words *words) {
+    if (words->title.size == 0 && words->summary.size + words->source.size > 0) return "a summary or a source needs a title";
+    if (!pack_utf8_valid(words->title) || !pack_utf8_valid(words->summary) || !pack_utf8_valid(words->source))
+        return "title, summary and source must be UTF-8";
+    if (words->title.size > COVER_TITLE_BYTES) return "the title may have 512 bytes";
+    if (words->summary.size > COVER_SUMMARY_BYTES) return "the summary may have 16 KiB";
+    return words->source.size > COVER_SOURCE_BYTES ? "the source may have 2 KiB" : NULL;
+}
+
+void cover_free(struct cover *cover) {
+    buf_free(&cover->parts);
+    *cover = (struct cover){0};
+}
+
+static struct bytes id_at(const struct cover *cover, size_t at) {
+    return bytes_of(cover->parts.data + at + 2, cover->parts.data[at + 1]);
+}
+
+static size_t part_next(const struct cover *cover, size_t at) { return at + 2 + id_at(cover, at).size; }
+
+void cover_add(struct cover *cover, const struct item *item) {
+    if (item->tlp == TLP_NONE || item->id.size > ITEM_ID_BYTES_MAX) return;
+    if (bytes_equal_text(item->type, "marking-definition") || bytes_equal_text(item->type, "extension-definition")) return;
+    if (cover->count == COVER_PARTS_MAX) {
+        cover->left_out++;
+        return;
+    }
+    buf_put_u8(&cover->parts, (uint8_t)item->tlp);
+    buf_put_u8(&cover->parts, (uint8_t)item->id.size);
+    buf_put(&cover->parts, item->id);
+    cover->count++;
+}
+
+void cover_drop(struct cover *cover, struct bytes id) {
+    size_t at = cover->at;
+    if (cover->parts.failed || cover->parts.size == 0) return;
+    do {
+        if (cover->parts.data[at] != TLP_NONE && bytes_equal(id_at(cover, at), id)) {
+            cover->parts.data[at] = TLP_NONE;
+            cover->count--;
+            cover->at = at;
+            return;
+        }
+        at = part_next(cover, at) % cover->parts.size;
+    } while (at != cover->at);
+}
+
+static bool is_address(struct bytes text) {
+    const bool web =
+        (text.size > 7 && memcmp(text.data, "http://", 7) == 0) || (text.size > 8 && memcmp(text.data, "https://", 8) == 0);
+    return web && !memchr(text.data, ' ', text.size);
+}
+
+static void source_put(struct json_out *json, struct bytes source) {
+    json_out_key(json, "external_references");
+    json_out_array(json);
+    json_out_map(json, KEY("source_name", source), KEY_IF(is_address(source), KEY("url", source)));
+    json_out_array_end(json);
+}
+
+/* The members that make the report what it is, and so its id. Returns the strictest label. */
+static enum tlp content_put(struct buf *out, const struct cover *cover, const struct cover_words *words) {
+    struct json_out json = json_out_of(out);
+    enum tlp tlp = TLP_NONE;
+    json_out_keys(&json, KEY("name", words->title), KEY_IF(words->summary.size > 0, KEY("description", words->summary)));
+    if (words->source.size > 0) source_put(&json, words->source);
+    json_out_key(&json, "object_refs");
+    json_out_array(&json);
+    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at)) {
+        if (cover->parts.data[at] == TLP_NONE) continue;
+        tlp = tlp_stricter(tlp, (enum tlp)cover->parts.data[at]);
+        json_out_string(&json, id_at(cover, at));
+    }
+    json_out_array_end(&json);
+    return tlp;
+}
+
+enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words) {
+    struct buf content = {0};
+    if (words->title.size == 0 || cover->count == 0 || cover->parts.failed) return buf_result(&cover->parts);
+    const enum tlp tlp = content_put(&content, cover, words);
+    const struct made made = {.type = "report", .name = bytes_of_buf(&content), .members = bytes_of_buf(&content), .tlp = tlp};
+    const enum err err = content.failed ? ERR_MEMORY : made_deliver(&made, options, (struct intake_place){.line = 1});
+    buf_free(&content);
+    return err;
+}

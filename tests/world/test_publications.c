@@ -1,0 +1,310 @@
+/* A publication is listed, shown and recalled as a whole, at every node of its agency. */
+#include "tests/world/askers.h"
+#include "tests/world/parts.h"
+
+#include "node/engine/publications/register.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define assert_has(text, part)   assert_non_null(strstr(text, part))
+#define assert_lacks(text, part) assert_null(strstr(text, part))
+
+struct id {
+    char text[ITEM_ID_BYTES_MAX + 1];
+};
+
+static struct id member_of(const char *json, const char *key) {
+    struct id id;
+    char wanted[40];
+    snprintf(wanted, sizeof wanted, "\"%s\":\"", key);
+    assert_has(json, wanted);
+    const char *at = strstr(json, wanted) + strlen(wanted);
+    snprintf(id.text, sizeof id.text, "%.*s", (int)strcspn(at, "\""), at);
+    return id;
+}
+
+static size_t count_of(const char *text, const char *part) {
+    size_t count = 0;
+    for (; (text = strstr(text, part)); text++) count++;
+    return count;
+}
+
+static struct id publish(struct world *world, size_t node, const char *text, const char *how) {
+    const struct id id =
+        member_of(world_must(world, node, "publish %s %s --json", world_file(world, "input", text), how), "publication");
+    world_run(world, 3 * SECOND);
+    return id;
+}
+
+static void recall(struct world *world, size_t node, struct id id, const char *counts) {
+    assert_has(world_must(world, node, "publication recall %s --reason 'the wrong agency'", id.text), counts);
+    world_run(world, MINUTE);
+}
+
+static size_t sibling_add(struct world *world) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, node);
+    world_run(world, MINUTE);
+    return node;
+}
+
+static void test_a_title_makes_a_report(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    const char *how = "--tlp green --to b --title 'Parcel wave' --summary 'Seen since May' --source https://cert.example/parcel";
+    const struct id id = publish(world, A, "one.example\ntwo.example\n", how);
+    assert_string_equal(publish(world, A, "one.example\ntwo.example\n", how).text, id.text);
+    assert_has(world_said(world), "\"accepted\":0,\"known\":3");
+    const char *list = world_must(world, B, "publication list --received --json");
+    assert_int_equal(count_of(list, "\"title\":"), 1);
+    assert_has(list, "\"title\":\"Parcel wave\"");
+    assert_has(list, "\"parts\":3");
+    const struct id report = member_of(list, "cover");
+    const char *text = world_must(world, B, "get %s", report.text);
+    assert_has(text, "Seen since May");
+    assert_has(text, "https://cert.example/parcel");
+    assert_int_equal(count_of(text, "indicator--"), 2);
+    assert_has(world_must(world, A, "publication show %s --json", id.text),
+               "{\"agency\":\"b\",\"linked\":true,\"state\":\"sent\"}");
+    assert_has(world_must(world, A, "recall %s --reason 'a wrong title'", report.text), "2 other parts of its publication remain");
+    assert_has(world_said(world), id.text);
+    recall(world, A, id, "2 parts withdrawn");
+    assert_false(world_finds(world, B, "one.example") || world_finds(world, B, "two.example"));
+    world_run(world, 10 * MINUTE);
+    assert_has(world_must(world, A, "publication show %s --json", id.text), "\"state\":\"erased\"");
+    assert_has(world_must(world, A, "publication list"), "(recalled; it had 3)");
+    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b --summary alone", world_file(world, "input", "x.example")),
+                     2);
+    world_close(world);
+}
+
+/* A value can be guessed from its id. */
+static void test_a_report_names_nothing_that_was_refused(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 2);
+    publish(world, A, "secret.example\n", "--tlp red --to c");
+    const char *path = world_file(world, "input", "open.example\nsecret.example\n");
+    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b --title Mixed", path), 3);
+    world_run(world, 3 * SECOND);
+    const struct id report = member_of(world_must(world, B, "publication list --received --json"), "cover");
+    assert_int_equal(count_of(world_must(world, B, "get %s", report.text), "indicator--"), 1);
+    world_close(world);
+}
+
+/* The second list was sealed to c alone, so only the register tells the sibling of it. */
+static void test_a_shared_part_stays_with_the_other_readers(void **state) {
+    (void)state;
+    for (int at_sibling = 0; at_sibling < 2; at_sibling++) {
+        struct world *world = world_open(3, 3);
+        const size_t node = at_sibling ? sibling_add(world) : A;
+        const struct id first = publish(world, A, "both.example\nfirst.example\n", "--tlp green --to b");
+        const struct id second = publish(world, A, "both.example\nsecond.example\n", "--tlp green --to c");
+        world_run(world, 10 * SECOND);
+        assert_has(world_must(world, node, "publication recall %s --reason x --dry-run --json", first.text), "\"ended\":1");
+        assert_true(world_finds(world, B, "first.example"));
+        recall(world, node, first, "1 part withdrawn; 1 more stays");
+        assert_false(world_finds(world, B, "both.example") || world_finds(world, B, "first.example"));
+        assert_true(world_finds(world, C, "both.example") && world_finds(world, A, "both.example"));
+        world_must(world, A, "publish %s --tlp green --to b", world_file(world, "input", "both.example\nfirst.example\n"));
+        assert_has(world_said(world), "2 were recalled before");
+        recall(world, A, second, "2 parts withdrawn");
+        assert_false(world_finds(world, C, "both.example") || world_finds(world, node, "both.example"));
+        world_close(world);
+    }
+}
+
+static void test_a_shared_value_keeps_the_other_label(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 4);
+    publish(world, A, "both.example\nfirst.example\n", "--tlp green --to c");
+    const struct id second = publish(world, A, "both.example\nsecond.example\n", "--tlp amber --to b,c");
+    recall(world, A, second, "1 part withdrawn; 1 more stays");
+    assert_false(world_finds(world, B, "both.example"));
+    assert_has(world_must(world, C, "search both.example"), "GREEN");
+    assert_lacks(world_said(world), "AMBER");
+    world_close(world);
+}
+
+/* c lost the value by a recall, so the first publication does not bring it back. And an erasure spares nobody. */
+static void test_nothing_returns_to_a_reader(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 5);
+    char how[200];
+    publish(world, A, "one.example\nother.example\n", "--tlp green --to b,c");
+    snprintf(how, sizeof how, "--tlp green --to b --again %s", world_id(world, A, "one.example"));
+    world_must(world, A, "recall one.example --reason 'not for c'");
+    world_run(world, MINUTE);
+    recall(world, A, publish(world, A, "one.example\n", how), "1 part withdrawn.");
+    assert_false(world_finds(world, B, "one.example") || world_finds(world, C, "one.example"));
+    world_must(world, A, "publication recall %s --erasure --reason law",
+               publish(world, A, "other.example\n", "--tlp green --to b").text);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "other.example"));
+    world_close(world);
+}
+
+/* At whichever commit the node dies, either nothing has happened or all does, and c keeps its part. */
+static void test_crash_in_the_midst(void **state) {
+    (void)state;
+    bool crashed = true;
+    for (uint64_t commits = 1; crashed; commits += 2) {
+        struct world *world = world_open(3, 6);
+        const struct id first = publish(world, A, "both.example\nfirst.example\n", "--tlp green --to b,c");
+        publish(world, A, "both.example\nsecond.example\n", "--tlp green --to c");
+        world_crash_at(world, A, commits);
+        world_ask(world, A, "publication recall %s --reason wrong", first.text);
+        crashed = world_crashed(world, A);
+        world_start(world, A);
+        world_run(world, MINUTE);
+        const bool done = strstr(world_must(world, A, "publication list"), "(recalled;") != NULL;
+        assert_true(done || crashed);
+        assert_int_equal(world_finds(world, B, "first.example"), !done);
+        assert_int_equal(world_finds(world, B, "both.example"), !done);
+        assert_true(world_finds(world, C, "both.example"));
+        world_close(world);
+    }
+}
+
+static void test_parts_that_wait_in_the_outbox(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 7);
+    world_cut(world, A, B);
+    world_cut(world, A, C);
+    world_stop(world, A);
+    world_start(world, A);
+    const struct id first = publish(world, A, "both.example\nfirst.example\n", "--tlp green --to b");
+    publish(world, A, "both.example\n", "--tlp green --to c");
+    recall(world, A, first, "2 parts withdrawn");
+    world_heal(world, A, B);
+    world_heal(world, A, C);
+    world_run(world, 2 * MINUTE);
+    assert_false(world_finds(world, B, "both.example") || world_finds(world, B, "first.example"));
+    assert_true(world_finds(world, C, "both.example"));
+    world_close(world);
+}
+
+static void event_put(struct buf *out, unsigned number) {
+    buf_put_format(out,
+                   "{\"Event\":{\"uuid\":\"5d0c7e10-22aa-4b6c-8d11-00000000000%u\",\"info\":\"Wave %u\",\"date\":\"2024-05-01\","
+                   "\"timestamp\":\"1714550000\",\"Attribute\":[",
+                   number, number);
+    for (unsigned i = 0; i < 2; i++)
+        buf_put_format(out,
+                       "%s{\"uuid\":\"5d0c7e10-22aa-4b6c-8d11-000000000%u%u1\",\"type\":\"domain\",\"to_ids\":true,"
+                       "\"timestamp\":\"1714550000\",\"value\":\"wave-%u-%u.example\"}",
+                       i ? "," : "", number, i, number, i);
+    buf_put_text(out, "]}}");
+}
+
+static const char *list_text(struct buf *out, unsigned first, unsigned count) {
+    buf_clear(out);
+    for (unsigned i = first; i < first + count; i++) buf_put_format(out, "host-%u.example\n", i);
+    buf_put_u8(out, 0);
+    return (const char *)out->data;
+}
+
+/* A list of several blocks is one row, and so is its next issue at its author. Each MISP event is one. */
+static void test_rows(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 8);
+    struct buf text = {0};
+    const struct id list = publish(world, A, list_text(&text, 0, 4200), "--tlp green --to b");
+    world_run(world, 20 * SECOND);
+    assert_string_equal(publish(world, A, list_text(&text, 7, 4200), "--tlp green --to b").text, list.text);
+    buf_clear(&text);
+    for (unsigned i = 1; i <= 2; i++) {
+        buf_put_text(&text, i == 1 ? "{\"response\":[" : ",");
+        event_put(&text, i);
+    }
+    buf_put_raw(&text, "]}", 3);
+    publish(world, A, (const char *)text.data, "--tlp green --to b");
+    assert_has(world_must(world, A, "publication list --json"), "\"parts\":4207");
+    assert_has(world_said(world), "\"title\":\"Wave 1\"");
+    const char *rows = world_must(world, B, "publication list --received --json");
+    assert_int_equal(count_of(rows, "\"title\":"), 4);
+    assert_has(rows, "\"parts\":4200");
+    assert_has(world_must(world, B, "publication list --received --search wave-2-1 --json"), "\"title\":\"Wave 2\"");
+    assert_int_equal(count_of(world_said(world), "\"title\":"), 1);
+    assert_has(world_must(world, B, "publication show wave-2-1.example"), "wave-2-0.example");
+    assert_lacks(world_said(world), "wave-1-0.example");
+    size_t paged = 0;
+    for (uint64_t before = UINT32_MAX; before != 0; before = strtoull(strstr(world_said(world), "\"cursor\":") + 9, NULL, 10))
+        paged +=
+            count_of(world_must(world, B, "publication list --received --limit 1 --before %llu --json", (unsigned long long)before),
+                     "\"title\":");
+    assert_int_equal(paged, 4);
+    world_refused(world, B, "only its author", "publication recall wave-2-1.example --reason x");
+    recall(world, A, list, "4207 parts withdrawn");
+    assert_false(world_finds(world, B, "host-4206.example"));
+    assert_true(world_finds(world, B, "wave-1-0.example"));
+    buf_free(&text);
+    world_close(world);
+}
+
+/* What an earlier release published is in no register. Here the head of the first publication is made unreadable. */
+static void test_outside_the_register(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 9);
+    const struct id old = publish(world, A, "both.example\nold.example\n", "--tlp green --to c");
+    uint8_t key[8], unreadable = 0xc1;
+    put_be64(key, register_id_read(bytes_of_text(old.text)));
+    const struct memory_fact fact = {.kind = FACT_PUBLICATION, .key = bytes_of(key, 8), .value = bytes_of(&unreadable, 1)};
+    assert_int_equal(memory_put(world->nodes[A].engine, NULL, &fact), OK);
+    register_free(world->nodes[A].engine);
+    recall(world, A, publish(world, A, "both.example\nnew.example\n", "--tlp green --to b"), "1 more stays");
+    assert_true(world_finds(world, C, "both.example") && !world_finds(world, B, "both.example"));
+    assert_has(world_must(world, A, "publication show old.example --json"), "\"to\":[\"c\"]");
+    world_must(world, A, "publication recall old.example --reason old");
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "old.example"));
+    world_close(world);
+}
+
+static void test_users(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 10);
+    struct asker anna, rolf;
+    const struct id mixed = publish(world, A, "value,tlp\nopen.example,green\nclosed.example,amber\n", "--to b");
+    const struct id open = publish(world, A, "plain.example\n", "--tlp green --to b");
+    world_must(world, A, "user add anna --role analyst --max-label green --may act");
+    world_must(world, A, "user add rolf --role reader --max-label green");
+    asker_of_user(&anna, world, A, "anna");
+    asker_of_user(&rolf, world, A, "rolf");
+    assert_int_equal(asker_do(&anna, "publication show", "{\"id\":\"%s\"}", mixed.text), OK);
+    assert_has(asker_said(), "published=1");
+    assert_lacks(asker_said(), "closed.example");
+    assert_int_equal(asker_do(&rolf, "publication show", "{\"id\":\"%s\"}", open.text), OK);
+    assert_has(asker_said(), "readers=[]");
+    assert_int_equal(asker_do(&anna, "publication recall", "{\"id\":\"%s\",\"reason\":\"x\"}", mixed.text), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "publication recall", "{\"id\":\"%s\",\"erasure\":true}", open.text), ERR_DENIED);
+    assert_int_equal(asker_do(&rolf, "publication recall", "{\"id\":\"%s\",\"reason\":\"x\"}", open.text), ERR_DENIED);
+    assert_int_equal(asker_do(&anna, "publication recall", "{\"id\":\"%s\",\"reason\":\"x\"}", open.text), OK);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "open.example") && !world_finds(world, B, "plain.example"));
+    asker_close(&anna);
+    asker_close(&rolf);
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_a_title_makes_a_report),
+        world_test(test_a_report_names_nothing_that_was_refused),
+        world_test(test_a_shared_part_stays_with_the_other_readers),
+        world_test(test_a_shared_value_keeps_the_other_label),
+        world_test(test_nothing_returns_to_a_reader),
+        world_test(test_crash_in_the_midst),
+        world_test(test_parts_that_wait_in_the_outbox),
+        world_test(test_rows),
+        world_test(test_outside_the_register),
+        world_test(test_users),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
