@@ -7,6 +7,7 @@
 #include "node/engine/objects/ends.h"
 #include "node/store/store.h"
 
+#define HELD_RETRY_MS 10000
 #define HELD_SLOTS        1024
 #define HELD_VERSIONS_MAX 100000 /* in the cache, apart from those of the id that was asked for last */
 
@@ -52,6 +53,8 @@ void held_cache_stored(struct engine *engine, uint64_t ticket);
 struct held_versions held_versions(struct engine *engine, struct bytes id);
 /* The same, but none if the id is stored only once. That is known without reading a page, and mostly without the index. */
 struct held_versions held_rivals(struct engine *engine, struct bytes id);
+/* Can all versions be read? Work that depends on them waits until then: it is tried again after HELD_RETRY_MS. */
+static inline bool held_readable(struct engine *engine, struct bytes id) { return held_versions(engine, id).err == OK; }
 /* Null: it is not among them. */
 const struct held_version *held_at(struct held_versions held, uint64_t modified_ms, uint64_t cursor);
 const struct held_version *held_current(struct held_versions held, const uint8_t author[static AGENCY_ID_BYTES]);

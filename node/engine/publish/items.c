@@ -11,12 +11,15 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/publish/outbox.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define KEEP_PAUSE_MS     20
 #define SURELY_FITS_BYTES (250 * 1024) /* an item of this size fits into a block even if it does not compress */
+
+static const char RULE_UNREADABLE[] = "store.unreadable";
 
 static void refuse(struct item_verdict *verdict, enum err err, const char *rule, const char *reason) {
     *verdict = (struct item_verdict){.err = err, .rule = rule, .reason = reason};
@@ -131,6 +134,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are reserved for the mesh");
         return;
     }
+    const struct read_mark reads = store_read_mark(engine->store);
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);
     bool is_new = versions_none(engine, item->id); /* most items are new and need no index lookup */
@@ -169,12 +173,20 @@ static void judge(struct engine *engine, struct publication *publication, struct
         items_look(engine, publication, item, flags, verdict);
     if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
     successor_judge(engine, publication, item, flags, verdict);
+    /* What could not be read may be a later version, or the value under a stricter label. */
+    err = store_read_since(engine->store, reads);
+    if (err != OK) refuse(verdict, err, RULE_UNREADABLE, "the stored objects that it must be compared with cannot be read");
+    known = known && err == OK;
     /* Items converted from MISP are not renewed: a MISP event describes its own day, so fetching it again does not say that its
        values are still in use. */
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
     if (verdict->err == OK && ended) again_allow(engine, item);
+}
+
+enum err items_undecided(const struct item_verdict *verdict) {
+    return verdict->err == ERR_BUSY || verdict->rule == RULE_UNREADABLE ? verdict->err : OK;
 }
 
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
@@ -250,7 +262,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     if (err != OK) return err;
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
     owing_note(publication);
-    if (verdict->err != OK) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
+    if (verdict->err != OK) return items_undecided(verdict);
     if (publication->lacks.size > 0 || verdict->ends) return OK;
     struct buf version = {0};
     if ((flags & CONTROL_ITEM_GENERATED) && publisher_of(engine)->before != 0) version_begin(engine, &version, &item, encoded);

@@ -56,4 +56,7 @@ void items_answer(const struct publication *publication, const struct item_verdi
    the block's ledger row, only much later. */
 void items_source(struct engine *engine, struct client *client);
 
+/* Why the item was neither accepted nor refused: ERR_BUSY, or the error of a read. OK: it was one of the two. */
+enum err items_undecided(const struct item_verdict *verdict) MUST_USE;
+
 #endif

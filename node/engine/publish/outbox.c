@@ -53,7 +53,7 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
     items_judge(engine, publication, encoded, flags, verdict);
     if (verdict->ends) return OK;
     /* A known item that is now published for everybody is marked as such when it leaves the outbox. */
-    if (verdict->err != OK && !publication->unmarked) return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
+    if (verdict->err != OK && !publication->unmarked) return items_undecided(verdict);
     /* --again has had its effect; a later recall counts. */
     outbox_record_item(&publication->box, flags & ~(unsigned)CONTROL_ITEM_AGAIN, encoded);
     publication->box_items++;

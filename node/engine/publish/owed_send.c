@@ -310,8 +310,9 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     struct item item;
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct successors later = {0};
-    enum err err = OK;
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
+    enum err err = held_rivals(engine, item.id).err; /* one of them may have replaced it */
+    if (err != OK) return err;
     sent_find(engine, &item);
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =

@@ -123,9 +123,9 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
 }
 
-void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item,
-                    enum tombstone_cause cause) {
+void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {
     struct ending *ending = ending_of(engine);
+    const struct item *item = object->item;
     struct share_facts facts;
     struct item inside;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
@@ -134,11 +134,14 @@ void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t c
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
     const struct held_versions held = held_rivals(engine, item->id);
-    const struct held_version *found = held_at(held, item->modified_ms, cursor);
+    const struct held_version *found = held_at(held, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, held, found);
-    if (!found || ending->uncovered.size == before) return;
-    const struct held_version last = *found;
+    if (held.err == OK && ending->uncovered.size == before) return;
+    ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
+    struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};
+    memcpy(last.author, passed_on ? facts.object.entry.agency_id : object->head->agency_id, AGENCY_ID_BYTES);
+    memcpy(last.node_id, object->head->node_id, NODE_ID_BYTES);
     const struct object_name name = {last.author, item->id};
     /* Whoever passed an object on takes back its own copy only. And each list is meant for its own recipients, so its version of a
        value does not replace those of other lists. */

@@ -63,9 +63,9 @@ void ending_again(struct engine *engine, struct store_batch *batch, struct objec
 void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
                 struct ending_reason reason);
 
-/* Call before an item is removed from its page. If it is its object's current version, the older ones end. */
-void ending_follows(struct engine *engine, struct store_batch *batch, uint64_t cursor, const struct item *item,
-                    enum tombstone_cause cause);
+/* Call before an item is removed from its page. If it is its object's current version, or that cannot be read, the older ones
+   end. */
+void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause);
 /* Call for each notice of a recall. It may say that the older versions are to stay. */
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice);

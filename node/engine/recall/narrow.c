@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/keys.h"
+#include "node/store/read_failures.h"
 
 #include <string.h>
 
@@ -141,6 +142,7 @@ static void judging_end(struct judging *judging, struct store_batch *batch, stru
 }
 
 bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item) {
+    const struct read_mark reads = store_read_mark(engine->store);
     struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id)};
     for (size_t i = 1; i < judging.held.count; i++) {
         const uint64_t modified_ms = judging.held.list[i].version.modified_ms;
@@ -148,6 +150,7 @@ bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct
         later_judge(&judging, i);
         if (modified_ms > item->modified_ms && covers_older(&judging.later)) break;
     }
+    if (store_read_since(engine->store, reads) != OK) judging.ends = false; /* the review comes back to it */
     judging_end(&judging, batch, item->id);
     return !judging.awaited;
 }

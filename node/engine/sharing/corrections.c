@@ -13,6 +13,7 @@
 #include "node/engine/sharing/reshare.h"
 #include "node/formats/stix/correction.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/held.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
@@ -160,7 +161,10 @@ static void rows_look(struct engine *engine, struct store_batch *batch) {
         }
         row.id = bytes_of(memcpy(id, row.id.data, row.id.size), row.id.size);
         const struct correction_row before = row;
-        if (row.kind == CORRECTION_ARRIVED) {
+        if (!held_readable(engine, row.id)) {
+            corrections_of(engine)->due_ms = MIN(corrections_of(engine)->due_ms, engine_monotonic_ms(engine) + HELD_RETRY_MS);
+            i++;
+        } else if (row.kind == CORRECTION_ARRIVED) {
             const uint64_t number = rows->rows[i].number;
             records_drop(rows, batch, i);
             arrival_look(engine, batch, row);

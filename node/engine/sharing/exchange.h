@@ -31,6 +31,7 @@ struct exchanges {
     /* numbers of the stored rows for this node's shares that are being recalled because the author recalled the object, 8 bytes
        each */
     struct buf withdrawn_rows;
+    uint64_t withdraw_ms; /* monotonic time at which those are tried again that could not be read; 0: there are none */
     bool withdrawing;     /* at least one re-share may still have to be recalled */
     bool telling;         /* a sighting of one of this agency's objects may have to be forwarded to the object's readers */
     uint64_t tell_due_ms; /* earliest time at which sightings are forwarded again (monotonic) */

@@ -8,6 +8,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/lifetime.h"
 #include "gossip/records/recall.h"
+#include "node/engine/objects/held.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -83,7 +84,7 @@ static void older_take_back(struct passing *passing, const uint8_t (*readers)[AG
     }
 }
 
-/* Passes on one object of the group. ERR_FULL: retry later. */
+/* Passes on one object of the group. After an error it is tried again later. */
 static enum err object_pass(struct passing *passing, uint64_t cursor) {
     struct object_view view;
     static uint8_t readers[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
@@ -98,6 +99,11 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;
     *sharing = (struct sharing){0};
     enum err err = sharing_begin(sharing, &view);
+    const enum err unread = err == OK ? held_rivals(engine, sharing->item.id).err : OK; /* older ones may have to be taken back */
+    if (unread != OK) {
+        sharing_free(sharing);
+        return unread;
+    }
     const bool old = cursor < passing->known->pass_old_until;
     size_t count = err == OK ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);

@@ -170,6 +170,7 @@ void makeup_work(struct engine *engine) {
     if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
     changes_look(engine);
     if (!makeup_review(engine)) return;
-    if (outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end) makeup_groups(engine);
+    const bool published = outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end;
+    if (published && makeup->retry_ms == 0) makeup_groups(engine); /* a group's history is whole */
     owed_pump(engine);
 }

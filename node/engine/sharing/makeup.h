@@ -38,6 +38,7 @@ struct makeup {
     uint64_t outbox_end, log_end;
     struct spans unreviewed; /* cursors */
     struct spans undecided;  /* reviewed again when more facts have come */
+    uint64_t retry_ms;       /* or at this monotonic time, if some of them could not be read; else 0 */
     uint64_t reviewed;       /* as stored */
     uint64_t retired;        /* a bit for each own node whose objects this node serves in its place */
 };

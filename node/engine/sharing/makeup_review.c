@@ -12,6 +12,8 @@
 #include "node/engine/recall/narrow.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/store/read_failures.h"
+#include "node/engine/objects/held.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -204,21 +206,32 @@ static uint64_t first_of(const struct spans *spans, uint64_t end) { return spans
 static enum err next_review(struct reviewing *reviewing, uint64_t end) {
     struct engine *engine = reviewing->engine;
     const uint64_t from = first_of(&makeup_of(engine)->unreviewed, end);
+    const struct read_mark reads = store_read_mark(engine->store);
     enum err err = store_page_head(engine->store, from, &reviewing->head);
     uint64_t until = err == ERR_NOT_FOUND ? end : from + 1;
     if (err == OK) {
         until = reviewing->head.cursor + reviewing->head.item_count;
         err = page_review(reviewing);
     }
-    if (err != OK && err != ERR_NOT_FOUND)
-        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s",
+    if (err == OK) err = store_read_since(engine->store, reads);
+    if (err != OK && err != ERR_NOT_FOUND) {
+        engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s; will retry",
                     err_text(err));
+        spans_put(engine, &makeup_of(engine)->undecided, from, until);
+        makeup_of(engine)->retry_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+    }
     return err == ERR_MEMORY ? err : spans_remove(&makeup_of(engine)->unreviewed, from, until);
 }
 
 bool makeup_review(struct engine *engine) {
     struct makeup *makeup = makeup_of(engine);
     const uint64_t end = store_cursor_end(engine->store);
+    if (makeup->retry_ms > engine_monotonic_ms(engine)) {
+        engine_wake_at(engine, makeup->retry_ms);
+    } else if (makeup->retry_ms != 0) {
+        makeup->retry_ms = 0;
+        makeup_learned(engine, NULL, NULL);
+    }
     const bool due = first_of(&makeup->unreviewed, end) < end;
     if (!due && first_of(&makeup->undecided, end) < makeup->reviewed + UNSAVED_MOST) return true;
     struct reviewing reviewing = {.engine = engine, .batch = store_batch_new(engine->store)};

@@ -15,6 +15,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/held.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -191,8 +192,13 @@ static bool tombstone_begin(struct engine *engine) {
     engine_settle(engine); /* finish pending writes, so that a share that was just sent is found */
     buf_clear(&exchanges->withdrawn_rows);
     exchanges->withdrawing = false;
+    exchanges->withdraw_ms = 0;
     for (size_t i = 0; i < records->count; i++) {
         if (!share_row_read(&row, records_at(records, i)) || !row.gone) continue;
+        if (!held_readable(engine, row.object_id)) {
+            exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+            continue;
+        }
         enum err err = carrier_add(engine, &exchanges->withdrawn, &row);
         buf_put_u64(&exchanges->withdrawn_rows, records->rows[i].number);
         if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, "out of memory for a recall");
@@ -205,12 +211,18 @@ static bool tombstone_begin(struct engine *engine) {
 }
 
 void reshare_pump(struct engine *engine) {
-    struct recall_task *task = &exchanges_of(engine)->withdrawn;
-    if (!task->active && (!exchanges_of(engine)->withdrawing || !tombstone_begin(engine))) return;
+    struct exchanges *exchanges = exchanges_of(engine);
+    struct recall_task *task = &exchanges->withdrawn;
+    const bool again = exchanges->withdraw_ms != 0 && exchanges->withdraw_ms <= engine_monotonic_ms(engine);
+    if (exchanges->withdraw_ms != 0 && !again) engine_wake_at(engine, exchanges->withdraw_ms);
+    if (!task->active && (!(exchanges->withdrawing || again) || !tombstone_begin(engine))) return;
     recall_task_go_on(engine, task);
     if (!recall_task_done(engine, task)) return;
+    if (task->failed)
+        exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+    else
+        tombstone_forget(engine);
     recall_task_free(task);
-    tombstone_forget(engine);
 }
 
 /* --- later versions --- */

@@ -47,7 +47,10 @@ unsigned mesh_links(const struct run *run, unsigned slot) {
 }
 
 void mesh_start(struct run *run, unsigned slot) {
-    if (!mesh_node(run, slot)->engine) run->places[slot].looked = UINT64_MAX;
+    if (!mesh_node(run, slot)->engine) {
+        run->places[slot].looked = UINT64_MAX;
+        (void)step_mend(run, &(struct step){.slot = slot}); /* or it may refuse to start */
+    }
     world_start(run->world, run->places[slot].node);
 }
 
