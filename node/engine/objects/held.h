@@ -7,7 +7,7 @@
 #include "node/engine/objects/ends.h"
 #include "node/store/store.h"
 
-#define HELD_RETRY_MS 10000
+#define HELD_RETRY_MS     10000
 #define HELD_SLOTS        1024
 #define HELD_VERSIONS_MAX 100000 /* in the cache, apart from those of the id that was asked for last */
 

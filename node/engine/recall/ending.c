@@ -103,10 +103,24 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
     ending_put(engine, batch, name, &end, reason_of("expired"));
 }
 
+/* An end for the versions before `last`. Of those with its date, one with its label is the same version, sent once more. */
+static struct end end_before(struct engine *engine, struct object_name name, const struct version *last) {
+    struct end end = ends_now(engine, name, END_IMPLIED, last->modified_ms - 1);
+    const struct held_versions held = held_versions(engine, name.id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        const struct version *version = &each->version;
+        if (!each->shown || memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
+        if (version->modified_ms != last->modified_ms || version->tlp == last->tlp) continue;
+        if (end.modified_ms != last->modified_ms || version->written_ms > end.written_ms) end.written_ms = version->written_ms;
+        end.modified_ms = last->modified_ms;
+    }
+    return end;
+}
+
 /* A reader only hides the older versions: it cannot know yet what else their author recalls. */
 static void removal_follows(struct engine *engine, struct store_batch *batch, struct object_name name,
                             const struct held_version *last, enum tombstone_cause cause) {
-    struct end end = ends_now(engine, name, END_IMPLIED, last->version.modified_ms - 1);
+    struct end end = end_before(engine, name, &last->version);
     const uint64_t now_ms = end.at_ms;
     if (cause == TOMBSTONE_RECALL) end.at_ms = ending_of(engine)->recall_written_ms;
     if (!standing_in_force(ends_of(engine, name), &end)) return;

@@ -45,7 +45,8 @@ static void page_change(struct change *change, const struct page *page) {
     for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
         bool gone = encoded.size > 0 && recall_marked(change->marked, page->head.item_first + i);
         if (gone && item_decode(&item, encoded) == OK) {
-            ending_follows(change->engine, change->batch, &(struct arrived){&page->head, page->head.cursor + i, &item}, change->cause);
+            ending_follows(change->engine, change->batch, &(struct arrived){&page->head, page->head.cursor + i, &item},
+                           change->cause);
             recalled_item_removed(change->engine, change->batch, &page->head, page->head.item_first + i, &item);
             store_batch_terms_delete(change->batch, page->head.cursor + i, &item);
             tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);

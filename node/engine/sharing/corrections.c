@@ -14,6 +14,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
@@ -101,6 +102,13 @@ static void row_renew(struct engine *engine, struct store_batch *batch, const ui
     row_keep(engine, batch, SIZE_MAX, cause_id, &row);
 }
 
+/* The admin of a hidden group passes on every version, as long as its author is a member. */
+static bool passed_on_anyway(const struct engine *engine, const struct object_view *view) {
+    struct marks marks;
+    return marks_decode(&marks, view->item.marks) == OK && groups_passes(engine, marks.group, engine->agency_id) &&
+           !groups_shut_out(engine, marks.group, view->author, view->head.arrived_ms);
+}
+
 /* Turns a version that has arrived into what is to be done about it. */
 static void arrival_look(struct engine *engine, struct store_batch *batch, struct correction_row row) {
     struct object_view view;
@@ -112,9 +120,7 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
     row.secrecy = object_secrecy(engine, &view);
     row.corrected = is_correction(&view.item);
     const uint64_t modified_ms = view.item.modified_ms;
-    /* If this agency forwards the object as the admin of a hidden group (`passes`), every version is passed on anyway, so no
-       earlier readers need to be tracked. */
-    const bool unread = corrects_personal_data(&view.item), passes = reshare_admitted(engine, engine->agency_id, &view.item);
+    const bool unread = corrects_personal_data(&view.item), passes = passed_on_anyway(engine, &view);
     if (versions_superseded(engine, &view) && !row.corrected) return;
     row.kind = CORRECTION_UNREAD;
     if (unread) row_renew(engine, batch, sender, row);

@@ -168,6 +168,7 @@ bool step_add(struct run *run, const struct step *step) {
         mesh_must(run, slot, "node add --from %s --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --no-passphrase",
                   mesh_node(run, from)->dir, run->world->dir, 'a' + agency, run->places[slot].node + 1);
     }
+    run->places[slot].empty = step->how != HOW_COPY || run->places[from].empty;
     model_add(&run->model, slot, from, step->how == HOW_COPY);
     chain_changed(run, slot);
     run->model.facts[run->model.fact_count - 1].seen |= BIT(from);
@@ -186,11 +187,14 @@ static void node_lose(struct run *run, unsigned slot) {
 }
 
 static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
-    bool stolen = HAS(run->planted, revoked);
-    mesh_must(run, slot, "node revoke %s %s --key %s/%c.root.key", run->places[revoked].id, stolen ? "--stolen" : "",
-              run->world->dir, slot_names[slot][0]);
+    struct place *place = &run->places[revoked];
+    if (HAS(run->planted, revoked)) {
+        memcpy(place->stolen_id, place->id, sizeof place->id);
+        theft_report(run, slot, revoked);
+    } else {
+        mesh_must(run, slot, "node revoke %s --key %s/%c.root.key", place->id, run->world->dir, slot_names[slot][0]);
+    }
     chain_changed(run, slot);
-    if (stolen) theft_review(run, slot, revoked);
 }
 
 /* One of the agency's first nodes stays, for an added one lacks the earlier objects. */
@@ -237,6 +241,7 @@ bool step_restore(struct run *run, const struct step *step) {
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
     if (only) guards_restored(run, slot);
+    for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);
     mesh_settle(run);
     for (int i = 0; !mesh_ready(run, slot); i++)
         if (i == 20) {
@@ -244,6 +249,8 @@ bool step_restore(struct run *run, const struct step *step) {
             return true;
         }
     mesh_settle(run);
+    for (unsigned stolen = 0; stolen < SLOTS && only; stolen++)
+        if (HAS(run->stolen & slots_of(agency), stolen)) theft_report(run, slot, stolen);
     node_revoke(run, slot, slot);
     return true;
 }

@@ -138,9 +138,11 @@ bool step_plant(struct run *run, const struct step *step) {
     return true;
 }
 
-/* INCIDENTS.md: the operator confirms what the agency itself had granted at the stolen node. */
-void theft_review(struct run *run, unsigned slot, unsigned stolen) {
+/* INCIDENTS.md: the operator revokes the node as stolen, and confirms what the agency itself had granted there. */
+void theft_report(struct run *run, unsigned slot, unsigned stolen) {
     char line[1000] = "grant confirm", id[64], name[64];
+    mesh_must(run, slot, "node revoke %s --stolen --key %s/%c.root.key", run->places[stolen].stolen_id, run->world->dir,
+              slot_names[slot][0]);
     run->planted &= ~BIT(stolen);
     run->stolen |= BIT(stolen);
     mesh_settle(run);

@@ -69,6 +69,24 @@ const struct known known_histories[] = {
     {"a stolen node, two persons and an agreement",
      "two-persons a1; agree a1 b; settle; publish a1 o0 red b plain; publish a1 o1 green bc plain; settle; suspend a2 c; "
      "erase a2 o1 newest; plant a1; revoke a1", CURED},
+    {"recalling the later of two versions with one date",
+     "publish a2 o0 amber bcd plain; settle; publish a1 o0 green b tied; settle; cut a1 a2; cut a2 b1; cut a2 c1; cut a2 d1; "
+     "recall a1 o0 id; settle", CURED},
+    {"a correction by a member that has left a hidden group",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; leave b1; settle; correct b1 o0",
+     CURED},
+    {"narrowing and history while pages cannot be read",
+     "group b1 history; publish b1 o1 green ac plain; settle; unreadable b1 pages; publish b1 o0 green group plain; "
+     "publish b1 o1 green a plain; admit b1 c; settle", CURED},
+    {"a version expires while the index cannot be read",
+     "publish b1 o0 green ac plain; publish b1 o0 green ac expiring; settle; unreadable b1 index; wait 40000", CURED},
+    {"a recall and a correction meet shares that cannot be read",
+     "publish b1 o0 green c plain; publish b1 o1 green c plain; settle; share c1 o0 d; share c1 o1 d; settle; unreadable c1 index; "
+     "recall b1 o0 id; correct b1 o1; settle", CURED},
+    {"an old file while the newer version cannot be read",
+     "publish b1 o0 green c plain; publish b1 o0 green c value; settle; unreadable b1 pages; resend b1 o0 d first", CURED},
+    {"a thief's token in the backup of an only node",
+     "plant d1; backup d1; lose d1; restore d1; lose d1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -246,6 +246,7 @@ bool step_request(struct run *run, const struct step *step) {
                    'a' + step->whom, value_text(number, 0));
     (void)model_fact(&run->model, step->slot, TOPIC_REQUEST(number), true);
     run->asked[number] |= BIT(agency_of(step->slot)) | BIT(step->whom);
+    run->ever_asked[number] |= run->asked[number];
     return true;
 }
 

@@ -27,6 +27,8 @@ struct place {
     struct view shown;
     int highest[OBJECTS];   /* the newest version that it has shown, */
     bool withdrew[OBJECTS]; /* and whether it has shown none since */
+    char stolen_id[33];
+    bool empty; /* it was added without objects */
     bool subscribed;
     struct follower {
         struct view subscription, feed; /* `comity feed --subscription`, and /feed.jsonl */
@@ -42,13 +44,14 @@ struct run {
     struct world *world;
     struct model model;
     struct place places[SLOTS];
-    char ids[OBJECTS][ID_TEXT]; /* that of a list's value is empty until a node has shown it */
-    unsigned held;              /* objects under an evidence hold somewhere */
-    unsigned asked[OBJECTS];    /* agencies that may have a request about the object's first value */
+    char ids[OBJECTS][ID_TEXT];   /* that of a list's value is empty until a node has shown it */
+    unsigned held;                /* objects under an evidence hold somewhere */
+    unsigned ever_asked[OBJECTS]; /* like `asked`, without erasures */
+    unsigned asked[OBJECTS];      /* agencies that may have a request about the object's first value */
     struct block {
         uint8_t node_id[NODE_ID_BYTES];
         uint64_t seq;
-        unsigned object, value, openers; /* openers: agencies that had its page */
+        unsigned object, value, openers; /* openers: slots that had its page */
     } blocks[BLOCKS_MAX];                /* those in which a node had a value when it was taken back */
     size_t block_count;
     unsigned two_persons;                     /* agencies with that rule */
@@ -100,7 +103,7 @@ step_function step_suspend, step_two_persons, step_agree, step_terminate, step_p
 /* Like mesh_ask, for a command that `two_persons` holds back. A second person then confirms it. */
 int guarded_ask(struct run *run, unsigned slot, const char *line);
 void guards_restored(struct run *run, unsigned slot);
-void theft_review(struct run *run, unsigned slot, unsigned stolen); /* after `node revoke --stolen` at `slot` */
+void theft_report(struct run *run, unsigned slot, unsigned stolen);
 void theft_check(struct run *run, unsigned slot);
 
 /* --- disk.c --- */

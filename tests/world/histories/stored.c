@@ -22,7 +22,7 @@ static void block_note(struct run *run, const struct page_head *head, unsigned s
         memcpy(block->node_id, head->node_id, NODE_ID_BYTES);
         run->block_count++;
     }
-    block->openers |= BIT(agency_of(slot));
+    block->openers |= BIT(slot);
 }
 
 void residue_note(struct run *run, unsigned object) {
@@ -64,6 +64,8 @@ static bool row_search(void *context, const char *key, struct bytes value) {
 
 void residue_check(struct run *run, unsigned slot, unsigned object) {
     struct store *store = mesh_node(run, slot)->engine->store;
+    /* A node that was added empty is a mere relay for what went to its siblings before. */
+    unsigned readers = run->places[slot].empty ? BIT(slot) : slots_of(agency_of(slot));
     for (unsigned value = 0; value < run->model.objects[object].count; value++) {
         if (!gone(run, agency_of(slot), object, value)) continue;
         struct search search = {.text = value_text(object, value)};
@@ -73,7 +75,7 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
         if (world_holds(run->world, run->places[slot].node, search.text))
             run_fault(run, FAULT_RESIDUE, "%s has %s in a page", slot_names[slot], search.text);
         for (const struct block *block = run->blocks; block < run->blocks + run->block_count; block++)
-            if (block->object == object && block->value == value && HAS(block->openers, agency_of(slot)) &&
+            if (block->object == object && block->value == value && (block->openers & readers) &&
                 store_payload_exists(store, block->node_id, block->seq))
                 run_fault(run, FAULT_RESIDUE, "%s has %s in the payload of block %llu", slot_names[slot], search.text,
                           (unsigned long long)block->seq);
