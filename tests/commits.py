@@ -38,6 +38,12 @@ def previous():
     return whole("HEAD" if _git("status", "--porcelain", "--untracked-files=no") else "HEAD~1")
 
 
+def extract(commit, folder, *paths):
+    """Writes the commit's files into the folder: all of them, or those below these paths."""
+    with subprocess.Popen(["git", "-C", ROOT, "archive", commit, *paths], stdout=subprocess.PIPE) as archive:
+        subprocess.run(["tar", "-x", "-C", folder], stdin=archive.stdout, check=True)
+
+
 def _run_make(folder, *words):
     # Not what a make around us was told: SAN=1 builds another program.
     environment = {name: value for name, value in os.environ.items()
@@ -94,8 +100,7 @@ def program(commit, build, say, flags=""):
         say("building %s" % commit[:7])
         folder = tempfile.mkdtemp(dir=home)
         try:
-            with subprocess.Popen(["git", "-C", ROOT, "archive", commit], stdout=subprocess.PIPE) as archive:
-                subprocess.run(["tar", "-x", "-C", folder], stdin=archive.stdout, check=True)
+            extract(commit, folder)
             if flags:
                 _lend_objects(folder)
             _make(folder, flags)
