@@ -15,7 +15,7 @@ ONLY_PLAIN = {
     # Sources, texts, packages and other versions.
     "tidy/lint", "tidy/scripts", "tidy/tidy",
     "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme", "e2e/test_service",
-    "e2e/test_guide", "e2e/test_versions", "e2e/clusters/test_sink_package",
+    "e2e/test_guide", "e2e/test_versions", "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
@@ -28,7 +28,7 @@ ONLY_PLAIN = {
     "e2e/console/test_agency_pages",
     "sim/scale", "world/test_clocks", "world/test_histories", "world/test_sisters",
     # Real engines, which take long to start. unit/node/sink/ runs the sink's own logic under the sanitizers.
-    "e2e/clusters/test_jetstream", "e2e/clusters/test_opensearch",
+    "e2e/clusters/test_jetstream", "e2e/clusters/test_opensearch", "e2e/tools/test_run",
     # Thousands of rounds over code that world tests run under the sanitizers.
     "unit/node/engine/test_exchange", "unit/node/engine/test_introducers", "unit/node/engine/test_matters",
     "unit/crypto/test_mlkem", "unit/node/store/test_store_faults", "unit/node/identity/test_thefts",

@@ -24,7 +24,7 @@ static const struct token_tool {
               "  <options>{\"push_sightings\": $S}</options>\n"
               "</integration>\n"},
     {"graylog", "# A data adapter of the type HTTP JSONPath:\n"
-                "Lookup URL:            $U/attributes/restSearch/to_ids:1/value:${key}\n"
+                "Lookup URL:            $U/attributes/restSearch?to_ids=1&limit=1&exactValue=${key}\n"
                 "Single value JSONPath: $.response.Attribute[0].category\n"
                 "HTTP headers:          Authorization: $T\n"},
     {"splunk", "# A MISP instance in the app misp42:\n"
@@ -73,6 +73,7 @@ static const struct token_tool {
      "# Lists with one value a line, for pfSense, OPNsense, FortiGate, Palo Alto and others. HTTP Basic authentication:\n"
      "Addresses: $U/lists/ipv4.txt\n"
      "           $U/lists/ipv6.txt\n"
+     "           $U/lists/all.pfsense\n"
      "Names:     $U/lists/domain.txt\n"
      "URLs:      $U/lists/url.txt\n"
      "           $U/lists/url.paloalto\n"

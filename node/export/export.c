@@ -26,9 +26,22 @@ struct export {
 };
 
 const struct export_format *const export_formats[] = {
-    &export_list,     &export_csv,      &export_hosts, &export_rpz,       &export_nftables,
-    &export_paloalto, &export_fortinet, &export_zeek,  &export_suricata,  &export_suricata_datasets,
-    &export_stix,     &export_jsonl,    &export_misp,  &export_misp_feed, NULL,
+    &export_list,
+    &export_csv,
+    &export_hosts,
+    &export_rpz,
+    &export_nftables,
+    &export_paloalto,
+    &export_fortinet,
+    &export_pfsense,
+    &export_zeek,
+    &export_suricata,
+    &export_suricata_datasets,
+    &export_stix,
+    &export_jsonl,
+    &export_misp,
+    &export_misp_feed,
+    NULL,
 };
 
 const struct export_format *export_format_find(const char *name) {

@@ -171,6 +171,7 @@ struct bytes export_keep(struct export *work, struct bytes text); /* a copy that
 #define EXPORT_ALL_KINDS ((1u << OBSERVABLE_KIND_COUNT) - 2)
 
 extern const struct export_format export_list, export_csv, export_hosts, export_rpz, export_nftables, export_zeek, export_suricata,
-    export_suricata_datasets, export_stix, export_jsonl, export_misp, export_misp_feed, export_paloalto, export_fortinet;
+    export_suricata_datasets, export_stix, export_jsonl, export_misp, export_misp_feed, export_paloalto, export_fortinet,
+    export_pfsense;
 
 #endif

@@ -1,4 +1,4 @@
-/* The plain formats: one value a line, a hosts file, Zeek's intelligence framework. */
+/* The plain formats: one value a line, pfSense's table, a hosts file, Zeek's intelligence framework. */
 #include "gossip/codec/pack.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
@@ -27,6 +27,21 @@ const struct export_format export_list = {
     .kinds = EXPORT_ALL_KINDS & ~EXPORT_KIND(OBSERVABLE_TEXT),
     .blocking = true,
     .unique = true,
+    .row = list_row,
+};
+
+/* --- pfSense takes an empty file for a failed download, and goes on blocking what it had --- */
+
+static void pfsense_head(struct export *work) { buf_put_text(export_out(work), "# URL table, made by comity export\n"); }
+
+const struct export_format export_pfsense = {
+    .name = "pfsense",
+    .summary = "addresses for a URL table of pfSense",
+    .kinds = EXPORT_ADDRESSES,
+    .blocking = true,
+    .unique = true,
+    .remark = "# ",
+    .head = pfsense_head,
     .row = list_row,
 };
 

@@ -57,6 +57,7 @@ JUDGES = {
     unpack.Judge("bind9-utils", ("named-checkzone",)): r"named-checkzone",
     unpack.Judge("crowdsec-custom-bouncer", ("crowdsec-custom-bouncer",)): r"crowdsec-custom-bouncer",
     unpack.Judge("glewlwyd", ("glewlwyd",)): r"providers\.Glewlwyd",
+    unpack.Judge("kcat", ("kcat",)): r'which\("kcat"\)',
     unpack.Judge("nftables", ("nft",)): r'"nft",',
     unpack.Judge("nats-server", ("nats-server",)): r'which\("nats-server"\)',
     unpack.Judge("prometheus", ("promtool",)): r"promtool",

@@ -406,10 +406,9 @@ const struct command cmd_export = {
     .name = "export",
     .synopsis = "FORMAT [--out PATH] [--type T] [--kind K] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--subscription NAME]",
     .summary = "write this node's objects to a file that another tool can load",
-    .details =
-        "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, paloalto and fortinet (URLs), zeek, suricata,\n"
-        "suricata-datasets, stix, jsonl, misp, misp-feed. A value that does not fit the format is left out and counted by\n"
-        "reason; it never makes the file invalid.",
+    .details = "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, pfsense, paloalto and fortinet (URLs), zeek,\n"
+               "suricata, suricata-datasets, stix, jsonl, misp, misp-feed. A value that does not fit the format is left out and\n"
+               "counted by reason; it never makes the file invalid.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -15,6 +15,8 @@
 #define DIGITS_MAX         12
 #define SHOWN_BYTES        40
 #define WILDCARD_TERMS_MAX 32
+/* Not one of MISP's parameters: `value` without operators, for tools that look up whatever stands in a log. */
+#define EXACT_VALUE "exactValue"
 
 /* The part of a MISP search query that a request's parameter sets. */
 enum role {
@@ -47,6 +49,7 @@ struct parameter {
 };
 
 static const struct parameter of_searches[] = {{"value", ROLE_TEXTS, MISP_FILTER_VALUE},
+                                               {EXACT_VALUE, ROLE_TEXTS, MISP_FILTER_VALUE},
                                                {"type", ROLE_TEXTS, MISP_FILTER_TYPE},
                                                {"category", ROLE_TEXTS, MISP_FILTER_CATEGORY},
                                                {"tags", ROLE_TEXTS, MISP_FILTER_TAGS},
@@ -233,7 +236,7 @@ static bool has_wildcard(struct bytes text) {
 
 static enum err term_add(const struct reading *reading, struct misp_term term) {
     struct misp_query *query = reading->query;
-    const bool literal = query->kind == MISP_QUERY_SIGHTING;
+    const bool literal = query->kind == MISP_QUERY_SIGHTING || bytes_equal_text(reading->name, EXACT_VALUE);
     if (term.text.size == 0) return refuse(reading, "give a text, a list of texts, or lists under OR, AND and NOT");
     if (query->term_count == MISP_QUERY_TERMS_MAX) {
         snprintf(query->why, sizeof query->why, "at most %d terms fit into one request; split it", MISP_QUERY_TERMS_MAX);

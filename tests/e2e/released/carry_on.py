@@ -1,5 +1,5 @@
-"""carry_on FILE [ARGUMENT...]: runs a file of stories with the lib.py of its own tree. A failed check whose text is in the JSON list
-COMITY_ACCEPTED is printed as failed, but does not end its story, so the checks behind it still count."""
+"""carry_on FILE [ARGUMENT...]: runs a file of stories with the lib.py of its own tree. A failed check whose text is in the JSON
+list COMITY_ACCEPTED is printed as failed, but does not end its story, so the checks behind it still count."""
 import importlib
 import json
 import os
