@@ -2,6 +2,7 @@
 
 #include "crypto/agency.h"
 #include "gossip/codec/schema_table.h"
+#include "node/control/status_told.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -111,7 +112,7 @@ SCHEMA(evidence_told, BOOL(own), BOOL(passed_on), BOOL(well_known), UINT(renewed
 #define TOLD_VERDICT UINT(verdict.value, 0, VERDICT_REASON_END - 1), UINT(verdict.own, 0, VERDICT_REASON_END - 1)
 SCHEMA_WITH(told_object, 8, NULL, TOLD_OBJECT, NIL, TOLD_VERDICT);
 SCHEMA_NAMED(told_counted, told_object, SCHEMA_ARRAY, 8, NULL, TOLD_OBJECT, RECORD(sightings, sightings_told), UINT(trust, 0, 100),
-             UINT(voice), TOLD_VERDICT, RECORD(evidence, evidence_told));
+             UINT(voice), TOLD_VERDICT, RECORD(evidence, evidence_told), RECORDS(status, status_told));
 
 static enum err item_judge(struct answer_reader *reader, struct bytes encoded) {
     struct marks marks;
@@ -135,6 +136,7 @@ enum err answer_read(struct answer_reader *reader, struct bytes body) {
     answer->verdict = told.verdict;
     answer->trust = answer->counted && pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
     answer->evidence = told.evidence;
+    answer->status = told.status;
     return item_judge(reader, told.encoded);
 }
 
@@ -151,6 +153,7 @@ enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct by
     answer->sightings = (struct sightings_told){0};
     answer->trust = 100, answer->voice = 0;
     answer->evidence = (struct evidence_told){0};
+    answer->status = (struct schema_list){0};
     return item_judge(reader, encoded);
 }
 
@@ -229,6 +232,7 @@ void answer_json(struct buf *out, const struct answer *answer) {
     }
     if (answer->counted) sightings_json(&json, answer);
     verdict_json(&json, answer->verdict.value);
+    status_json(&json, answer->status);
     if (answer->problem) {
         json_out_keys(&json, KEY("problem", answer->problem));
     }
@@ -344,6 +348,7 @@ void answer_block(struct buf *out, const struct answer *answer) {
     put_safe(out, "id", item->id);
     if (bytes_equal_text(item->type, "identity"))
         out->failed |= !particulars_of_item(item, person_show, &(struct particulars_shown){.out = out});
+    status_lines(out, answer->status);
     for (size_t i = 0; i < item->observable_count; i++) {
         struct buf text = {0};
         const char *kind = kind_shown(item, item->observables[i]);

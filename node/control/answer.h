@@ -52,6 +52,7 @@ struct told_object {
     unsigned trust, voice;
     struct object_verdict verdict;
     struct evidence_told evidence;
+    struct schema_list status; /* of struct status_told */
 };
 SCHEMA_FOR(told_object);
 SCHEMA_AS(told_counted, told_object);
@@ -75,6 +76,7 @@ struct answer {
     /* facts beyond the object's text that affect the score of its values, such as when it was last renewed or sighted; all zero
        unless the field `counted` is set */
     struct evidence_told evidence;
+    struct schema_list status; /* of a person's record or an alert: struct status_told (status_told.h); only if `counted` */
     /* the indicator's pattern joins values by AND or FOLLOWEDBY, or has a negation, so no single value of it indicates a threat */
     bool conjunction;
     struct blockable blockable;    /* the values that the object asks its readers to block */
@@ -119,7 +121,7 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "conditions", "via", "sightings",
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "alerts", "conditions", "via", "sightings",
    "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* Appends the object as several lines for a person to read. */

@@ -29,6 +29,9 @@
     X(CASE, "case")               /* a partner's object that meets an own record */                                                \
     X(HIT, "hit")                 /* a partner lists a subject of a case */                                                        \
     X(CORRECTION, "correction")   /* a correction of personal data */                                                              \
+    X(TASK, "task")               /* an overdue task in a group */                                                                 \
+    X(HOLD, "hold")               /* a hold on evidence that needs a decision */                                                   \
+    X(RETENTION, "retention")     /* a case that is about to be erased */                                                          \
     X(DELIVERY, "delivery")       /* objects that do not reach a partner or this node */                                           \
     X(PROBLEM, "problem")         /* a problem of this node */
 

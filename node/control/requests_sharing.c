@@ -34,3 +34,4 @@ SCHEMA_SHORT(ask_request_send, 10, NULL, IS(VERB_REQUEST_SEND), STR(asked), UINT
 SCHEMA(ask_request_tell, IS(VERB_REQUEST_TELL), STR(id), UINT(state, INQUIRY_IN_WORK, INQUIRY_CANCEL_SENT), STR(reason),
        STRS(objects));
 SCHEMA(ask_request_extend, IS(VERB_REQUEST_EXTEND), STR(id), UINT(by_ms), STR(reason));
+SCHEMA(ask_status, STR(id, 1, ITEM_ID_BYTES_MAX), STR(author));

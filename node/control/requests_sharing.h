@@ -66,6 +66,9 @@ VERB(ASK_REQUEST, "7", "alert seen", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS
      alert_seen)
 VERB(ASK_REQUEST, "8", "alert receipts", TABLE(ask_number), BY_LOGIN, 0, topic_list)
 
+/* The status of a stored record of a person. Reply: {alerts, tasks_and_requests}, with the rows of node/control/status_told.h. */
+REQUEST(197, ASK_PERSON_STATUS, "person status", TABLE(ask_status), BY_LOGIN | BY_USERS, SHOWS, status_ask)
+
 #elif !defined NODE_REQUESTS_SHARING_H
 #define NODE_REQUESTS_SHARING_H
 
@@ -187,6 +190,12 @@ struct ask_request_tell {
     struct schema_list objects;
 };
 SCHEMA_FOR(ask_request_tell);
+
+/* An empty `author` means any. */
+struct ask_status {
+    struct bytes id, author;
+};
+SCHEMA_FOR(ask_status);
 
 struct ask_request_extend {
     struct bytes id;

@@ -16,6 +16,7 @@
 #include "node/engine/hits/finds.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
+#include "node/engine/sharing/lapses.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -293,7 +294,7 @@ static const struct module list[] = {
      .work = retro_work,
      .withdrawn = retro_withdrawn,
      .matters = retro_matters},
-    {.name = "retention of cases", STATE(case_expiry), .work = cases_expire},
+    {.name = "retention of cases", STATE(case_expiry), .work = cases_expire, .matters = cases_expiry_matters},
     {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
     {.name = "cases at all nodes",
      STATE(case_sync),
@@ -373,6 +374,13 @@ static const struct module list[] = {
     {.name = "root keys", STATE(root_keys), .matters = root_keys_matters},
     {.name = "allowances", STATE(allowances), .load = allowances_load, .work = allowances_work, .matters = allowances_matters},
     {.name = "alerts", .arrived = alert_arrived, .withdrawn = alert_withdrawn, .matters = alert_matters},
+    {.name = "lapses",
+     STATE(lapses),
+     .free = lapses_free,
+     .work = lapses_work,
+     .arrived = lapses_arrived,
+     .withdrawn = lapses_withdrawn,
+     .matters = lapses_matters},
     {.name = "words about requests", .work = inquiry_words_pump},
     {.name = "trust", STATE(foreign_records), .load = foreign_records_load, .free = foreign_records_free, .matters = trust_matters},
     {.name = "introductions",

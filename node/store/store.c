@@ -4,6 +4,7 @@
 #include "gossip/statements/share.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/search_key.h"
@@ -409,6 +410,7 @@ bool store_terms_of(const struct store *store, const struct item *item, uint64_t
     /* A re-shared object is indexed as the original object. */
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
     struct referring referring = {.store = store};
+    about_terms(item, on_term, &referring);
     if (!references_indexed(item, on_reference, &referring) || !particulars_add(&referring, item, cursor) ||
         !subject_terms(item, cursor, on_term, &referring) || referring.hashes.failed ||
         !terms_reserve(terms, capacity, *count + 1 + 2 * item->observable_count + referring.hashes.size / 8)) {

@@ -2,9 +2,11 @@
 #include "node/cmd/match/match_held.h"
 
 #include "gossip/codec/pack.h"
+#include "gossip/statements/alert.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/human.h"
 #include "node/control/requests_objects.h"
+#include "node/control/status_told.h"
 #include "node/engine/query/values.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -109,7 +111,7 @@ enum outcome match_held_again(struct match_held *held) {
 struct summary {
     struct match_held *held;
     struct match_answer *answer;
-    struct buf json, authors;
+    struct buf json, authors, status;
     struct json_out out;
     uint64_t count, author_count, newest_ms, now_ms;
     enum tlp tlp;
@@ -144,7 +146,9 @@ static enum err object_put(void *context, const struct answer *answer) {
     const bool term =
         kept->value[0] == OBSERVABLE_TEXT &&
         particular_terms_include(item, bytes_of(kept->value + 1, kept->size - 1), kept->particular.size ? NULL : &kept->particular);
-    const bool record = term && !item->revoked && (person_record_type(item->type) || verdict_of_text(said) == VERDICT_TO_IDS);
+    const bool alert = bytes_equal_text(item->type, ALERT_TYPE) && answer->status.count > 0;
+    const bool record =
+        term && !item->revoked && (person_record_type(item->type) || alert || verdict_of_text(said) == VERDICT_TO_IDS);
     kept->recorded |= record;
     /* Unless all matches are wanted, skip objects that do not themselves ask to block or detect the value now, so that their
        authors are not named. */
@@ -158,8 +162,12 @@ static enum err object_put(void *context, const struct answer *answer) {
     if (said_ms > summary->newest_ms) summary->newest_ms = said_ms;
     if (answer->tlp > summary->tlp) summary->tlp = answer->tlp;
     summary->count++;
-    json_out_map(json, KEY("id", item->id), KEY("author", answer->author), KEY("tlp", tlp_name(answer->tlp)),
-                 KEY_MOMENT("modified", said_ms), KEY("expired", expired));
+    status_merge(&summary->status, answer->status);
+    json_out_object(json);
+    json_out_keys(json, KEY("id", item->id), KEY("author", answer->author), KEY("tlp", tlp_name(answer->tlp)),
+                  KEY_MOMENT("modified", said_ms), KEY("expired", expired));
+    status_json(json, answer->status);
+    json_out_object_end(json);
     return OK;
 }
 
@@ -176,6 +184,7 @@ static void summary_put(const struct summary *summary, enum verdict_reason verdi
     buf_put_format(out, "\t%s\t%s old%s", tlp_name(summary->tlp), age, summary->expired ? ", expired" : "");
     if (verdict > VERDICT_UNREPORTED && verdict < VERDICT_REPORTED)
         buf_put_format(out, ", %s (%s)", verdict_word_text(verdict_word_of(verdict)), verdict_reason_name(verdict));
+    status_words(out, ", ", (struct schema_list){.values = bytes_of_buf(&summary->status)});
 }
 
 /* --- the cache of objects by value --- */
@@ -210,9 +219,11 @@ static enum outcome answer_read_next(struct match_held *held, struct match_answe
     json_out_array_end(&summary.out);
     answer->verdict = told.verdict;
     if (outcome == OUTCOME_SUCCESS) summary_put(&summary, told.verdict.reason, held->client.invocation->json, out);
-    bool whole = !summary.json.failed && !summary.authors.failed && !out->failed && !answer->particular.failed;
+    bool whole =
+        !summary.json.failed && !summary.authors.failed && !summary.status.failed && !out->failed && !answer->particular.failed;
     buf_free(&summary.json);
     buf_free(&summary.authors);
+    buf_free(&summary.status);
     if (outcome != OUTCOME_SUCCESS || whole) return outcome;
     return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
 }

@@ -2,6 +2,7 @@
 #include "node/formats/json/document_map.h"
 
 #include "node/cmd/cli/setup.h"
+#include "node/formats/text/name.h"
 
 #include <stdio.h>
 
@@ -20,6 +21,20 @@ enum outcome own_object_id(const struct invocation *invocation, struct bytes wor
     buf_free(&name);
     card_file_free(&own);
     return outcome;
+}
+
+enum outcome own_object_about_check(const struct invocation *invocation) {
+    const char *given = command_value(invocation, "about");
+    const struct bytes about = bytes_of_text(given ? given : "");
+    struct bytes name;
+    uint32_t born;
+    if (!pack_utf8_valid(about)) return command_usage(invocation, "--about is not UTF-8");
+    if (about.size > ITEM_VALUE_BYTES_MAX)
+        command_fail(invocation, OUTCOME_SUCCESS, "note: --about is too long to be tied to a person: give a record's id");
+    else if (about.size > 0 && !name_split_birth(about, &name, &born))
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: the date in --about can be read in two ways, so no check of a person finds it: write YYYY-MM-DD");
+    return OUTCOME_SUCCESS;
 }
 
 void own_object_text(struct json_out *json, const char *key, const char *value) {

@@ -61,6 +61,7 @@ static enum outcome send_run(const struct invocation *invocation) {
     uint64_t now_ms = clock_wall_ms(), until_ms = 0, kind = 0;
     enum outcome outcome = dealing_word(invocation, "kind", kind_name, &kind);
     if (outcome == OUTCOME_SUCCESS) outcome = text_take(invocation, &text);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_object_about_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "until", true, &until_ms);
     if (outcome == OUTCOME_SUCCESS) outcome = audience_options(invocation, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
@@ -84,7 +85,7 @@ static const struct command_option options[] = {
     {"to-all", NULL, "send: all agencies that are pinned now"},
     {"tlp", "LABEL", "send: the alert's label"},
     {"text", "TEXT", "send: the alert's text; or name a FILE that contains it"},
-    {"about", "OBJECT-ID|VALUE", "send: the subject of the alert"},
+    {"about", "OBJECT-ID|VALUE", "send: the subject: best the id of a person's record, or else 'NAME DATE-OF-BIRTH' or a value"},
     {"urgent", NULL, "send: recipients see the alert first; always the case for the kind imminent-threat"},
     {"until", "TIME", "send: when the alert expires (2026-12-31T12:00:00Z, or 3d from now)"},
     MARKING_OPTIONS,
@@ -104,7 +105,9 @@ const struct command cmd_alert = {
         "An alert is an object like any other: `comity recall` recalls it, `comity search` and `comity feed` show it. The kinds\n"
         "serve the same purposes as INTERPOL's notices, but an alert is not such a notice. FILE may be - for standard input.\n"
         "`show` prints an alert and notifies its author that a person has seen it. `status` shows the author which agencies have\n"
-        "received an alert and which have seen it.",
+        "received an alert and which have seen it.\n"
+        "`search`, `match` and `case show` show a person's alerts. One that names the record by its id is certain, and follows\n"
+        "the record's corrections; its recipients need the record too. One that has only a name or value says \"possibly\".",
     .prints_json = true,
     .looks = "list show status",
     .options = options,

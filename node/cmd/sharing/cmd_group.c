@@ -168,6 +168,8 @@ static const struct command_option options[] = {
     {"agreement", "ID", "link: the agreement that the group belongs to"},
     {"case", "TEXT", "link: the group's case; objects sent to the group get it unless they name another"},
     {"text", "TEXT", "task: the work to do; done: the result"},
+    {"about", "OBJECT-ID|VALUE",
+     "task: the person concerned, best by the id of a record; checks of that person then show the task"},
     {"for", "AGENCY", "task: the agency that does the task; all members by default"},
     {"deadline", "TIME", "task: the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now"},
     {"at", "TIME", "task: the common time of action, for all members"},

@@ -13,15 +13,16 @@
 
 #define TASK_TEXT_BYTES_MAX 8192
 
-struct task {
+struct new_task {
     const char *text, *agency, *of; /* of: in a report that a task is done, that task's id */
-    uint64_t due_ms, at_ms;         /* the task's deadline, and the common time of action; 0: none */
+    const char *about;
+    uint64_t due_ms, at_ms; /* the task's deadline, and the common time of action; 0: none */
     char agency_id[2 * AGENCY_ID_BYTES + 1];
     char uuid[UUID_CHARS + 1];
 };
 
 /* Looks up the agency that the task is for. Its name is local to this node, so the task carries its id. */
-static enum outcome agency_read(const struct invocation *invocation, struct task *task) {
+static enum outcome agency_read(const struct invocation *invocation, struct new_task *task) {
     struct card_file card = {0};
     if (!task->agency) return OUTCOME_SUCCESS;
     enum err err = trust_file_read(&card, invocation->dir, task->agency);
@@ -32,7 +33,7 @@ static enum outcome agency_read(const struct invocation *invocation, struct task
                                      task->agency);
 }
 
-static void object_write(struct buf *out, const struct task *task, uint64_t now_ms) {
+static void object_write(struct buf *out, const struct new_task *task, uint64_t now_ms) {
     struct json_out json = json_out_of(out);
     own_object_begin(&json, TASK_TYPE, task->uuid, now_ms);
     own_object_text(&json, "state", task->of ? "done" : "open");
@@ -41,6 +42,7 @@ static void object_write(struct buf *out, const struct task *task, uint64_t now_
     own_object_text(&json, "for_id", task->agency_id);
     own_object_time(&json, "due", task->due_ms);
     own_object_time(&json, "action_at", task->at_ms);
+    own_object_text(&json, "about", task->about);
     own_object_text(&json, "description", task->text);
     json_out_object_end(&json);
 }
@@ -74,7 +76,7 @@ static enum outcome marks_find(const struct invocation *invocation, struct buf *
                                 MARKS_NAME_BYTES_MAX);
 }
 
-static enum outcome publish(const struct invocation *invocation, struct task *task) {
+static enum outcome publish(const struct invocation *invocation, struct new_task *task) {
     struct buf object = {0}, to = {0}, terms = {0};
     struct audience_request request = {0};
     struct marks marks;
@@ -101,10 +103,12 @@ static enum outcome publish(const struct invocation *invocation, struct task *ta
 }
 
 enum outcome group_task(const struct invocation *invocation) {
-    struct task task = {.text = command_value(invocation, "text"), .agency = command_value(invocation, "for")};
+    struct new_task task = {.text = command_value(invocation, "text"), .agency = command_value(invocation, "for")};
     if (!task.text || !*task.text || strlen(task.text) > TASK_TEXT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(task.text)))
         return command_usage(invocation, "describe the task: --text TEXT, at most %d bytes", TASK_TEXT_BYTES_MAX);
-    enum outcome outcome = dealing_moment(invocation, "deadline", true, &task.due_ms);
+    task.about = command_value(invocation, "about");
+    enum outcome outcome = own_object_about_check(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "deadline", true, &task.due_ms);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "at", false, &task.at_ms);
     if (outcome == OUTCOME_SUCCESS && task.at_ms && (task.due_ms || task.agency))
         outcome = command_usage(
@@ -114,7 +118,7 @@ enum outcome group_task(const struct invocation *invocation) {
 }
 
 enum outcome group_done(const struct invocation *invocation) {
-    struct task task = {.text = command_value(invocation, "text"), .of = invocation->arguments[2]};
+    struct new_task task = {.text = command_value(invocation, "text"), .of = invocation->arguments[2]};
     if (strncmp(task.of, TASK_TYPE "--", strlen(TASK_TYPE "--")) != 0 ||
         !uuid_valid(bytes_of_text(task.of + strlen(TASK_TYPE "--"))))
         return command_usage(invocation, "%s is not a task: `comity group plan %s` shows them", task.of, invocation->arguments[1]);

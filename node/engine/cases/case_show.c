@@ -1,11 +1,11 @@
 /* Requests that show cases, own records, and the partners' objects that meet them. */
 #include "node/engine/cases/case_show.h"
 
-#include "node/engine/blocking/egress.h"
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/cases/meetings.h"
+#include "node/engine/cases/person_status.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -35,15 +35,40 @@ static bool is_listed(const struct item *item) { return !bytes_equal_text(item->
 
 static const char *match_name(enum subject_match match) { return match == SUBJECT_EXACT ? "exact" : "similar-name"; }
 
+/* The alerts about a person: as rows for programs, and in words for a table. */
+struct status_shown {
+    struct document_rows alerts;
+    struct buf words;
+};
+#define STATUS_KEYS(shown)                                                                                                         \
+    KEY_IF((shown)->alerts.count > 0 || (shown)->alerts.values.failed, KEY("alerts", &(shown)->alerts)),                           \
+        KEY_IF((shown)->alerts.count > 0, KEY("status", bytes_of_buf(&(shown)->words)))
+
+static void status_show(struct status_shown *out, const struct sight *sight, const struct item *item, const uint8_t *author) {
+    struct person_status status = {0};
+    status_of(&status, sight, item, author);
+    status_rows(&out->alerts, status_list(&status), true);
+    status_words(&out->words, "", status_list(&status));
+    out->alerts.values.failed |= status.rows.failed || out->words.failed;
+    buf_free(&status.rows);
+}
+
+static void status_shown_free(struct status_shown *shown) {
+    buf_free(&shown->alerts.values);
+    buf_free(&shown->words);
+}
+
 /* Appends an own record as a map for a reply. `match` says how it matches the value that was searched for; SUBJECT_ABSENT if there
    was no search. */
-static void record_put(struct buf *out, const struct case_row *row, const struct own_record *record, enum subject_match match,
-                       bool whole) {
+static void record_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
+                       enum subject_match match, bool whole) {
     struct buf summary = {0}, conditions = {0};
+    struct status_shown status = {0};
     const struct item *item = &record->item;
+    status_show(&status, sight, item, sight->engine->agency_id);
     item_summary(&summary, item);
     conditions_line(&conditions, &record->marks);
-    document_map(out, KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
+    document_map(out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
                  KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
                  KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))), KEY("summary", bytes_of_buf(&summary)),
                  KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
@@ -51,6 +76,7 @@ static void record_put(struct buf *out, const struct case_row *row, const struct
     out->failed |= summary.failed || conditions.failed;
     buf_free(&summary);
     buf_free(&conditions);
+    status_shown_free(&status);
 }
 
 /* --- the list of cases --- */
@@ -99,19 +125,35 @@ enum err case_ask_list(struct engine *engine, struct client *client, const struc
 
 /* --- one case --- */
 
-static void meeting_put(struct engine *engine, struct document_rows *rows, const struct meeting *meeting,
+/* Reads one object, whose view outlasts the reading of other pages. Call walk_leave in any case. */
+static bool object_read(struct walk *walk, struct engine *engine, uint64_t cursor, struct object_view *out) {
+    *walk = (struct walk){.engine = engine, .depth = WALK_OBJECTS, .after = cursor - 1, .before = cursor + 1};
+    return walk_next(walk, out);
+}
+
+static void meeting_put(const struct sight *sight, struct document_rows *rows, const struct meeting *meeting,
                         const struct case_row *row, bool seen) {
+    struct engine *engine = sight->engine;
+    struct status_shown status = {0};
+    struct walk walk;
     struct buf theirs = {0}, ours = {0};
     struct object_view view;
     struct item item;
-    if (item_decode(&item, row->body) != OK || object_view_at(engine, &view, meeting->cursor) != OK) return;
+    if (!object_read(&walk, engine, meeting->cursor, &view) || item_decode(&item, row->body) != OK) {
+        walk_leave(&walk);
+        return;
+    }
+    status_show(&status, sight, &view.item, view.author);
     item_summary(&theirs, &view.item);
     item_summary(&ours, &item);
-    document_row(rows, KEY("agency", engine_agency_name(engine, meeting->author)), KEY("arrived_ms", meeting->arrived_ms),
-                 KEY("match", comparison_grade_name(meeting->grade)), KEY("new", (bool)!seen), KEY("object", view.item.id),
-                 KEY("object_summary", bytes_of_buf(&theirs)), KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)));
+    document_row(rows, STATUS_KEYS(&status), KEY("agency", engine_agency_name(engine, meeting->author)),
+                 KEY("arrived_ms", meeting->arrived_ms), KEY("match", comparison_grade_name(meeting->grade)),
+                 KEY("new", (bool)!seen), KEY("object", view.item.id), KEY("object_summary", bytes_of_buf(&theirs)),
+                 KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)));
     buf_free(&theirs);
     buf_free(&ours);
+    status_shown_free(&status);
+    walk_leave(&walk);
 }
 
 /* Lists the case's meetings, the unseen ones first, and notes those as seen. Sets *count to the number of all. */
@@ -120,13 +162,15 @@ static enum err meetings_put(struct engine *engine, struct client *client, const
     const struct meetings *meetings = meetings_of(engine);
     size_t fresh[SHOWN_MAX], fresh_count = 0;
     struct case_row row;
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
     for (int seen = 0; seen <= 1; seen++)
         for (size_t i = meetings->count; i-- > 0;) {
             const struct meeting *meeting = &meetings->list[i];
             if (!meeting_record(engine, meeting, &row) || memcmp(row.case_id, case_id, CASE_ID_BYTES) != 0) continue;
             if (meeting_seen(engine, meeting, &row) != seen || !sees(engine, client, meeting->secrecy)) continue;
             if ((*count)++ >= SHOWN_MAX) continue;
-            meeting_put(engine, rows, meeting, &row, seen);
+            meeting_put(&sight, rows, meeting, &row, seen);
             if (!seen) fresh[fresh_count++] = i;
         }
     if (fresh_count == 0) return OK;
@@ -144,12 +188,14 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
     struct own_record record;
     struct case_file file;
     struct case_row row;
+    struct sight sight;
     uint64_t record_count = 0, meeting_count = 0;
+    sight_of_person(&sight, engine, &client->principal);
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     for (uint64_t after = 0; case_row_next(engine, file.id, CASE_ROW_RECORD, &after, &row);) {
         if (!record_seen_by(engine, client, &row, &record) || !is_listed(&record.item) || record_count++ >= SHOWN_MAX) continue;
-        record_put(&records.values, &row, &record, SUBJECT_ABSENT, false);
+        record_put(&records.values, &sight, &row, &record, SUBJECT_ABSENT, false);
         records.count++;
     }
     err = meetings_put(engine, client, file.id, &meetings, &meeting_count);
@@ -171,12 +217,12 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
 
 /* --- walking over records --- */
 
-static enum err record_send(struct client *client, const struct frame *frame, uint64_t number, const struct case_row *row,
-                            const struct own_record *record, enum subject_match match) {
+static enum err record_send(const struct sight *sight, struct client *client, const struct frame *frame, uint64_t number,
+                            const struct case_row *row, const struct own_record *record, enum subject_match match) {
     const bool encoded = ((const struct ask_case_records *)frame->record)->encoded;
     struct buf body = {0};
     enum err err = encoded ? own_record_encode(&body, record) : OK;
-    if (!encoded) record_put(&body, row, record, match, true);
+    if (!encoded) record_put(&body, sight, row, record, match, true);
     if (err == OK) err = buf_result(&body);
     const struct told_own_record told = {number, row->changed_ms, match != SUBJECT_SIMILAR_NAME, bytes_of_buf(&body)};
     if (err == OK && encoded) server_record(client, FRAME_ANSWER_HELD, frame->tag, told_own_record_schema(), &told);
@@ -200,6 +246,8 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     struct case_row row;
     uint64_t after = ask->after, shown = 0, bytes = 0;
     bool more = true;
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
     enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
     if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
         err = server_refuse(client, ERR_FORMAT, "the value is blank, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
@@ -212,7 +260,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
         looked++;
         bytes += row.body.size;
         if (ask->value.size > 0 && match == SUBJECT_ABSENT) continue;
-        err = record_send(client, frame, after, &row, &record, match);
+        err = record_send(&sight, client, frame, after, &row, &record, match);
         shown++;
     }
     if (shown > 0) look_note(engine, client, &sought, shown);
@@ -230,21 +278,26 @@ static bool has_value(const struct item *item, struct observable value) {
 static void stored_put(struct engine *engine, struct client *client, struct document_rows *rows, struct observable value,
                        struct buf *listed) {
     static uint64_t cursors[HITS_MAX];
-    struct policy_facts facts;
     struct object_view view;
-    policy_context_fill(&facts, engine, client->principal.role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE, NULL);
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
     for (size_t i = ledger_asked_find(engine->store, value, cursors, HITS_MAX); i-- > 0 && rows->count < SHOWN_MAX;) {
+        struct status_shown status = {0};
         struct buf summary = {0};
+        struct walk walk;
         bool again = false;
         for (size_t at = 0; at < listed->size; at += 8) again |= get_be64(listed->data + at) == cursors[i];
-        if (again || object_view_at(engine, &view, cursors[i]) != OK || !has_value(&view.item, value)) continue;
-        const struct egress leaving = egress_of(&view, NULL);
-        if (!egress_policy(engine, &facts, &leaving, NULL) || !sees(engine, client, object_secrecy(engine, &view))) continue;
-        if (versions_superseded(engine, &view) || object_view_at(engine, &view, cursors[i]) != OK) continue;
-        item_summary(&summary, &view.item);
-        document_row(rows, KEY("author", engine_agency_name(engine, view.author)), KEY("id", view.item.id),
-                     KEY("summary", bytes_of_buf(&summary)), KEY("tlp", tlp_name(view.item.tlp)), KEY("type", view.item.type));
-        buf_put_u64(listed, cursors[i]);
+        if (again) continue;
+        if (object_read(&walk, engine, cursors[i], &view) && has_value(&view.item, value) && sight_shows(&sight, &view)) {
+            item_summary(&summary, &view.item);
+            status_show(&status, &sight, &view.item, view.author);
+            document_row(rows, STATUS_KEYS(&status), KEY("author", engine_agency_name(engine, view.author)),
+                         KEY("id", view.item.id), KEY("summary", bytes_of_buf(&summary)), KEY("tlp", tlp_name(view.item.tlp)),
+                         KEY("type", view.item.type));
+            buf_put_u64(listed, cursors[i]);
+        }
+        walk_leave(&walk);
+        status_shown_free(&status);
         buf_free(&summary);
     }
 }
@@ -283,12 +336,14 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
     struct case_sought sought;
     struct own_record record;
     struct case_row row;
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
     const bool good = case_sought_of(&sought, subject);
     for (uint64_t after = 0; good && records.count < SHOWN_MAX && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
         const enum subject_match match =
             record_seen_by(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
         if (match == SUBJECT_ABSENT) continue;
-        record_put(&records.values, &row, &record, match, false);
+        record_put(&records.values, &sight, &row, &record, match, false);
         records.count++;
     }
     for (size_t i = 0; i < sought.meanings.count; i++) stored_put(engine, client, &stored, sought.meanings.list[i], &listed);

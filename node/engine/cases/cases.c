@@ -2,6 +2,7 @@
 #include "node/engine/cases/cases.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/base/moment.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
@@ -213,4 +214,25 @@ void cases_expire(struct engine *engine) {
     if (expiry->due_ms == 0 || expiry->due_ms > engine_wall_ms(engine)) return;
     const uint64_t erase_ms = clock_erase_ms(engine);
     if (erase_ms >= expiry->due_ms) expired_erase(engine, erase_ms);
+}
+
+void cases_expiry_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    struct case_file file;
+    for (size_t at = 0; case_next(engine, &at, &file);) {
+        const uint64_t end_ms = file.retain_until_ms;
+        char name[CASE_NAME_BYTES_MAX + 3], day[MOMENT_TEXT_BYTES];
+        if (end_ms == 0 || end_ms > visitor->now_ms + CASE_WARNING_MS) continue;
+        struct matter matter = {.source = case_secrecy(&file), .deadline_ms = end_ms};
+        matter.since_ms = MAX(file.opened_ms, end_ms - MIN(end_ms, CASE_WARNING_MS));
+        case_name_quoted(name, file.name);
+        moment_text(day, end_ms);
+        /* A new date gives a new id, so that an earlier acknowledgement does not hide it. */
+        matter_id(&matter, MATTER_RETENTION, "%016llx", (unsigned long long)(get_be64(file.id) + end_ms));
+        matter_cause(&matter, "case.ends",
+                     "the case %s will be erased with its records on %.10s. If it is still needed, `comity case open` with "
+                     "--retain-until sets a later date",
+                     name, day);
+        matter_command(&matter, "comity case show %s", name);
+        visitor->visit(visitor->context, &matter);
+    }
 }

@@ -11,6 +11,7 @@
 
 #define CASES_MAX 10000
 
+struct matter_visitor;
 struct request;
 
 enum case_state { CASE_OPEN = 1, CASE_CLOSED = 2 };
@@ -34,6 +35,9 @@ struct case_expiry {
 };
 MODULE_STATE(case_expiry);
 void cases_expire(struct engine *engine);
+#define CASE_WARNING_MS (30ull * 24 * 3600 * 1000)
+/* A case is an open matter for this long before it is erased. The erasure does not wait for anybody. */
+void cases_expiry_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 void case_id_of(uint8_t out[static CASE_ID_BYTES], const struct engine *engine, struct bytes name);
 bool case_of_id(const struct engine *engine, const uint8_t id[static CASE_ID_BYTES], struct case_file *out);

@@ -4,6 +4,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/query/query.h"
+#include "node/engine/sharing/status_ask.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/values/search_key.h"
 #include "node/engine/sources/sources.h"
@@ -26,14 +27,16 @@
 /* items scanned before the feed yields to other work; needed because withheld items never fill the output queue */
 #define FEED_TURN_ITEMS 4096
 
-static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, bool counted, unsigned level) {
+static void body_put(struct engine *engine, struct buf *body, const struct object_view *view, bool counted, unsigned level,
+                     struct schema_list status) {
     struct told_object told = {.cursor = view->cursor,
                                .author = bytes_of_text(engine_agency_name(engine, view->author)),
                                .agency_id = bytes_of(view->author, AGENCY_ID_BYTES),
                                .tlp = view->item.tlp,
                                .arrived_ms = view->head.arrived_ms,
                                .encoded = view->encoded,
-                               .verdict = view->verdict};
+                               .verdict = view->verdict,
+                               .status = status};
     if (view->via) told.via = bytes_of_text(engine_agency_name(engine, view->via));
     if (!counted) {
         told_object_write(body, &told);
@@ -51,21 +54,29 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
     buf_free(&sighters);
 }
 
+static void counted_put(const struct sight *sight, struct buf *body, const struct object_view *view, struct schema_list status) {
+    body_put(sight->engine, body, view, true, sources_level(sight->engine, sight_exit(sight), sight->labels, sight->scope), status);
+}
+
 void query_object_counted(const struct sight *sight, struct buf *body, const struct object_view *view) {
-    body_put(sight->engine, body, view, true, sources_level(sight->engine, sight_exit(sight), sight->labels, sight->scope));
+    counted_put(sight, body, view, (struct schema_list){0});
 }
 
 size_t query_counted_answer(const struct sight *sight, struct client *client, uint64_t tag, const struct object_view *view) {
     struct buf *body = &sight->engine->scratch;
+    struct person_status status = {0};
+    status_for(&status, sight, client, &view->item, view->author);
     buf_clear(body);
-    query_object_counted(sight, body, view);
+    counted_put(sight, body, view, status_list(&status));
+    client->closing |= status.rows.failed; /* a person must not seem to have no alert */
+    buf_free(&status.rows);
     server_answer(client, FRAME_ANSWER_OBJECT, tag, bytes_of_buf(body));
     return body->size;
 }
 
 void query_object_answer(struct engine *engine, struct client *client, uint64_t tag, const struct object_view *view) {
     buf_clear(&engine->scratch);
-    body_put(engine, &engine->scratch, view, false, SOURCES_ALL);
+    body_put(engine, &engine->scratch, view, false, SOURCES_ALL, (struct schema_list){0});
     server_answer(client, FRAME_ANSWER_OBJECT, tag, bytes_of_buf(&engine->scratch));
 }
 

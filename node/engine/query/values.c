@@ -1,5 +1,6 @@
 #include "node/engine/query/values.h"
 
+#include "gossip/statements/alert.h"
 #include "node/control/requests_objects.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
@@ -23,8 +24,8 @@ static void value_put(struct buf *out, struct observable value) {
 
 static void term_put(void *context, struct bytes term) { value_put(context, (struct observable){OBSERVABLE_TEXT, term}); }
 
-/* Appends the identifiers and persons of the objects after the cursor `after`, up to `last`. Unless `all`, only indicators and the
-   records of persons count. */
+/* Appends the identifiers and persons of the objects after the cursor `after`, up to `last`. Unless `all`, only indicators, alerts
+   and the records of persons count. */
 static void terms_put(struct engine *engine, bool all, uint64_t after, uint64_t last, struct buf *out) {
     struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = after, .before = last + 1, .past_damage = true};
     char room[PARTICULAR_SPAN_BYTES];
@@ -33,7 +34,7 @@ static void terms_put(struct engine *engine, bool all, uint64_t after, uint64_t 
     for (uint64_t span = (after + 1) / PARTICULAR_SPAN; span <= last / PARTICULAR_SPAN; span++)
         walk_find(&walk, particular_span_term(span * PARTICULAR_SPAN, room));
     while (walk_next(&walk, &view))
-        if (all || claim_possible(&view.item) || person_record_type(view.item.type))
+        if (all || claim_possible(&view.item) || person_record_type(view.item.type) || bytes_equal_text(view.item.type, ALERT_TYPE))
             out->failed |= !particular_terms(&view.item, term_put, out);
     walk_leave(&walk);
 }

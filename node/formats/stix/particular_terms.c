@@ -1,7 +1,6 @@
 #include "node/formats/stix/particular_terms.h"
 
-#include "gossip/statements/inquiry.h"
-#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/comparison_keys.h"
 
 #include <inttypes.h>
@@ -108,14 +107,6 @@ static void person_compare(void *context, const struct particular *particular) {
     matching->best.own_name = true;
 }
 
-/* Whom a request or a file is about, as somebody typed it; empty for other items. */
-static struct bytes about_of(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    struct inquiry inquiry;
-    if (bytes_equal_text(item->type, "file")) return jsonpick_string(item->text, "x_comity_about", room, ITEM_VALUE_BYTES_MAX);
-    const bool request = bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text);
-    return request ? inquiry.about_text : bytes_of(NULL, 0);
-}
-
 struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words) {
     const enum person_closeness in_text = person_find(wanted, words, item->type).closeness;
     struct matching matching = {.wanted = wanted};
@@ -124,7 +115,7 @@ struct particular_match particular_match_of(const struct person_wanted *wanted, 
     const bool read = wanted->named && (in_text != PERSON_ABSENT || bytes_equal_text(item->type, "identity"));
     if (read && !particulars_of_item(item, person_compare, &matching)) matching.best = (struct particular_match){0};
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct bytes about = wanted->born != 0 ? about_of(item, room) : bytes_of(NULL, 0);
+    const struct bytes about = wanted->born != 0 ? about_text(item, room) : bytes_of(NULL, 0);
     if (about.size > 0) (void)!particulars_of_text(about, person_compare, &matching);
     struct particular_match match = matching.best;
     if (match.closeness == PERSON_SAME_WORDS && match.birth == BIRTH_SAME) match.closeness = PERSON_EXACT;

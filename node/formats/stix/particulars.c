@@ -2,6 +2,7 @@
 
 #include "node/formats/json/jsontree.h"
 #include "node/formats/pattern/pattern.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
@@ -165,6 +166,7 @@ bool particulars_of_item(const struct item *item, particular_visit *visit, void 
         if (item->observables[i].kind != OBSERVABLE_TEXT)
             visit(context, &(struct particular){.kind = PARTICULAR_OBSERVABLE, .observable = item->observables[i]});
     if (!text_matters(item)) return true;
+    about_particulars(item, visit, context);
     struct reading reading = {.visit = visit, .context = context};
     if (jsontree_init(&reading.tree) != OK) return false;
     enum err err = jsontree_add(&reading.tree, item->text, &root, &fault);

@@ -13,6 +13,9 @@ export const sentences = {
   "alert.task": "{1} hat in der Gruppe {2} eine Aufgabe oder einen Einsatztermin für diese Behörde",
   "alert.unseen": "{1} hat einen Alarm gesendet, den hier noch niemand gesehen hat",
   "alert.urgent": "{1} hat einen dringenden Alarm gesendet, den hier noch niemand gesehen hat",
+  "alert.without-record":
+    "Ein Alarm dieser Behörde nennt einen Personendatensatz, der nicht veröffentlicht oder beendet ist; keine Abfrage " +
+    "findet ihn. Veröffentlichen Sie den Datensatz, oder rufen Sie den Alarm zurück",
   "allowance.disk":
     "{1} hat ein Kontingent verbraucht (Speicherplatz; neue Objekte werden nicht geholt). Fragen Sie dort nach, oder erhöhen " +
     "Sie {3} in comity.yaml und starten Sie neu",
@@ -25,6 +28,9 @@ export const sentences = {
   "allowance.work":
     "{1} hat ein Kontingent verbraucht (Rechenzeit je Tag; neue Objekte und Rückrufe kommen langsam). Fragen Sie dort nach, " +
     "oder erhöhen Sie {3} in comity.yaml und starten Sie neu",
+  "case.ends":
+    "Der Vorgang {1} wird am {2} mit seinen Datensätzen gelöscht. Wird er noch gebraucht, setzt „comity case open“ mit " +
+    "--retain-until ein späteres Datum",
   "case.met": "{1} Objekte von {3} nennen einen Wert oder eine Person des Vorgangs {5}",
   "case.met.one": "Ein Objekt von {3} nennt einen Wert oder eine Person des Vorgangs {5}",
   "certificate.own.ended":
@@ -182,6 +188,9 @@ export const sentences = {
   "sibling.standings":
     "Auf dem Knoten {1} dieser Behörde läuft eine frühere Version, die ausgesetzte Partner und Drittstaaten wie Mitglieder " +
     "behandelt. Aktualisieren oder stoppen Sie ihn",
+  "task.overdue": "Die Aufgabe für {1} in der Gruppe {2} ist überfällig",
+  "task.overdue.any": "Eine Aufgabe in der Gruppe {1} ist überfällig",
+  "task.overdue.own": "Die Aufgabe, die {1} dieser Behörde in der Gruppe {2} gestellt hat, ist überfällig",
   "theft.codes":
     "Der gestohlene Knoten {1} hat vielleicht die Geheimnisse der Einmalcodes. Führen Sie `comity user reset NAME` für jedes " +
     "Konto mit Codes aus, und bestätigen Sie dann",

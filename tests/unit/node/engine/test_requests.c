@@ -55,7 +55,8 @@ static int teardown(void **state) {
 
 /* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
 #define FOR_READERS                                                                                                                \
-    ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct show,"   \
+    ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct "        \
+    "show,person status,"                                                                                                          \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,publication list,publication show,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \

@@ -1,0 +1,97 @@
+#include "node/formats/stix/about.h"
+
+#include "gossip/statements/alert.h"
+#include "gossip/statements/inquiry.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/stix/task.h"
+#include "node/formats/text/person.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdio.h>
+
+bool about_is_notice(struct bytes type) { return bytes_equal_text(type, ALERT_TYPE) || bytes_equal_text(type, TASK_TYPE); }
+
+struct bytes about_text(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    struct inquiry inquiry;
+    if (about_is_notice(item->type)) return jsonpick_string(item->text, "about", room, ITEM_VALUE_BYTES_MAX);
+    if (bytes_equal_text(item->type, "file")) return jsonpick_string(item->text, "x_comity_about", room, ITEM_VALUE_BYTES_MAX);
+    const bool request = bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text);
+    return request ? inquiry.about_text : bytes_of(NULL, 0);
+}
+
+struct choosing {
+    particular_visit *visit;
+    void *context;
+};
+
+/* Any few words read as a name, so only the date shows that a person is meant. */
+static void particular_choose(void *context, const struct particular *particular) {
+    const struct choosing *choosing = context;
+    if (particular->kind == PARTICULAR_IDENTIFIER || (particular->kind == PARTICULAR_PERSON && particular->born != 0))
+        choosing->visit(choosing->context, particular);
+}
+
+void about_particulars(const struct item *item, particular_visit *visit, void *context) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes about = about_is_notice(item->type) ? about_text(item, room) : bytes_of(NULL, 0);
+    if (about.size > 0 && !references_is_id(about))
+        (void)!particulars_of_text(about, particular_choose, &(struct choosing){visit, context});
+}
+
+/* --- terms --- */
+
+static struct bytes term_of(char room[static ABOUT_TERM_BYTES], const char *kind, struct bytes text) {
+    (void)snprintf(room, ABOUT_TERM_BYTES, "about:%s:%.*s", kind, (int)text.size, (const char *)text.data);
+    return bytes_of_text(room);
+}
+
+struct bytes about_id_term(char room[static ABOUT_TERM_BYTES], struct bytes id) {
+    return term_of(room, "id", id);
+}
+
+struct visiting {
+    term_visit *visit;
+    void *context;
+};
+
+static void key_visit(void *context, const char *key) {
+    const struct visiting *visiting = context;
+    char room[ABOUT_TERM_BYTES];
+    visiting->visit(visiting->context, term_of(room, "name", bytes_of_text(key)));
+}
+
+static void particular_terms_visit(void *context, const struct particular *particular) {
+    const struct visiting *visiting = context;
+    char room[ABOUT_TERM_BYTES], value[IDENTIFIER_TERM_BYTES];
+    struct name name;
+    if (particular->kind == PARTICULAR_IDENTIFIER)
+        visiting->visit(visiting->context, term_of(room, "value", identifier_term(&particular->identifier, value)));
+    if (particular->kind == PARTICULAR_PERSON && name_read(&name, particular->name)) name_keys(&name, key_visit, context);
+}
+
+void about_particular_terms(const struct particular *particular, term_visit *visit, void *context) {
+    particular_terms_visit(&(struct visiting){visit, context}, particular);
+}
+
+void about_terms(const struct item *item, term_visit *visit, void *context) {
+    const bool notice = about_is_notice(item->type);
+    uint8_t text[ITEM_VALUE_BYTES_MAX];
+    char room[ABOUT_TERM_BYTES];
+    struct task task;
+    if (!notice && !bytes_equal_text(item->type, INQUIRY_TYPE)) return;
+    if (task_read(&task, item) && (task.due_ms != 0 || task.of[0])) {
+        visit(context, bytes_of_text(ABOUT_TERM_DUE));
+        if (task.of[0]) visit(context, about_id_term(room, bytes_of_text(task.of)));
+    }
+    const struct bytes about = about_text(item, text);
+    if (about.size == 0) return;
+    if (notice) visit(context, bytes_of_text(ABOUT_TERM_ANY));
+    if (!references_is_id(about)) {
+        if (notice) (void)!particulars_of_text(about, particular_terms_visit, &(struct visiting){visit, context});
+        return;
+    }
+    visit(context, about_id_term(room, about));
+    if (bytes_equal_text(item->type, ALERT_TYPE) && person_record_type(stixid_type(about)))
+        visit(context, bytes_of_text(ABOUT_TERM_RECORDS));
+}

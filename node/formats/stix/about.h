@@ -1,0 +1,28 @@
+/* about: whom or what an alert, a task, a request or a file is about: an object's id, or a text that somebody typed. Also the
+   index's terms by which a person's record finds them. Pure. */
+#ifndef NODE_ABOUT_H
+#define NODE_ABOUT_H
+
+#include "node/formats/stix/particulars.h"
+#include "node/formats/text/term.h"
+
+#define ABOUT_TERM_BYTES (ITEM_VALUE_BYTES_MAX + 16)
+/* The terms of all alerts and tasks that have a subject, of the alerts about a person's record, and of the tasks with a deadline
+   together with the reports that a task is done. */
+#define ABOUT_TERM_ANY     "about:any"
+#define ABOUT_TERM_RECORDS "about:records"
+#define ABOUT_TERM_DUE     "about:due"
+
+bool about_is_notice(struct bytes type); /* an alert or a task */
+/* The subject as it was given; empty if the item has none. */
+struct bytes about_text(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
+/* Visits the identifier, or the person with a date of birth, that an alert or task names as its subject. */
+void about_particulars(const struct item *item, particular_visit *visit, void *context);
+
+/* Visits the terms under which an alert, a task or a request is indexed. */
+void about_terms(const struct item *item, term_visit *visit, void *context);
+/* The term of what is about this id, and the terms of what is about this identifier or a name like this one. */
+struct bytes about_id_term(char room[static ABOUT_TERM_BYTES], struct bytes id);
+void about_particular_terms(const struct particular *particular, term_visit *visit, void *context);
+
+#endif

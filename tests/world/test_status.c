@@ -1,0 +1,131 @@
+/* A person's status: what every check shows, what a correction leaves behind, and the persons whom the policy protects. All persons
+   are invented. */
+#include "tests/world/police.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define RECORD   PERSON_ID(1)
+#define NAME     "Jonas Probemann"
+#define PASSPORT ",\"x_passport_number\":\"C7720415\""
+#define TO_B     "--tlp amber --to b --personal " GROUNDS
+
+static void record_publish(struct world *world, const char *how) {
+    world_must(world, A, "publish %s %s", police_person(world, RECORD, NAME, "1979-06-21", PASSPORT), how);
+    world_run(world, 5 * SECOND);
+}
+
+/* The id that the last command printed after these words. */
+static const char *id_after(const struct world *world, const char *words) {
+    static char ids[4][80];
+    static size_t next;
+    char *id = ids[next++ % 4];
+    const char *at = strstr(world_said(world), words);
+    assert_true(at && sscanf(at + strlen(words), "%79s", id) == 1);
+    return id;
+}
+
+static const char *alert_send(struct world *world, const char *about, const char *how) {
+    world_must(world, A, "alert send --kind wanted --about '%s' --text 'Carries a knife' %s", about, how);
+    const char *id = id_after(world, "Alert ");
+    world_run(world, 5 * SECOND);
+    return id;
+}
+
+static bool passenger_shows(struct world *world, size_t node, const char *row, const char *text) {
+    char line[400];
+    snprintf(line, sizeof line, "match %s", world_file(world, "passengers.csv", row));
+    return police_says(world, node, line, text);
+}
+
+static void test_every_check_shows_the_alert(void **state) {
+    struct world *world = world_open(3, 51);
+    (void)state;
+    record_publish(world, "--tlp amber --to b,c --personal " GROUNDS);
+    const char *alert = alert_send(world, RECORD, TO_B);
+    assert_true(police_says(world, B, "search C7720415", "ALERT     WANTED: Carries a knife"));
+    assert_true(police_says(world, B, "search '" NAME "' --json", "\"possibly\":false") && strstr(world_said(world), alert));
+    assert_true(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", ", WANTED: Carries a knife (a, TLP:AMBER)"));
+    assert_non_null(strstr(world_must(world, B, "alert show %s", alert), "about " NAME ", 1979-06-21"));
+    assert_true(police_says(world, C, "search C7720415", RECORD) && !strstr(world_said(world), "WANTED"));
+
+    /* An own record has only data in common with the partner's, and a namesake not even that. */
+    world_must(world, B, "case open Wren " GROUNDS);
+    world_must(world, B, "case add Wren --value '" NAME " 1979-06-21' --value '" NAME " 1966-01-30'");
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, B, "case find '" NAME " 1979-06-21'", "possibly WANTED"));
+    assert_true(police_says(world, B, "case show Wren --json", "\"status\":\"WANTED"));
+    const char *first = strstr(world_said(world), "possibly WANTED");
+    assert_true(first && !strstr(first + 1, "possibly WANTED"));
+
+    world_must(world, A, "recall %s --reason arrested", alert);
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, B, "search C7720415", RECORD) && !strstr(world_said(world), "WANTED"));
+    world_close(world);
+}
+
+static void test_alert_without_a_record(void **state) {
+    struct world *world = world_open(2, 52);
+    (void)state;
+    alert_send(world, NAME " 1979-06-21", "--until 1h " TO_B);
+    assert_true(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", "WANTED"));
+    assert_false(passenger_shows(world, B, "7C," NAME ",1979-06-22\n", "7C"));
+    world_sleep(world, 2 * HOUR);
+    assert_false(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", "7C"));
+
+    alert_send(world, "Probemann, Jonas", TO_B);
+    alert_send(world, RECORD, "--tlp amber --to b");
+    assert_true(police_says(world, A, "matter", "is not published, or has ended"));
+    record_publish(world, TO_B);
+    assert_false(police_says(world, A, "matter", "is not published"));
+    assert_true(police_says(world, B, "search C7720415", "possibly WANTED") && strstr(world_said(world), "only the name agrees"));
+    world_close(world);
+}
+
+static void test_tasks_and_requests(void **state) {
+    struct world *world = world_open(3, 53);
+    (void)state;
+    world_must(world, A, "group create heath");
+    world_must(world, A, "group add heath b c");
+    record_publish(world, "--tlp amber --to group:heath --personal " GROUNDS);
+    world_must(world, A, "group task heath --text 'Search the flat' --about " RECORD " --for b --deadline 1h");
+    const char *task = id_after(world, "Task ");
+    world_must(world, A, "request send --to b --kind context --about " RECORD " --text 'Where is he?'");
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, B, "search C7720415", "open: Search the flat") && strstr(world_said(world), "Where is he?"));
+    assert_null(police_offer(world, A, "task"));
+
+    world_sleep(world, 2 * HOUR);
+    world_must(world, C, "group done heath %s", task);
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, A, police_offer(world, A, "task"), "OVERDUE"));
+    assert_true(police_offer(world, B, "task") && !police_offer(world, C, "task"));
+    world_must(world, B, "group done heath %s", task);
+    world_run(world, 10 * SECOND);
+    assert_true(!police_offer(world, A, "task") && !police_says(world, A, "group plan heath", "OVERDUE"));
+    assert_false(police_says(world, B, "search C7720415", "Search the flat"));
+    world_close(world);
+}
+
+static void test_case_warns_before_it_ends(void **state) {
+    struct world *world = world_open(2, 54);
+    (void)state;
+    world_must(world, A, "case open Wren --retain-until 31d");
+    assert_null(police_offer(world, A, "retention"));
+    world_must(world, A, "case open Wren --retain-until 2h");
+    assert_string_equal(police_offer(world, A, "retention"), "case show Wren");
+    world_sleep(world, 3 * HOUR);
+    world_run(world, 10 * MINUTE);
+    assert_true(!police_says(world, A, "case list", "Wren") && !police_offer(world, A, "retention"));
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
+                                       world_test(test_tasks_and_requests), world_test(test_case_warns_before_it_ends)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
