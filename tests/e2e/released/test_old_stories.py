@@ -34,8 +34,10 @@ def old_tree(folder):
 def run(root, name):
     accepted = json.dumps([text for file, _, text in ACCEPTED if file == name])
     words = [sys.executable, "-B", os.path.join(HERE, "carry_on.py"), "tests/e2e/%s.py" % name]
+    # The old lib.py adds its own way to the unpacked judges, and knows them by it.
+    path = ":".join(each for each in os.environ["PATH"].split(":") if not each.startswith(TOOLS))
     return subprocess.run(words + (["--without"] + FILES[name] if FILES[name] else []), cwd=root, stdin=subprocess.DEVNULL,
-                          env=dict(os.environ, COMITY_BUILD=os.path.join(root, "build"), COMITY_ACCEPTED=accepted),
+                          env=dict(os.environ, PATH=path, COMITY_BUILD=os.path.join(root, "build"), COMITY_ACCEPTED=accepted),
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace", check=False)
 
 

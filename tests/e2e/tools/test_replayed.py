@@ -86,7 +86,7 @@ class Zeek:
             lines = [line.removeprefix("#fields\t") for line in file.read().splitlines()]
         head, *rows = [line.split("\t") for line in lines if line and line[0] != "#"]
         items = [dict(zip(head, row)) for row in rows if len(row) >= len(head)]
-        return any((item["indicator"], item["indicator_type"]) == (value, "Intel::DOMAIN") and item["meta.source"] for item in items)
+        return (value, "Intel::DOMAIN") in [(item["indicator"], item["indicator_type"]) for item in items if item["meta.source"]]
 
     def restart(self):
         pass
