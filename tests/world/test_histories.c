@@ -4,6 +4,7 @@
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
        HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
+       HISTORY_COMMAND=LINE       the step `reload` runs this command instead, to look into a node
        HISTORY_IGNORE=FAULT,...   leaves these kinds of fault out
        HISTORY_TWICE=1            runs each history twice, and compares all messages */
 #include "node/base/dir.h"

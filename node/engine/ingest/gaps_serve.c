@@ -58,6 +58,13 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 
+void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+    struct gossip_log_view log;
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    if (agency && sent_heir_before(engine, node_id, engine->node_id, UINT64_MAX))
+        makeup_returned(engine, batch, agency, node_id, since_ms);
+}
+
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct serving serving = {.engine = engine, .batch = batch, .heir = heir};
@@ -67,10 +74,7 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
     uint32_t features;
     if (!gossip_log_find(engine->gossip, heir, &log)) return;
     serving.agency = engine_agency(engine, log.agency_id);
-    if (!serving.agency) return;
-    /* The secrets do not open what went to its agency without the lost node, and are of no use once the payloads have expired. */
-    makeup_returned(engine, batch, serving.agency, heir, since_ms);
-    if (serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
+    if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
     for (serving.retired = own->nodes; serving.retired < own->nodes + own->node_count; serving.retired++) {
         if (!serving.retired->revoked) continue;
         serving.uncopied = 0;

@@ -198,6 +198,7 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
         !(owing.giving.batch = store_batch_new(engine->store)))
         return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
+    if (owing.giving.err == OK) gaps_copy(engine, owing.giving.batch, node_id, owing.since_ms);
     if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     return true;
 }

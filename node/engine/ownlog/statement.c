@@ -327,7 +327,7 @@ void statement_drain(struct engine *engine) {
         }
     if (waiting->taken_count == 0) return;
     enum err err = publisher_flush(engine, &waiting->publication);
-    if (err == ERR_DENIED) block_drop(engine);
+    if (err != OK && err != ERR_BUSY) block_drop(engine); /* its audience may be another at the next try */
     if (err != OK) return;
     if (waiting->publication.last_seq > publisher_of(engine)->durable) return;
     taken_forget(engine);

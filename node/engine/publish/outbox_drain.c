@@ -240,9 +240,9 @@ static bool parts_publish(struct engine *engine) {
         const enum err err = part_feed(engine, round);
         if (round->publication.last_seq > outbox->last_seq) outbox->last_seq = round->publication.last_seq;
         outbox->stuck = err != OK && err != ERR_BUSY;
-        if (err == ERR_DENIED) {
-            /* A required key has gone missing. The records stay in the outbox, and their recipients are resolved again in the next
-               round. */
+        if (outbox->stuck) {
+            /* A key has gone missing, or a read has failed. The records stay in the outbox, and their recipients are resolved again
+               in the next round. */
             outbox_round_close(engine);
             outbox_wake_at(engine, engine_monotonic_ms(engine) + REOPEN_MS);
         }

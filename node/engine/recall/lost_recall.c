@@ -45,13 +45,15 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
-/* Sends the recall of a lost node's block to all partners that understand this message, because this node does not know who the
-   block's readers are. */
-static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text) {
+/* Sends the recall of a lost node's block to one partner, or to all if `only` is null, because this node may not know who the
+   block's readers are. Those that do not understand the message are left out. */
+static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text, const struct agency *only) {
     struct buf agencies = {0};
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
-        if (announced_agency(engine, gossip_agency(engine->gossip, i), FEATURE_GIVES_BACK))
-            buf_put_raw(&agencies, gossip_agency(engine->gossip, i)->id, AGENCY_ID_BYTES);
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        if ((!only || agency == only) && announced_agency(engine, agency, FEATURE_GIVES_BACK))
+            buf_put_raw(&agencies, agency->id, AGENCY_ID_BYTES);
+    }
     const struct statement statement = {.type = LOST_RECALL_TYPE,
                                         .text = text,
                                         .agencies = agencies.data,
@@ -59,18 +61,63 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
                                         .tlp = TLP_AMBER,
                                         .carriage = CARRIAGE_RELAY};
     enum err err = buf_result(&agencies);
-    if (err == OK) err = statement_publish(engine, batch, &statement);
+    if (err == OK && (!only || agencies.size > 0)) err = statement_publish(engine, batch, &statement);
     buf_free(&agencies);
+    return err;
+}
+
+static enum err text_write(struct buf *out, const uint8_t *node_id, const struct recall *recall, enum recall_cause cause) {
+    struct lost_recall lost = {.cause = cause};
+    struct buf body = {0};
+    memcpy(lost.node_id, node_id, NODE_ID_BYTES);
+    recall_write(&body, recall);
+    lost.recall = bytes_of_buf(&body);
+    const enum err err = body.failed ? ERR_MEMORY : lost_recall_write(out, &lost);
+    buf_free(&body);
+    return err;
+}
+
+struct repeating {
+    struct engine *engine;
+    struct store_batch *batch;
+    const struct agency *partner;
+    const uint8_t *node_id;
+    uint64_t since_ms;
+};
+
+static enum err row_repeat(void *context, const char *key, struct bytes value) {
+    const struct repeating *repeating = context;
+    struct recall_row row;
+    struct buf text = {0};
+    (void)key;
+    if (recall_row_read(&row, value) != OK || row.withdrawn_ms < repeating->since_ms) return OK;
+    if (!recall_for_lost(repeating->engine, repeating->node_id, &row)) return OK;
+    enum err err = text_write(&text, repeating->node_id, &row.recall, RECALL_BY_AUTHOR);
+    if (err == OK) err = tell(repeating->engine, repeating->batch, bytes_of_buf(&text), repeating->partner);
+    buf_free(&text);
+    return err;
+}
+
+enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner, uint64_t since_ms) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    enum err err = OK;
+    for (const struct agency_node *node = own->nodes; err == OK && node < own->nodes + own->node_count; node++) {
+        char prefix[RECALL_META_BYTES];
+        if (!lost_recall_of(engine, node->id)) continue;
+        recall_meta_name(prefix, META_RECALL, node->id, 0);
+        prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = '\0';
+        err = meta_load(engine->store, prefix, row_repeat, &(struct repeating){engine, batch, partner, node->id, since_ms});
+    }
     return err;
 }
 
 /* Stores a message that recalls items of a lost node's block, until that block has arrived here. Several messages may wait for the
    same block. */
-static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq,
-                        const struct lost_recall *lost, uint64_t block, struct bytes text) {
+static void waiting_put(struct engine *engine, struct store_batch *batch, const uint8_t *by, uint64_t seq, const uint8_t *node_id,
+                        uint64_t block, struct bytes text) {
     struct buf value = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
-    hex_encode(hex, bytes_of(lost->node_id, NODE_ID_BYTES));
+    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, META_LOST_RECALL "%s/%016llx/%08x", hex, (unsigned long long)block,
              (unsigned)(store_id_mark(engine->store, text) & UINT32_MAX));
     buf_put_raw(&value, by, NODE_ID_BYTES);
@@ -87,15 +134,10 @@ static void waiting_put(struct engine *engine, struct store_batch *batch, const 
 /* Recalls the items selected in `recall` from one block of a lost node. */
 static enum err block_make(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall,
                            enum recall_cause cause) {
-    struct lost_recall lost = {.cause = cause};
-    struct buf body = {0}, text = {0};
-    memcpy(lost.node_id, node_id, NODE_ID_BYTES);
-    recall_write(&body, recall);
-    lost.recall = bytes_of_buf(&body);
-    enum err err = lost_recall_write(&text, &lost);
-    if (err == OK) err = tell(engine, batch, bytes_of_buf(&text));
-    if (err == OK) waiting_put(engine, batch, engine->node_id, 0, &lost, recall->block, bytes_of_buf(&text));
-    buf_free(&body);
+    struct buf text = {0};
+    enum err err = text_write(&text, node_id, recall, cause);
+    if (err == OK) err = tell(engine, batch, bytes_of_buf(&text), NULL);
+    if (err == OK) waiting_put(engine, batch, engine->node_id, 0, node_id, recall->block, bytes_of_buf(&text));
     buf_free(&text);
     return err;
 }
@@ -138,7 +180,7 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
         engine->counters.blocks_bad++;
         return;
     }
-    waiting_put(engine, batch, seen->node_id, seen->seq, &lost, recall.block, seen->item->text);
+    waiting_put(engine, batch, seen->node_id, seen->seq, lost.node_id, recall.block, seen->item->text);
 }
 
 struct looking {
@@ -146,6 +188,7 @@ struct looking {
     /* collects the store changes from carrying out recalls of a lost node's objects; null until the first such recall is carried
        out */
     struct store_batch *batch;
+    bool unreadable; /* some recall waits for the disk */
 };
 
 static void wait_for(struct engine *engine, const uint8_t *node_id, uint64_t block) {
@@ -195,10 +238,15 @@ static bool row_look(void *context, const char *key, struct bytes value) {
         wait_for(engine, lost.node_id, recall.block);
         return true;
     }
+    const bool due = withdraw_today(engine, lost.node_id, &recall);
+    if (due && !withdraw_readable(engine, lost.node_id, &recall)) {
+        looking->unreadable = true;
+        wait_for(engine, lost.node_id, recall.block);
+        return true;
+    }
     looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return false;
-    bool done = !withdraw_today(engine, lost.node_id, &recall) ||
-                withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
+    bool done = !due || withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
     if (!done) {
         /* Can this node read the recalled block, now or later? If the block's lost author node belongs to this agency, this node
            may still receive the epoch's secret later (ingest/lost_epochs.h). */
@@ -232,7 +280,7 @@ void lost_recall_work(struct engine *engine) {
         return;
     }
     recalls->lost_due = false;
-    recalls->lost_again_ms = now_ms + AGAIN_MS;
+    recalls->lost_again_ms = now_ms + (looking.unreadable ? RECALL_DAMAGE_MS : AGAIN_MS);
 }
 
 bool lost_recall_waits(const struct engine *engine) { return recalls_of(engine)->lost_due; }

@@ -212,6 +212,9 @@ bool withdraw_waits(const struct engine *engine);
    items. No other node is told. */
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *marked);
+#define RECALL_DAMAGE_MS 1000 /* between attempts to read a recalled block */
+/* Can the pages be read from which the recall removes items? */
+bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall);
 /* Carries out a recall that an agency makes on behalf of its lost node, which published the items (lost_recall.h): removes the
    items selected in `recall`, and sends receipts. False: the items are not stored here. */
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],

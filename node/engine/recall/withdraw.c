@@ -19,8 +19,7 @@
    receipt for each step. Only one commit that changes pages is in progress at a time. */
 
 #define SOON_MS      50
-#define DAMAGE_MS    1000 /* between attempts to read a recalled block */
-#define UNKNOWN_EACH 64   /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
+#define UNKNOWN_EACH 64 /* per pass: logs with an erased block of which it is not known yet whether this node reads it */
 
 /* --- pages --- */
 
@@ -252,24 +251,25 @@ static void payloads_before(struct engine *engine, struct store_batch *batch, co
     }
 }
 
-/* Reads the recall's row, and the pages from which it removes items. */
-static bool is_readable(struct engine *engine, const struct recall_waiting *waiting) {
+bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall) {
     const struct read_mark mark = store_read_mark(engine->store);
     struct recall_place place;
-    struct recall_row row;
     struct recall marked;
     struct page page;
-    const bool found = recall_row_get(engine, waiting->node_id, waiting->block, &row) == OK &&
-                       recall_place_find(engine, waiting->node_id, waiting->block, &place);
-    if (store_read_since(engine->store, mark) != OK) return false;
-    if (!found) return true;
-    marks_of(&place, &row.recall, false, &marked);
+    if (!recall_place_find(engine, node_id, recall->block, &place)) return store_read_since(engine->store, mark) == OK;
+    marks_of(&place, recall, false, &marked);
     for (uint32_t i = 0; i < place.items; i++) {
         const enum err err = recall_marked(&marked, i) ? store_page_at(engine->store, place.cursor + i, &page) : ERR_NOT_FOUND;
         if (err != OK && err != ERR_NOT_FOUND) return false;
         if (err == OK) i = page.head.item_first + page.head.item_count - 1u;
     }
     return true;
+}
+
+static bool is_readable(struct engine *engine, const struct recall_waiting *waiting) {
+    struct recall_row row;
+    const enum err err = recall_row_get(engine, waiting->node_id, waiting->block, &row);
+    return err == OK ? withdraw_readable(engine, waiting->node_id, &row.recall) : err == ERR_NOT_FOUND;
 }
 
 /* Removes the recalled items. If some cannot be read, it removes the others; the recall then stays open, and sends no receipt. */
@@ -283,7 +283,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
     const bool whole = is_readable(engine, waiting);
     waiting->withdrawn = whole;
     waiting->traced |= !whole;
-    waiting->again_ms = whole ? 0 : engine_monotonic_ms(engine) + DAMAGE_MS;
+    waiting->again_ms = whole ? 0 : engine_monotonic_ms(engine) + RECALL_DAMAGE_MS;
     if (!whole && copy.again_ms != 0) return;
     if (recall_row_get(engine, copy.node_id, copy.block, &row) != OK) return;
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = copy.node_id, .block = copy.block, .by = row.by}};

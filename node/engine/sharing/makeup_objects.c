@@ -11,6 +11,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/lost_recall.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -291,7 +292,8 @@ enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const
     /* A reader that had not fetched a block for this long counted as away. */
     const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
     struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
-    const enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    if (err == OK) err = lost_recall_repeat(engine, batch, agency, fetched_ms);
     buf_free(&repinned.replaced.before);
     buf_free(&repinned.replaced.after);
     return err;

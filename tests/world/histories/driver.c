@@ -2,6 +2,7 @@
 #include "tests/world/histories/run.h"
 
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 
 void run_fault(struct run *run, enum fault fault, const char *format, ...) {
@@ -21,7 +22,7 @@ void run_fault(struct run *run, enum fault fault, const char *format, ...) {
 
 static bool step_reload(struct run *run, const struct step *step) {
     if (!HAS(mesh_running(run), step->slot)) return false;
-    mesh_must(run, step->slot, "reload");
+    mesh_must(run, step->slot, "%s", getenv("HISTORY_COMMAND") ? getenv("HISTORY_COMMAND") : "reload");
     return true;
 }
 
@@ -156,7 +157,8 @@ static void judge(struct run *run) {
     unsigned written = stored_writings(run);
     rest(run, HOUR);
     written = stored_writings(run) - written;
-    if (written) run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour", written);
+    if (written)
+        run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour, lastly %s", written, stored_last_written(run));
 }
 
 void run_history(struct run *run, const struct history *history) {

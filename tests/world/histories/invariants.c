@@ -39,7 +39,8 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
     }
     (void)snprintf(run->ids[object], ID_TEXT, "indicator--%.36s", id);
     view->versions[object] |= BIT(index);
-    if (!version->claims[agency_of(slot)].ways) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
+    const struct claim *claim = &version->claims[agency_of(slot)];
+    if (!claim->ways && !claim->earlier) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
     if (!is_label(label, version->label))
         run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
 }

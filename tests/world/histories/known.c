@@ -87,6 +87,15 @@ const struct known known_histories[] = {
      "publish b1 o0 green c plain; publish b1 o0 green c value; settle; unreadable b1 pages; resend b1 o0 d first", CURED},
     {"a thief's token in the backup of an only node",
      "plant d1; backup d1; lose d1; restore d1; lose d1", CURED},
+    {"a lost node's object is narrowed while a reader is unpinned",
+     "publish a2 o0 amber bd plain; settle; revoke a2; unpin a1 d; settle; publish a1 o0 green b plain; settle", CURED},
+    {"a lost node's object is recalled while a reader cannot read it",
+     "publish a2 o0 green c plain; settle; revoke a2; settle; unreadable c1 pages; recall a1 o0 id; settle", CURED},
+    {"a suspension after all keys had lapsed",
+     "days 76; suspend a2 c; settle; publish a1 o0 red bc plain", CURED},
+    {"secrets that reach a restored node when the payloads have expired",
+     "group a1 history; admit a1 b; settle; backup b1; publish a1 o0 amber group plain; settle; correct a2 o0; wait 1500; lose b1; "
+     "restore b1; stop a2; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -152,6 +152,7 @@ void model_again(struct model *model, unsigned slot, unsigned number, unsigned t
         if (claim->erased) fresh.claims[agency].may_end = EXEMPT_NOT_SHOWN;
         if (!fresh.claims[agency].ways) fresh.claims[agency] = (struct claim){.may_end = fresh.claims[agency].may_end};
         fresh.claims[agency].erased = claim->erased;
+        fresh.claims[agency].earlier = claim->ways || claim->earlier;
         *claim = fresh.claims[agency];
     }
     close_over(model, object);

@@ -129,7 +129,8 @@ void exits_check(struct run *run, unsigned slot);
 /* Blocks and recalls in the running nodes' own logs, but for those in which siblings compare their records, which the clock
    brings. */
 unsigned stored_writings(const struct run *run);
-void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
+const char *stored_last_written(const struct run *run); /* the type of the newest item, and its node */
+void residue_note(struct run *run, unsigned object);    /* before the step that takes a value back */
 void residue_check(struct run *run, unsigned slot, unsigned object);
 
 #endif

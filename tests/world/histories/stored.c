@@ -104,3 +104,24 @@ unsigned stored_writings(const struct run *run) {
     }
     return count;
 }
+
+const char *stored_last_written(const struct run *run) {
+    static char text[80];
+    uint64_t last_ms = 0;
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        const struct engine *engine = HAS(mesh_running(run), slot) ? mesh_node(run, slot)->engine : NULL;
+        struct page page;
+        for (uint64_t cursor = 1; engine && store_page_from(engine->store, cursor, &page) == OK;
+             cursor = page.head.cursor + page.head.item_count) {
+            struct cursor walk = cursor_of(page.plain);
+            struct bytes encoded;
+            struct item item;
+            if (memcmp(page.head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || page.head.arrived_ms < last_ms) continue;
+            if (has_text(page.plain, "comity-common-") || !block_frame_next(&walk, &encoded) || item_decode(&item, encoded) != OK)
+                continue;
+            last_ms = page.head.arrived_ms;
+            (void)snprintf(text, sizeof text, "%.*s at %s", (int)item.type.size, (const char *)item.type.data, slot_names[slot]);
+        }
+    }
+    return text;
+}
