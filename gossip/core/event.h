@@ -12,6 +12,7 @@ enum event_kind {
     EVENT_LINK_DOWN,      /* a link is gone, or a dial failed */
     EVENT_LINK_LOSSY,     /* messages to this link were dropped */
     EVENT_SENT,           /* bytes of this link left our process */
+    EVENT_RECEIVING,      /* another 2 KiB of a long message have arrived on this link */
     EVENT_MESSAGE,        /* one message of a link */
     EVENT_SIGNED,         /* the answer to ACTION_SIGN */
     EVENT_SIGNER_LOST,    /* and there will be none to those that wait: who signs has started anew */

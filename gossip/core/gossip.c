@@ -228,6 +228,11 @@ static void on_sent(struct gossip *gossip, const struct event *event) {
     lanes_pump(gossip, link);
 }
 
+static void on_receiving(struct gossip *gossip, const struct event *event) {
+    struct link *link = links_find(&gossip->links, event->link.link);
+    if (link) link->received_ms = link->receiving_ms = gossip->monotonic_ms;
+}
+
 /* Messages were lost: what we told may not have arrived, so it is told again by a digest. Not at each loss: what is told again, and
    what the peer answers, can be lost as well. */
 static void on_lossy(struct gossip *gossip, const struct event *event) {
@@ -251,6 +256,7 @@ static enum err dispatch(struct gossip *gossip, const struct event *event) {
     case EVENT_LINK_DOWN: overlay_link_down(gossip, event->link.link); break;
     case EVENT_LINK_LOSSY: on_lossy(gossip, event); break;
     case EVENT_SENT: on_sent(gossip, event); break;
+    case EVENT_RECEIVING: on_receiving(gossip, event); break;
     case EVENT_MESSAGE: on_message(gossip, event); break;
     case EVENT_SIGNED: on_answer(gossip, event, event->signed_.ticket); break;
     case EVENT_SIGNER_LOST: on_signer_lost(gossip); break;

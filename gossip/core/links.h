@@ -105,6 +105,8 @@ struct link {
     uint64_t gets_passed_ms;   /* the same of entries */
     uint64_t line_bytes_per_s; /* as the payloads that came over it show; 0: not known yet */
     uint64_t wanted_bytes;     /* of the largest payload that is asked for */
+    uint64_t wants_bytes;      /* of all of them */
+    uint64_t receiving_ms;     /* when part of a long message last came */
     unsigned serving;          /* the peer's questions that wait for the store */
     size_t asked_count;        /* and those that wait for room in its queue */
     struct ask asked[LIMIT_SERVING];

@@ -1,6 +1,7 @@
 #include "gossip/core/core.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 /* PROTOCOL.md 7.3: anti-entropy is what guarantees delivery. */
 
@@ -69,6 +70,7 @@ void sync_unheard(struct gossip *gossip, struct link *link, size_t index) {
 void sync_unask(struct gossip *gossip, struct missing *missing) {
     struct link *link = links_find(&gossip->links, missing->asked_link);
     if (link) link->wants -= link->wants > 0;
+    if (link) link->wants_bytes -= MIN(link->wants_bytes, missing->body.seal.payload_bytes);
     missing->asked_link = 0;
 }
 
@@ -112,6 +114,14 @@ static bool gives_direct(const struct gossip *gossip, const struct link *link, c
            (features_read(link->instance_peer) & FEATURE_GIVES_BACK) != 0;
 }
 
+/* Answers come in order. So a link is asked for no more than it carries soon, and a small payload never waits behind much. */
+static bool link_busy(const struct link *link, uint32_t bytes) {
+    if (link->wants >= LIMIT_WANTS_IN_FLIGHT) return true;
+    if (bytes <= LIMIT_SMALL_BYTES || link->wants == 0) return false;
+    return link->wants + 1 >= LIMIT_WANTS_IN_FLIGHT ||
+           link->wants_bytes > MAX(link->line_bytes_per_s * (LIMIT_WANT_AHEAD_MS + link->rtt_ms) / 1000, LIMIT_SMALL_BYTES);
+}
+
 /* The peer to ask for a payload: the one that offered it first, then one that has the entry. `silent`: also peers that say nothing of this log now: a
    peer whose answer was late is not heard until its heads differ from ours. */
 static struct link *best_for_payload(struct gossip *gossip, size_t index, const struct missing *missing, bool silent,
@@ -130,7 +140,7 @@ static struct link *best_for_payload(struct gossip *gossip, size_t index, const 
                      (silent && link->logs[index].heard == 0);
         if (!offered && (!holds || ((missing->refused_by | missing->silent_at) >> slot & 1))) continue;
         *anyone = true;
-        if (link->wants >= LIMIT_WANTS_IN_FLIGHT) continue;
+        if (link_busy(link, missing->body.seal.payload_bytes)) continue;
         if (!best || (offered && !best_offered) || (offered == best_offered && link->wants < best->wants))
             best = link, best_offered = offered;
     }
@@ -183,43 +193,70 @@ void sync_offers(struct gossip *gossip, struct link *link) {
     }
 }
 
+struct wanting {
+    struct wire_pair pairs[LIMIT_LINKS][LIMIT_WANTS_IN_FLIGHT];
+    uint32_t counts[LIMIT_LINKS];
+};
+
+/* False: all who have the payload are busy, and an answer comes back here. */
+static bool payload_ask(struct gossip *gossip, size_t index, struct missing *missing, struct wanting *wanting) {
+    bool anyone = false;
+    struct link *link = best_for_payload(gossip, index, missing, false, &anyone);
+    if (!link && !anyone) link = best_for_payload(gossip, index, missing, true, &anyone);
+    if (!link) {
+        if (!anyone) give_up(gossip, index, missing);
+        return !anyone;
+    }
+    unsigned slot = links_slot(&gossip->links, link);
+    struct wire_pair *pair = &wanting->pairs[slot][wanting->counts[slot]++];
+    const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
+    if (tag) memcpy(pair->tag, tag, WIRE_TAG_BYTES);
+    pair->number = missing->seq;
+    missing->asked_link = link->number;
+    missing->asked_ms = gossip->monotonic_ms;
+    if (link->wants++ == 0) link->wanted_bytes = link->wants_bytes = 0;
+    link->wanted_bytes = MAX(link->wanted_bytes, missing->body.seal.payload_bytes);
+    link->wants_bytes += missing->body.seal.payload_bytes;
+    return true;
+}
+
+/* Asks for the small payloads first. If the list is compacted meanwhile, the search begins again behind `seen`. */
+static void small_ask(struct gossip *gossip, size_t index, struct wanting *wanting) {
+    struct log *log = &log_peer(gossip, index)->log;
+    uint64_t seen = 0;
+    for (size_t at = log->missing_unasked; at < log->missing_count; at++) {
+        struct missing *missing = &log->missing[at];
+        const size_t count = log->missing_count;
+        if (missing->seq <= seen || missing->body.seal.payload_bytes > LIMIT_SMALL_BYTES || !askable(gossip, missing)) continue;
+        seen = missing->seq;
+        if (!accept_full(gossip, index, missing) && !payload_ask(gossip, index, missing, wanting)) return;
+        if (log->missing_count != count) at = SIZE_MAX;
+    }
+}
+
 void sync_pump_payloads(struct gossip *gossip, size_t index) {
     struct log *log = &log_peer(gossip, index)->log;
-    struct wire_pair wants[LIMIT_LINKS][LIMIT_WANTS_IN_FLIGHT];
-    uint32_t counts[LIMIT_LINKS];
+    struct wanting wanting;
     if (log->missing_unasked >= log->missing_count || !account_has_time(gossip, log_peer(gossip, index))) return;
-    memset(counts, 0, sizeof counts);
+    memset(wanting.counts, 0, sizeof wanting.counts);
+    small_ask(gossip, index, &wanting);
     while (log->missing_unasked < log->missing_count) {
         struct missing *missing = &log->missing[log->missing_unasked];
-        bool anyone = false;
         if (!askable(gossip, missing)) {
             log->missing_unasked++;
             continue;
         }
         /* Noted while there was room: what was stored since counts. The list may be compacted, and then this place is another row's. */
         if (accept_full(gossip, index, missing)) continue;
-        struct link *link = best_for_payload(gossip, index, missing, false, &anyone);
-        if (!link && !anyone) link = best_for_payload(gossip, index, missing, true, &anyone);
-        if (!link && anyone) break; /* all who have it are busy: an answer comes back here */
-        log->missing_unasked++;
-        if (!link) {
-            give_up(gossip, index, missing);
-            continue;
-        }
-        unsigned slot = links_slot(&gossip->links, link);
-        struct wire_pair *pair = &wants[slot][counts[slot]++];
-        const uint8_t *tag = link_tag_of_log(link, &gossip->peers, index);
-        if (tag) memcpy(pair->tag, tag, WIRE_TAG_BYTES);
-        pair->number = missing->seq;
-        missing->asked_link = link->number;
-        missing->asked_ms = gossip->monotonic_ms;
-        if (link->wants++ == 0) link->wanted_bytes = 0;
-        if (link->wanted_bytes < missing->body.seal.payload_bytes) link->wanted_bytes = missing->body.seal.payload_bytes;
+        const size_t place = log->missing_unasked++;
+        if (payload_ask(gossip, index, missing, &wanting)) continue;
+        log->missing_unasked = place;
+        break;
     }
     for (unsigned slot = 0; slot < gossip->links.end; slot++) {
-        struct buf *message = counts[slot] ? emit_buf(gossip) : NULL;
+        struct buf *message = wanting.counts[slot] ? emit_buf(gossip) : NULL;
         if (!message) continue;
-        wire_want(message, wants[slot], counts[slot]);
+        wire_want(message, wanting.pairs[slot], wanting.counts[slot]);
         emit_send(gossip, &gossip->links.list[slot], message);
     }
 }
@@ -262,14 +299,16 @@ void sync_line_measure(struct gossip *gossip, struct link *link, uint64_t asked_
     link->line_bytes_per_s = slower ? rate : link->line_bytes_per_s + (rate - link->line_bytes_per_s) / 4;
 }
 
-/* Broken is a promise when the link gave nothing at all for so long, or this one not for very long. The transport tells of whole messages only:
-   the line is given the time that the largest of them takes. */
+/* Broken is a promise when the link gave nothing at all for so long, or this one not for very long. The line is given the time that the
+   largest message takes. While bytes keep coming, it is taken for the slowest line that is served. */
 static bool overdue(struct gossip *gossip, uint32_t number, uint64_t asked_ms, uint64_t bytes) {
     uint64_t now = gossip->monotonic_ms;
     const struct link *link = links_find(&gossip->links, number);
     uint64_t since = link && link->answered_ms > asked_ms ? link->answered_ms : asked_ms;
     uint64_t rate = link && link->line_bytes_per_s ? link->line_bytes_per_s : LIMIT_LINE_BYTES_PER_S;
     if (link && link->wants > 0 && link->wanted_bytes > bytes) bytes = link->wanted_bytes;
+    if (link && link->receiving_ms > since && now - link->receiving_ms <= LIMIT_ANSWER_MS)
+        return now - asked_ms > LIMIT_ANSWER_LAST_MS + (link->wants_bytes + LIMIT_ENTRIES_BYTES) * 1000 / LIMIT_LINE_RECEIVING;
     uint64_t line_ms = bytes * 1000 / rate;
     return now - since > LIMIT_ANSWER_MS + line_ms || now - asked_ms > LIMIT_ANSWER_LAST_MS + LIMIT_WANTS_IN_FLIGHT * line_ms;
 }

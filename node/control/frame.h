@@ -52,6 +52,7 @@ enum frame_type {
     FRAME_NET_CUT = 36,  /* the peer of this link did what no honest one does; body: text of what; NET_DOWN follows */
     FRAME_NET_INVITED = 37, /* body: nothing, or the text why a guest cannot be listened for */
     FRAME_NET_GUEST = 38,   /* body: one message of the guest */
+    FRAME_NET_RECEIVING = 39, /* more of a long message has arrived on this link */
 
     /* engine -> key; tag is returned with the answer */
     FRAME_KEY_SIGN = 40, /* body: purpose 1, type 1, suite 1, zero 1, seq 8, hash 32 */

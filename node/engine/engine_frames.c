@@ -76,7 +76,8 @@ void engine_on_net(struct engine *engine, const struct frame *frame) {
         event.message.bytes = engine->heard = frame->body;
         break;
     case FRAME_NET_LOSSY:
-        event.kind = EVENT_LINK_LOSSY;
+    case FRAME_NET_RECEIVING:
+        event.kind = frame->type == FRAME_NET_LOSSY ? EVENT_LINK_LOSSY : EVENT_RECEIVING;
         event.link.link = (uint32_t)frame->tag;
         break;
     case FRAME_NET_SENT:

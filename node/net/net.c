@@ -131,6 +131,12 @@ static void counts_tell(struct net *net, uint64_t now_ms) {
     buf_free(&body);
 }
 
+static void link_watch(struct net *net, struct net_link *link, uint64_t delivered, uint64_t undelivered, bool reading) {
+    const enum net_life life = net_watch_look(&link->watch, delivered, undelivered, reading, net->guard_ms);
+    if (life == NET_RECEIVING) net_tell(net, FRAME_NET_RECEIVING, link->number, bytes_of(NULL, 0));
+    if (life == NET_DEAD) net_link_down(net, link, "it has fallen silent");
+}
+
 /* Ends connections that received far more than came out as messages: a message without an end fills memory past every limit of
    ZeroMQ. While we do not read, what honest peers sent waits in ZeroMQ's own queue. */
 static void guard_step(struct net *net, uint64_t now_ms) {
@@ -144,8 +150,10 @@ static void guard_step(struct net *net, uint64_t now_ms) {
         bool drained = link != NULL && link->number % 2 == 1 ? !link->socket.check : !net->door.router.check;
         uint64_t bytes_max = NET_UNDELIVERED_BYTES_MAX;
         if (!drained) bytes_max += (uint64_t)NET_RECEIVE_HWM * NET_MESSAGE_BYTES_MAX;
-        if (curve_guard_undelivered_bytes(connection) <= bytes_max) continue;
-        if (link != NULL) {
+        const uint64_t undelivered = curve_guard_undelivered_bytes(connection);
+        if (undelivered <= bytes_max) {
+            if (link != NULL && link->up) link_watch(net, link, connection->delivered_bytes, undelivered, !net_engine_behind(net));
+        } else if (link != NULL) {
             net_link_cut(net, link, "it sends without ever completing a message");
         } else {
             log_warn("a connection without a link is closed: it sends without ever completing a message");

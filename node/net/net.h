@@ -24,8 +24,10 @@
 #define NET_SEND_BYTES_MAX           (8 * 1024 * 1024) /* accepted for one peer and not acknowledged by its kernel; then NET_LOSSY */
 #define NET_HANDSHAKE_MS             3000
 #define NET_HEARTBEAT_MS             10000
-#define NET_HEARTBEAT_TIMEOUT_MS     30000
-#define NET_HEARTBEAT_TTL_MS         60000
+#define NET_SILENT_MS                40000 /* without a heartbeat, a message, or NET_PROGRESS_BYTES of one: the link is dead */
+#define NET_PROGRESS_BYTES           2048
+#define NET_HEARTBEAT_TIMEOUT_MS     600000 /* ZeroMQ's own limits leave time for the largest message at 8 kbit/s */
+#define NET_HEARTBEAT_TTL_MS         600000
 #define NET_DIAL_MS                  10000             /* from NET_DIAL to NET_UP, else NET_DOWN */
 #define NET_ENGINE_BACKLOG_BYTES_MAX (4 * 1024 * 1024) /* to the engine; above it nothing is read from the network */
 

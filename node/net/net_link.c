@@ -1,5 +1,6 @@
 /* net_link: the table of links: new, found, down, cut. */
 #include "node/net/net_state.h"
+#include "node/base/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -77,6 +78,7 @@ void net_link_up(struct net *net, struct net_link *link, bool outbound, const ch
     link->up = true;
     curve_guard_linked(&net->door.guard, link->connection);
     net_send_start(net, link);
+    net_watch_start(net, link, clock_monotonic_ms());
     net_tell(net, FRAME_NET_UP, link->number, bytes_of(body, 1 + CURVE_KEY_BYTES + strlen(address)));
 }
 

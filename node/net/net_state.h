@@ -12,6 +12,12 @@
 #define REACH_ASK_MS        1500 /* for the system to tell why no connection came about */
 #define NET_LINKS_TABLE_MAX 2048 /* inbound and outbound, both bounded by settings.links_max of at most 1,024 */
 
+/* What a link had received at its last sign of life. */
+struct net_watch {
+    uint64_t alive_ms, delivered, received;
+    uint64_t floor, floor_ms; /* undelivered bytes that handshake and heartbeats explain, and when that was reckoned */
+};
+
 /* One authenticated connection, or a dial on its way to become one. */
 struct net_link {
     uint64_t number; /* odd: we dialled */
@@ -22,6 +28,7 @@ struct net_link {
     bool lossy_again; /* more than the one that was told of */
     int connection;   /* ZeroMQ's descriptor number for the guard; -1: none yet, or no longer */
     const char *reason;
+    struct net_watch watch;
 
     /* inbound */
     uint8_t routing_id[CURVE_LISTENER_ROUTING_ID_BYTES_MAX];
@@ -111,6 +118,12 @@ void net_send(struct net *net, struct net_link *link, struct bytes body);
 void net_send_start(struct net *net, struct net_link *link); /* at NET_UP: where the stream stands */
 /* Gives queued messages to ZeroMQ, tells NET_SENT. Returns in how many ms it wants to be called again, -1: not needed. */
 int net_send_step(struct net *net);
+
+/* net_watch.c */
+enum net_life { NET_ALIVE, NET_RECEIVING /* more of a long message has come */, NET_DEAD };
+void net_watch_start(struct net *net, struct net_link *link, uint64_t now_ms);
+/* `reading`: false while this process holds the peer up. */
+enum net_life net_watch_look(struct net_watch *watch, uint64_t delivered, uint64_t undelivered, bool reading, uint64_t now_ms);
 
 /* net_receive.c: up to a batch; clears the socket's `check` when nothing is left. */
 void net_receive_router(struct net *net, uint64_t now_ms);

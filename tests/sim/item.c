@@ -171,6 +171,10 @@ static void happen(struct world *world, struct item_event *item) {
         world_link_forget(world, item->node, item->number);
         break;
     case ITEM_LOSSY: event.kind = EVENT_LINK_LOSSY, event.link.link = item->number; break;
+    case ITEM_RECEIVING:
+        event.kind = EVENT_RECEIVING;
+        event.link.link = item->number;
+        break;
     case ITEM_UP:
         event.kind = EVENT_LINK_UP, event.link_up.link = item->number, event.link_up.outbound = item->outbound;
         memcpy(event.link_up.curve_public, world->nodes[world_link_other(item->link, item->node)].identity.curve_public,

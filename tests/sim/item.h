@@ -12,6 +12,7 @@ enum item_kind {
     ITEM_DOWN,
     ITEM_BREAK, /* the transport gives the link up */
     ITEM_LOSSY,
+    ITEM_RECEIVING,
     ITEM_SIGN,
     ITEM_SYNC,
     ITEM_LOAD_ENTRIES,

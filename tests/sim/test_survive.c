@@ -88,6 +88,39 @@ static void a_slow_reader(void **state) {
     story_end(world);
 }
 
+static struct world *thin_line(uint64_t seed, uint32_t bytes_per_s) {
+    world_mesh(&story_world, seed, 2);
+    world_run(&story_world, MINUTES);
+    story_world.nodes[1].line_bytes_per_s = bytes_per_s;
+    return &story_world;
+}
+
+/* At 256 kbit/s the 30 large payloads take two minutes. */
+static void small_payloads_overtake(void **state) {
+    struct world *world = thin_line(68, 32000);
+    uint64_t bulk = 0;
+    (void)state;
+    for (size_t i = 0; i < 30; i++) bulk = world_publish_all(world, 0, 128000);
+    world_run(world, 10 * SECONDS);
+    const uint64_t small = world_publish_all(world, 0, 6000); /* too large to ride with its entry */
+    world_run(world, 10 * SECONDS);
+    assert_true(world_reads(world, 1, 0, small));
+    assert_false(world_reads(world, 1, 0, bulk));
+    assert_true(world_run_until(world, check_converged, 2 * MINUTES));
+    story_end(world);
+}
+
+/* At 8 kbit/s each payload takes over three minutes. None is sent twice. */
+static void a_thin_line_keeps_its_link(void **state) {
+    struct world *world = thin_line(69, 1000);
+    const uint64_t before = world->bytes;
+    (void)state;
+    for (size_t i = 0; i < 3; i++) world_publish_all(world, 0, 200000);
+    assert_true(world_run_until(world, check_converged, 13 * MINUTES));
+    assert_true(world->bytes - before < 700000);
+    story_end(world);
+}
+
 /* A member that floods every kind of question and claim delays nothing that the others say. */
 static void a_flood(void **state) {
     struct world *world = &story_world;
@@ -143,7 +176,8 @@ int test_survive(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(half_the_nodes_crash), cmocka_unit_test(one_honest_neighbour),
         cmocka_unit_test(a_slow_reader),        cmocka_unit_test(a_flood),
-        cmocka_unit_test(memory_runs_out),
+        cmocka_unit_test(memory_runs_out),      cmocka_unit_test(small_payloads_overtake),
+        cmocka_unit_test(a_thin_line_keeps_its_link),
     };
     return cmocka_run_group_tests_name("sim: what a mesh survives", tests, NULL, NULL);
 }

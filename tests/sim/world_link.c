@@ -193,6 +193,13 @@ void world_deliver(struct world *world, struct world_link *link, size_t from, st
         world_hit(world, message_lost_silently);
         return;
     }
+    /* As the transport does, for a message that takes long: every 2 KiB, here at most once a second. */
+    const uint64_t step = 2048000 / rate > 1000 ? 2048000 / rate : 1000;
+    for (uint64_t at = start + step; at < gone; at += step) {
+        struct item_event *part = item_new(world, ITEM_RECEIVING, to, at - world->now_ms);
+        item_link(part, link);
+        part->number = link->number[1 - end];
+    }
     bool again = chance(world, world->again_per_million) && repeatable(message);
     for (int i = 0; i <= again; i++) {
         uint64_t later = i ? random_below(&world->random, 5000) : 0;
