@@ -27,8 +27,8 @@
 #define LIMIT_ANSWER_LAST_MS     60000 /* broken in any case, even on a line so slow that other answers took the time */
 #define LIMIT_LINE_BYTES_PER_S   (16 * 1024) /* of a link that brought no payload yet: a large one takes its time on a slow line */
 #define LIMIT_LINE_LEAST         (4 * 1024)  /* and however slow it says it is */
-#define LIMIT_LINE_RECEIVING     900 /* bytes a second that a link needs while its bytes keep coming: 8 kbit/s less the headers */
-#define LIMIT_WANT_AHEAD_MS      1000        /* large payloads are asked for only as far as the line carries them in this time */
+#define LIMIT_LINE_RECEIVING     900  /* bytes a second that a link needs while its bytes keep coming: 8 kbit/s less the headers */
+#define LIMIT_WANT_AHEAD_MS      1000 /* large payloads are asked for only as far as the line carries them in this time */
 #define LIMIT_SMALL_BYTES        (16 * 1024) /* payloads up to here are asked for at once, and so overtake the large ones */
 #define LIMIT_SILENT_MS          15000 /* a link that owes an answer and says nothing is dead: the transport may take a minute to see it */
 #define LIMIT_ANSWERS_BROKEN     8                 /* in a row: the link is renewed */

@@ -50,8 +50,8 @@ enum frame_type {
     FRAME_NET_SENT = 35, /* body: u32 bytes of messages of this link that the peer's kernel has acknowledged, or that were dropped,
                                since the last such frame: with at most 4 MiB under way nothing is lossy while the peer drains */
     FRAME_NET_CUT = 36,  /* the peer of this link did what no honest one does; body: text of what; NET_DOWN follows */
-    FRAME_NET_INVITED = 37, /* body: nothing, or the text why a guest cannot be listened for */
-    FRAME_NET_GUEST = 38,   /* body: one message of the guest */
+    FRAME_NET_INVITED = 37,   /* body: nothing, or the text why a guest cannot be listened for */
+    FRAME_NET_GUEST = 38,     /* body: one message of the guest */
     FRAME_NET_RECEIVING = 39, /* more of a long message has arrived on this link */
 
     /* engine -> key; tag is returned with the answer */

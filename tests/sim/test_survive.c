@@ -174,9 +174,12 @@ static void memory_runs_out(void **state) {
 
 int test_survive(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(half_the_nodes_crash), cmocka_unit_test(one_honest_neighbour),
-        cmocka_unit_test(a_slow_reader),        cmocka_unit_test(a_flood),
-        cmocka_unit_test(memory_runs_out),      cmocka_unit_test(small_payloads_overtake),
+        cmocka_unit_test(half_the_nodes_crash),
+        cmocka_unit_test(one_honest_neighbour),
+        cmocka_unit_test(a_slow_reader),
+        cmocka_unit_test(a_flood),
+        cmocka_unit_test(memory_runs_out),
+        cmocka_unit_test(small_payloads_overtake),
         cmocka_unit_test(a_thin_line_keeps_its_link),
     };
     return cmocka_run_group_tests_name("sim: what a mesh survives", tests, NULL, NULL);

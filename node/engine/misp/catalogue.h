@@ -134,7 +134,7 @@ struct misp_catalogue_state {
     /* Progress of a pass that compares all objects with the catalogue again: it has reached the cursor `again`, and ends at the
        cursor `again_end`. */
     uint64_t again, again_end;
-    uint64_t compared_s; /* when the last pass began that compares all objects with the catalogue again */
+    uint64_t compared_s; /* a day after this time, all objects are compared with the catalogue again */
     uint64_t changed_s;  /* the latest timestamp of any event in the MISP catalogue */
     uint64_t listed_s;   /* the latest listed_s of any event */
     uint64_t used_s, events;

@@ -11,6 +11,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define TURN_WORK 2048 /* the most objects and attributes that one step of updating a MISP catalogue examines */
 /* one step of updating a MISP catalogue loads no further event once this many attribute rows are in memory */
@@ -23,6 +24,8 @@
 #define WORK_MS      60000 /* interval at which the background job updates the MISP catalogues */
 /* the background job does not update a MISP catalogue that no reader has asked for in this time */
 #define WORK_IDLE_S (2 * CATALOGUE_DAY_S)
+
+#define UNTIMED_S (1ull << 40) /* as compared_s: no object has depended on the time in a way that due_s does not cover */
 
 struct turn {
     struct comparing comparing;
@@ -261,7 +264,7 @@ static void all_begin(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue_state *state = &turn->comparing.catalogue->state;
     state->terms = terms_of(engine, &turn->comparing.catalogue->view);
-    state->compared_s = now_s(engine);
+    state->compared_s = UNTIMED_S;
     state->again = 0;
     state->again_end = state->cursor;
     turn->touched_all = true;
@@ -306,6 +309,7 @@ static void turn_take(struct turn *turn) {
     turn->comparing.work /= 2;
     events_compare(turn);
     objects_compare(turn, &catalogue->state.again, catalogue->state.again_end, false);
+    if (offer_timed(turn->comparing.offer)) catalogue->state.compared_s = MIN(catalogue->state.compared_s, now_s(engine));
 }
 
 enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint64_t until, enum catch_up *state) {
@@ -341,6 +345,25 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     return err;
 }
 
+bool catch_up_far(const struct engine *engine, const struct misp_catalogue *catalogue) {
+    return catalogue->state.cursor + TURN_WORK < cursor_last(engine, UINT64_MAX);
+}
+
+enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) {
+    /* Look-ups come faster than seconds, so their timestamps must not run ahead. */
+    const uint64_t stamp = MAX(now_s(engine), catalogue->state.changed_s);
+    struct turn turn = {.comparing = {.engine = engine, .catalogue = catalogue, .stamp = stamp, .offer = offer_new()}};
+    if (!turn.comparing.offer) return ERR_MEMORY;
+    const struct read_mark mark = store_read_mark(engine->store);
+    offer_begin(turn.comparing.offer, engine, &catalogue->view);
+    for (size_t i = 0; i < count; i++) cursor_compare(&turn, cursors[i]);
+    turn_fail(&turn, store_read_since(engine->store, mark));
+    offer_free(turn.comparing.offer);
+    buf_free(&turn.comparing.text);
+    catalogue->overview.known = false;
+    return catalogue->listed_count > 0 || catalogue->err != OK ? catalogue_save(engine, catalogue) : OK;
+}
+
 void catch_up_work(struct engine *engine) {
     struct misp_catalogues *all = misp_catalogues_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
@@ -349,6 +372,7 @@ void catch_up_work(struct engine *engine) {
     if (!all->first || now_ms < all->work_due_ms) return;
     for (struct misp_catalogue *catalogue = all->first; catalogue; catalogue = catalogue->next) {
         enum catch_up state;
+        if (catalogue->state.cursor == 0) continue; /* it has only served look-ups */
         if (catalogue->view.of_export || catalogue->used_s + WORK_IDLE_S < now_s(engine)) continue;
         const enum err err = catch_up(engine, catalogue, UINT64_MAX, &state);
         if (err != OK) engine_notice(engine, "the MISP feed cannot be brought up to date: %s", err_text(err));

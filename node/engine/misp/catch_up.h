@@ -3,8 +3,8 @@
    costs nothing more, and work that a crash interrupts is simply done again. Each new object is compared with the catalogue. An
    attribute is compared with its object again when that object, its first version or its STIX report is withdrawn or gets a new
    version, when another object may have changed the attribute's verdict, and when a time is reached at which the attribute may
-   change. All objects are compared again after a change of the policy, the never-block lists or the quarantine, and once a day for
-   what depends on time alone, such as a filter on the score. */
+   change. All objects are compared again after a change of the policy, the never-block lists or the quarantine. That is also done
+   once a day if time alone may change what the reader sees (offer_timed). */
 #ifndef NODE_MISP_CATCH_UP_H
 #define NODE_MISP_CATCH_UP_H
 
@@ -24,6 +24,12 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
 /* True if the catalogue has all objects and withdrawals so far. While all objects are compared again, it is complete in this
    sense but not current: a row's to_ids may be outdated, and an object that a wider policy now permits may be missing. */
 bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catalogue);
+
+#define CATCH_UP_OBJECTS_MAX 2048
+/* Is the catalogue more than a step behind the store? */
+bool catch_up_far(const struct engine *engine, const struct misp_catalogue *catalogue);
+/* Enters only these objects, ahead of their turn, so that a look-up of a value need not wait for the rest. Errors as above. */
+enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) MUST_USE;
 
 /* Background job: keeps up to date the MISP catalogues that tokens use, so that a request for the feed seldom has to wait for an
    update. */

@@ -8,6 +8,7 @@
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/policy/reading_facts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -73,6 +74,13 @@ bool offer_next(struct offer *offer, struct walk *walk) {
     return walk_next(walk, &offer->object.view);
 }
 
+static bool object_timed(const struct misp_view *view, const struct object_view *object) {
+    struct marks marks;
+    if (view->selection.own || view->selection.asked || object->via) return true;
+    if (object->item.marks.size == 0 || marks_decode(&marks, object->item.marks) != OK) return false;
+    return marks.group.size > 0 || reading_facts_needed(&marks) || marks.iep.start_ms != 0 || marks.iep.end_ms != 0;
+}
+
 bool offer_shown(struct offer *offer) {
     const struct misp_view *view = offer->view;
     const struct object_view *object = &offer->object.view;
@@ -80,6 +88,7 @@ bool offer_shown(struct offer *offer) {
     if (object->item.revoked || !export_carries_values(object->item.type)) return false;
     if (view->from_set && memcmp(view->from, object->author, AGENCY_ID_BYTES) != 0) return false;
     if (view->type[0] && !bytes_equal_text(object->item.type, view->type)) return false;
+    offer->timed = offer->timed || object_timed(view, object);
     if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
     if (web_facts_read(offer->facts_reader, &object->item, &facts) != OK) return false;
     offer->back = misp_back_read(offer->back_reader, &object->item);

@@ -57,6 +57,7 @@ struct offer {
     struct misp_back_reader *back_reader;
     struct web_facts_reader *facts_reader;
     struct buf value;
+    bool timed; /* see offer_timed */
 };
 
 struct offer *offer_new(void); /* Allocates the state for reading stored objects as MISP attributes; null: out of memory. */
@@ -64,6 +65,10 @@ void offer_free(struct offer *offer);
 /* Prepares `offer` for reading stored objects as MISP attributes, with the rights and filters in `view`. Call in each round of the
    engine's loop, before the other offer_ functions. */
 void offer_begin(struct offer *offer, struct engine *engine, const struct misp_view *view);
+
+/* Could time alone change whether the reader sees one of the objects that were tried? That is so with a filter, and with objects of
+   groups, with permissions or with an IEP's dates. */
+static inline bool offer_timed(const struct offer *offer) { return offer->timed || offer->reader.conditional; }
 
 /* Reads the object at `cursor` into offer->object. False: there is none. */
 bool offer_load(struct offer *offer, uint64_t cursor);

@@ -216,21 +216,31 @@ static enum err batch_work(struct piece *piece) {
 
 /* --- the request --- */
 
+/* Brings the catalogue as far as the search needs it. Only the objects with the values count for a look-up of attributes. */
+static enum err catalogue_ready(struct engine *engine, struct piece *piece) {
+    struct search *search = &piece->search;
+    enum catch_up state = CATCH_UP_MORE;
+    const bool look_up = search->indexed && piece->query.kind != MISP_QUERY_EVENTS && search->cursor_count <= CATCH_UP_OBJECTS_MAX;
+    const bool ahead = look_up && catch_up_far(engine, piece->catalogue);
+    const enum err err = ahead ? catch_up_objects(engine, piece->catalogue, search->cursors, search->cursor_count)
+                               : catch_up(engine, piece->catalogue, store_cursor_end(engine->store), &state);
+    search->rejudge = state != CATCH_UP_CURRENT;
+    piece->told.current =
+        err == OK && (ahead || state == CATCH_UP_CURRENT || piece->ask->waited || catch_up_complete(engine, piece->catalogue));
+    return err;
+}
+
 static enum err piece_make(struct engine *engine, struct piece *piece) {
     struct misp_view view;
-    enum catch_up state = CATCH_UP_CURRENT;
     enum err err = misp_view_read(&view, engine, piece->client, &(struct misp_choice){0});
     if (err != OK) return err;
     err = catalogue_open(engine, &view, &piece->catalogue);
     neverblock_fresh(engine);
-    if (err == OK) err = catch_up(engine, piece->catalogue, store_cursor_end(engine->store), &state);
-    piece->told.current =
-        err == OK && (state == CATCH_UP_CURRENT || piece->ask->waited || catch_up_complete(engine, piece->catalogue));
+    if (err == OK) err = search_begin(&piece->search, engine, piece->catalogue, &piece->query);
+    if (err == OK) err = catalogue_ready(engine, piece);
     if (err == OK && piece->told.current) {
         event_read_shown(piece->catalogue);
-        err = search_begin(&piece->search, engine, piece->catalogue, &piece->query);
-        piece->search.rejudge = state != CATCH_UP_CURRENT;
-        if (err == OK && piece->search.offer) err = batch_gather(piece);
+        if (piece->search.offer) err = batch_gather(piece);
         if (err == OK) err = batch_work(piece);
     }
     return err == OK ? OK : server_refuse(piece->client, err, "the store cannot be searched (%s)", err_text(err));

@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
+#include "node/engine/objects/versions.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -247,6 +248,7 @@ bool search_attribute(struct search *search, const struct misp_row *row) {
     if (row->deleted) return !misp_query_has(query, MISP_FILTER_VALUE);
     if (!event_read_attribute(search->offer, row, search->uuid, attribute)) return false;
     if (search->rejudge) {
+        if (versions_superseded(search->engine, &search->offer->object.view)) return false;
         (void)offer_judge(search->offer);
         attribute->to_ids = offer_to_ids(search->offer, row->index);
         if (!misp_accepts(query->to_ids, attribute->to_ids)) return false;

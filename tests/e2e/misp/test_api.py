@@ -162,6 +162,25 @@ def pages(place):
 
 
 @story
+def look_up_first(place):
+    """A look-up of a value is answered before the catalogue is made, follows versions and recalls, and agrees with the feed."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    moved, recalled, kept = (dict(indicator(name), pattern="[domain-name:value = '%s.example']" % name) for name in ("old", "gone", "kept"))
+    node.publish_good(indicators("many", 2500)[0] + [moved, recalled, kept], "green", [partner])
+    node.publish_good([dict(indicator("amber"), pattern="[domain-name:value = 'amber.example']")], "amber", [partner])
+    tool = Tool(node, "soc", "--tlp-max", "green")
+    early = {name: tool.attributes(value=name + ".example") for name in ("old", "gone", "kept", "amber")}
+    check_equal([len(each) for each in early.values()], [1, 1, 1, 0], "each value that the token may see is found")
+    node.publish_good([dict(moved, pattern="[domain-name:value = 'new.example']", modified="2026-06-01T00:00:00.000Z")], "green", [partner])
+    check_equal(node("recall", recalled["id"], "--reason", "wrong").code, OK, "one is recalled")
+    check_equal([len(tool.attributes(value=name + ".example")) for name in ("old", "gone", "new")], [0, 0, 1], "look-ups follow")
+    every = {each["value"]: (each["uuid"], each["event_id"]) for each in tool.attributes()}
+    check_equal(len(every), 2502, "a whole search has all that stands")
+    check_equal(every["kept.example"], (early["kept"][0]["uuid"], early["kept"][0]["event_id"]), "under the same ids")
+    check(early["gone"][0]["uuid"] in [each["uuid"] for each in tool.attributes(deleted=1)], "what was shown is listed as deleted")
+
+
+@story
 def sightings(place):
     """A sighting needs its own right, and reaches the author only by the rule of `match --tell`."""
     node, partner = stocked(place)
