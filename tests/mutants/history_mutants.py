@@ -3,7 +3,8 @@
 
 Usage: tests/mutants/history_mutants.py [--build DIR] [--jobs N] [--seeds N] [--texts] [WORD...]
 
-A bug is found by the first seed that is wrong with it and right without it. WORDs choose the bugs whose description has one.
+A bug is found by a seed that is wrong with it and right without it. Of the seeds up to N, those run first whose history has the
+steps that the bug is likely to need. WORDs choose the bugs whose description has one.
 --texts builds nothing: it lists the mutants whose text does not stand exactly once.
 """
 import argparse
@@ -17,60 +18,75 @@ import tempfile
 
 import engine_mutants
 
-SEEDS_AT_ONCE = 4
+VERSIONS = r"publish \w+ o\d*(\d)\d* .* publish \w+ o\1 "
 
-# what is wrong, text, replacement
+# what is wrong, text, replacement, likely steps
 MUTANTS = [
     # faults of 0.3.0
     ("narrowing also ends the newest version", "modified_ms, RECALL_BY_AUTHOR, bytes_of_text(REASON));",
-     "modified_ms + 3600000, RECALL_BY_AUTHOR, bytes_of_text(REASON));"),
+     "modified_ms + 3600000, RECALL_BY_AUTHOR, bytes_of_text(REASON));", VERSIONS),
     ("a follower keeps an object whose new version it may not see",
-     "return judge(take, &sight, &view) == TAKE_GIVE;", "return true;"),
-    ("an older version returns when the newest expires", "expiry_follows(engine, batch, name, &last.version);", "(void)0;"),
-    ("a recalled file can be published again", "(by_author && end->kind != END_DROPPED && end->kind != END_IMPLIED)", "false"),
-    ("a partner that is pinned again misses recalls", "err == OK && before->unpinned_ms != 0 ?", "false ?"),
+     "return judge(take, &sight, &view) == TAKE_GIVE;", "return true;",
+     r"publish \w+ o\d*(\d)\d* green all [^;]*; settle;.* poll;.* publish \w+ o\1 (amber|red)\S* [a-d]+ \w+;(?!.* o\1 )"),
+    ("an older version returns when the newest expires", "expiry_follows(engine, batch, name, &last.version);", "(void)0;",
+     r"o(\d) \S+ \w+ (expiring|retained);(?!.* o\1 )"),
+    ("a recalled file can be published again", "(by_author && end->kind != END_DROPPED && end->kind != END_IMPLIED)", "false",
+     r"recall \w+ o(\d) \w+;.* resend \w+ o\1 \w+ newest;(?!.* o\1 )"),
+    ("a partner that is pinned again misses what remained of a recalled block",
+     "err == OK && before->unpinned_ms != 0 ?", "false ?",
+     r"unpin (\w)\d (\w);((?! pin).)* (recall|correct|erase|publish) \1\d o\d "),
     # others
     ("a reader that is left out keeps the older version", "if (!holders_agency(later, older->agencies.data + at)) return true;",
-     "(void)0;"),
+     "(void)0;", VERSIONS),
     ("the oldest version is current", "? a->modified_ms > b->modified_ms : b->passed_on",
-     "? a->modified_ms < b->modified_ms : b->passed_on"),
+     "? a->modified_ms < b->modified_ms : b->passed_on", VERSIONS),
     ("of two versions with one date, the earlier counts", "(a->seq != b->seq ? a->seq > b->seq : a->index > b->index)",
-     "(a->seq != b->seq ? a->seq < b->seq : a->index > b->index)"),
-    ("commits are not synced", "if (committer->sync) rocksdb_flush_wal", "if (false) rocksdb_flush_wal"),
-    ("an end misses the version that it names", "(modified_ms == end->modified_ms && written_ms <= end->written_ms)", "false"),
+     "(a->seq != b->seq ? a->seq < b->seq : a->index > b->index)", r"publish [bc]1 o(\d) \S+ \w+ tied;(?!.* o\1 )"),
+    ("commits are not synced", "if (committer->sync) rocksdb_flush_wal", "if (false) rocksdb_flush_wal",
+     r"publish (\w+) .* crash \1 "),
+    ("an end misses the version that it names", "(modified_ms == end->modified_ms && written_ms <= end->written_ms)", "false",
+     "recall"),
 ]
 
 
-def wrong_seeds(program, first, count):
-    """{seed: its first fault}"""
-    said = subprocess.run([program], env=dict(os.environ, HISTORY_SEEDS="%d:%d" % (first, count)), cwd=engine_mutants.ROOT,
+def histories(program, seeds, **variables):
+    return subprocess.run([program], env=dict(os.environ, HISTORY_SEEDS=seeds, **variables), cwd=engine_mutants.ROOT,
                           stdout=subprocess.PIPE, check=False).stdout.decode(errors="replace")
-    return {int(seed): fault for seed, fault in reversed(re.findall(r"^seed (\d+): ([a-z-]+):", said, re.MULTILINE))}
+
+
+def fault_of(program, seed):
+    """The seed's first fault, or None."""
+    found = re.search(r"^seed \d+: ([a-z-]+):", histories(program, str(seed)), re.MULTILINE)
+    return found and found.group(1)
 
 
 def hunt(mutant, base, known, options):
     """Whether a seed finds the bug, and a line for people."""
-    wrong, old, new = mutant
+    wrong, old, new, likely = mutant
     plain = os.path.join(options.build, "tests/world/test_histories")
     cflags, libs, world = engine_mutants.flags(options.build)
     with open(base + ".c", "w", encoding="utf-8") as file:
         file.write(known.plant(old, new)[1])
     sources = glob.glob("tests/world/histories/*.c", root_dir=engine_mutants.ROOT)
     parts = [plain + ".o"] + [os.path.join(options.build, source[:-1] + "o") for source in sources]
+    with open(os.path.join(engine_mutants.ROOT, "tests/world/histories/disk.c"), encoding="utf-8") as file:
+        world += ["-Wl,--wrap=" + name for name in re.findall(r"^enum err __wrap_(\w+)", file.read(), re.MULTILINE)]
     archives = [os.path.join(options.build, name) for name in ("node.a", "gossip.a", "crypto.a")]
-    compiler = ["cc", "-std=gnu11", "-O1", "-w", "-I."] + cflags
+    compiler = ["cc", "-std=gnu11", "-O1", "-w", "-I.", "-Ibuild/generated"] + cflags
     built = engine_mutants.done(compiler + [base + ".c"] + parts + world + archives + libs + ["-lcmocka", "-o", base])
     if built.returncode != 0:
         return False, "%s: cannot be built: %s" % (wrong, built.stdout.decode()[-1500:])
-    for first in range(1, options.seeds + 1, SEEDS_AT_ONCE):
-        for seed, fault in sorted(wrong_seeds(base, first, SEEDS_AT_ONCE).items()):
-            if not wrong_seeds(plain, seed, 1):
-                return True, "%s: seed %d, %s" % (wrong, seed, fault)
+    steps = histories(plain, "1:%d" % options.seeds, HISTORY_LIST="1").splitlines()
+    seeds = sorted(range(1, len(steps) + 1), key=lambda seed: not re.search(likely, steps[seed - 1] + ";"))
+    for tried, seed in enumerate(seeds, 1):
+        fault = fault_of(base, seed)
+        if fault and not fault_of(plain, seed):
+            return True, "%s: seed %d, %s (%d tried)" % (wrong, seed, fault, tried)
     return False, "%s: not within %d seeds" % (wrong, options.seeds)
 
 
 def misplaced(mutants, known):
-    for wrong, old, new in mutants:
+    for wrong, old, new, _ in mutants:
         try:
             known.plant(old, new)
         except LookupError as error:

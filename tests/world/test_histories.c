@@ -5,6 +5,7 @@
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
        HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
        HISTORY_COMMAND=LINE       the step `reload` runs this command instead, to look into a node
+       HISTORY_LIST=1             only prints the steps of each seed
        HISTORY_IGNORE=FAULT,...   leaves these kinds of fault out
        HISTORY_TWICE=1            runs each history twice, and compares all messages */
 #include "node/base/dir.h"
@@ -90,6 +91,11 @@ static int campaign(const char *seeds, const char *steps) {
     bool parsed = !steps || history_parse(&history, steps);
     buf_free(&file);
     if (!parsed) return 2;
+    for (unsigned long seed = first; getenv("HISTORY_LIST") && seed < first + count; seed++) {
+        history_generate(&history, seed);
+        history_print(stdout, &history);
+    }
+    if (getenv("HISTORY_LIST")) return 0;
     outcomes_begin();
     if (steps) tell(&totals, "history", &history, twice);
     for (unsigned long seed = first; seed < first + count; seed++) tell_seed(&totals, seed, twice);

@@ -72,7 +72,7 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
 typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);
 bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context);
 /* For a node that was last online at `since_ms`, and whose keys have lapsed since: queues what went to its agency without it, and
-   what it can no longer fetch. */
+   what it can no longer fetch, recalls in a lost node's place among it. */
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* Queues the objects of one of the agency's blocks. `anew`: also for the nodes that the block itself was sealed to. */

@@ -350,10 +350,12 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id};
     if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    bool whole = agency == own || lost_recall_repeat(engine, batch, agency, since_ms) == OK;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
-        if ((self || node->revoked) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
-                         engine_agency_name(engine, agency->id));
+        if ((self || node->revoked) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
     }
+    if (!whole)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
+                     engine_agency_name(engine, agency->id));
 }

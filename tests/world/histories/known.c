@@ -96,6 +96,8 @@ const struct known known_histories[] = {
     {"secrets that reach a restored node when the payloads have expired",
      "group a1 history; admit a1 b; settle; backup b1; publish a1 o0 amber group plain; settle; correct a2 o0; wait 1500; lose b1; "
      "restore b1; stop a2; days 76", CURED},
+    {"a lost node's object is recalled while a reader is away for months",
+     "publish a2 o0 green c plain; settle; revoke a2; settle; stop c1; recall a1 o0 id; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
