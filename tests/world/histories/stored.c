@@ -86,9 +86,12 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
 
 static bool entry_count(void *count, uint64_t seq, bool verified, struct bytes bytes) {
     struct entry entry;
-    (void)seq;
+    struct block_body body;
     (void)verified;
-    if (entry_parse(&entry, bytes) != OK || entry.type == ENTRY_BLOCK || entry.type == ENTRY_RECALL) ++*(unsigned *)count;
+    const bool parsed = entry_parse(&entry, bytes) == OK, block = parsed && entry.type == ENTRY_BLOCK;
+    /* ML-KEM ciphertexts only accompany another block. */
+    if (block && block_body_read(&body, entry.body) == OK && block_has_texts(&body, seq)) return true;
+    if (!parsed || block || entry.type == ENTRY_RECALL) ++*(unsigned *)count;
     return true;
 }
 
