@@ -24,7 +24,7 @@ Q := $(if $(V),,@)
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
-                 liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev libicu-dev
+                 liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -35,7 +35,7 @@ PACKAGES_DEB   = dpkg-dev
 PACKAGES_FUZZ  = clang libclang-rt-dev
 
 B := build$(if $(SAN),-san,$(if $(COVERAGE),-cov))
-MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gnutls p11-kit-1 nettle libmicrohttpd zlib libseccomp libsystemd yajl libqrencode libpcre2-8 icu-i18n expat
+MODULES = libsodium libzstd libczmq libzmq $(MSGPACK) yaml-0.1 libidn2 libpsl gnutls p11-kit-1 nettle libmicrohttpd zlib libseccomp libsystemd yajl libqrencode libpcre2-8 expat
 
 # Everything that needs a package asks for this stamp first, so that a fresh machine is set up before pkg-config is asked.
 ifneq ($(filter-out packages clean format,$(or $(MAKECMDGOALS),all)),)
@@ -106,7 +106,7 @@ endif
 LIBS_CRYPTO = -lsodium -lzstd $(MLKEM_LIBS)
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
 LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
-              -lyajl -lyaml -lidn2 -lunistring -licui18n -licuuc -lpsl -lnettle -lminizip -lexpat -llzma -lbz2 -lxxhash -lz -lpthread -lm
+              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -lexpat -llzma -lbz2 -lxxhash -lz -lpthread -lm
 
 CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
@@ -130,6 +130,7 @@ $(B)/%.o: %.c
 
 # The lists that are part of the program.
 $(B)/node/neverblock/shipped.o: $(wildcard node/neverblock/*.txt)
+$(B)/node/formats/text/latin.o: $(wildcard node/formats/text/*.txt)
 
 # The console's files, gzipped, and their list, which is replaced when it changes.
 CONSOLE_FILES := $(sort $(wildcard $(addprefix node/web/console/assets/*.,js css svg html)))

@@ -3,13 +3,13 @@
 #ifdef REQUEST
 
 VERBS(173, ASK_HIT)
-/* Asks partners blindly. Replies as "show" does, with `skipped`: [{value, why}], when all have answered or the wait is over. */
+/* Asks partners blindly. Replies as "show" does when all have answered or the wait is over. */
 VERB(ASK_HIT, "ask", "hit ask", TABLE(ask_hit), BY_LOGIN | BY_USERS, SHOWS | NEEDS(REQUESTS) | OWN_ROW, hit_ask)
 /* Reply: {asked, by, case, id, waiting, values: [{kind, value}], partners: [{agency, complete, result}], unanswered: [{agency,
-   kind, values, why}], hits: as for "found"}. */
+   kind, values: how many, first: of them in `values`, why}], skipped: [{value, why}], skipped_more, hits: as for "found"}. */
 VERB(ASK_HIT, "show", "hit show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_show)
 /* The hits of one case, or (an empty name) of all. Reply: {hits: [{agency, case, value, kind, grade, found, question, and the
-   drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more}. */
+   drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more, skipped and skipped_more: of a listed case}. */
 VERB(ASK_HIT, "found", "hit found", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_found)
 /* Sets what a case does towards partners. Reply: {cases: as for "status"}. */
 VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN, WIDENS | OWN_ROW, hit_ask_list)

@@ -14,6 +14,7 @@
 #include "node/engine/hits/deconflict.h"
 #include "node/engine/hits/filters.h"
 #include "node/engine/hits/finds.h"
+#include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/sharing/lapses.h"
@@ -312,6 +313,12 @@ static const struct module list[] = {
     {.name = "origins of listings", STATE(listing_grants), .load = listing_grants_load, .work = listing_grants_work},
     {.name = "node that answers hit/no-hit", STATE(answerer), .load = answerer_load, .work = answerer_work},
     {.name = "listed cases", STATE(listings), .free = listings_free, .work = listings_work, .matters = listings_matters},
+    {.name = "values without keys",
+     STATE(keyless),
+     .free = keyless_free,
+     .work = keyless_work,
+     .busy = keyless_busy,
+     .matters = keyless_matters},
     {.name = "lists of hit/no-hit", STATE(hit_lists), .free = hit_lists_free, .work = hit_lists_work, .busy = hit_lists_busy},
     {.name = "answers of hit/no-hit", STATE(answering), .load = answering_load, .free = answering_free, .work = answering_work},
     {.name = "partners' filters", STATE(filters), .free = filters_free, .work = filters_work},
@@ -320,8 +327,7 @@ static const struct module list[] = {
      .free = asking_free,
      .work = asking_work,
      .due_ms = hit_ask_due_ms,
-     CLIENT(hit_waiting),
-     .left = hit_ask_left},
+     CLIENT(hit_waiting)},
     {.name = "deconfliction", STATE(deconflict), .free = deconflict_free, .work = deconflict_work},
     {.name = "hits", STATE(finds), .free = finds_free, .work = finds_work, .matters = finds_matters},
     {.name = "publications", CLIENT(publishing), .left = publish_left},

@@ -10,7 +10,7 @@ static void on_key(void *context, const struct comparison_key *key) {
 }
 
 static void on_particular(void *context, const struct particular *particular) {
-    (void)comparison_keys(particular, on_key, context);
+    (void)comparison_keys(particular, NULL, on_key, context);
 }
 
 int main(void) {

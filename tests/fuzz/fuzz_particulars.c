@@ -15,7 +15,7 @@ static void on_key(void *context, const struct comparison_key *key) {
 static void on_particular(void *context, const struct particular *particular) {
     size_t count = 0;
     (void)context;
-    assert((comparison_keys(particular, on_key, &count) == NULL) == (count > 0) && count <= COMPARISON_KEYS_MAX);
+    assert((comparison_keys(particular, NULL, on_key, &count) == NULL) == (count > 0) && count <= COMPARISON_KEYS_MAX);
 }
 
 /* A normal form is its own normal form. */

@@ -14,6 +14,7 @@
 #include "node/formats/stix/comparison_keys.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/left_out.h"
+#include "node/engine/policy/policy_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -117,18 +118,25 @@ static enum outcome input_add(struct adding *adding, int fd, struct bytes data) 
 struct typed {
     struct particular particular; /* its views are no longer valid */
     struct buf text, name;
+    const struct country *home;
     const char *keyless; /* why the typed value has no comparison key, and so can match no partner's object; null: it has one */
 };
 
-static void key_pass(void *context, const struct comparison_key *key) {
-    (void)context;
-    (void)key;
+/* The country that the policy names; null if it names none, or cannot be read, which the node reports. */
+static const struct country *home_of(const struct invocation *invocation) {
+    struct policy_settings policy;
+    char message[POLICY_FILE_ERROR_MAX];
+    bool given;
+    if (policy_file_read_dir(&policy, invocation->dir, &given, message) != OK) return NULL;
+    const struct country *home = country_of(policy.own.nation);
+    policy_file_free(&policy);
+    return home;
 }
 
 static void particular_keep(void *context, const struct particular *particular) {
     struct typed *typed = context;
     typed->particular = *particular;
-    typed->keyless = comparison_keys(particular, key_pass, NULL);
+    typed->keyless = comparison_gap(particular, typed->home);
     particular_text(&typed->text, particular);
     if (particular->kind == PARTICULAR_PERSON) buf_put(&typed->name, particular->name);
 }
@@ -166,7 +174,7 @@ static enum outcome identity_write(struct adding *adding, struct buf *out, const
 }
 
 static enum outcome value_add(struct adding *adding, const char *value) {
-    struct typed typed = {0};
+    struct typed typed = {.home = home_of(adding->invocation)};
     struct buf object = {0};
     const bool personal = adding->marks.personal;
     const char *why = particulars_of_text(bytes_of_text(value), particular_keep, &typed);

@@ -21,9 +21,27 @@ static void draft_put(void *context, struct bytes hit) {
     buf_put_u8(context, '\n');
 }
 
+static void grade_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes grade = document_string(row, "grade");
+    (void)document;
+    buf_put(out, grade);
+    if (bytes_equal_text(grade, "no-country")) buf_put_text(out, " (possible hit)");
+}
+
+static void phone_note(void *phones, struct bytes hit) {
+    *(bool *)phones |= bytes_equal_text(document_string(hit, "kind"), "phone");
+}
+
 static void hits_put(struct buf *out, struct bytes document, const char *columns) {
-    print_table(out, document, "hits", columns, NULL);
+    static const struct print_own cells[] = {{"match", grade_cell}, {0}};
+    bool phones = false;
+    print_table(out, document, "hits", columns, cells);
     more_put(out, document);
+    document_each(document, "hits", phone_note, &phones);
+    if (phones)
+        buf_put_text(
+            out,
+            "A partner lists a number that names no country under its own one. That is only a possible hit, and looks the same.\n");
     buf_put_text(out, "\nThe partner does not know of a hit. These requests would tell it the subject; none was sent:\n");
     document_each(document, "hits", draft_put, out);
 }
@@ -32,11 +50,46 @@ static void result_cell(struct buf *out, struct bytes row, struct bytes document
     const struct bytes result = document_string(row, "result");
     (void)document;
     if (bytes_equal_text(result, "hit"))
-        buf_put_text(out, document_flag(row, "complete") ? "HIT" : "HIT; in part not answered");
+        buf_put_text(out, document_flag(row, "complete") ? "HIT" : "HIT; in part not compared");
+    else if (bytes_equal_text(result, "no-hit"))
+        buf_put_text(out, document_flag(row, "complete") ? "no hit" : "in part NOT COMPARED; no hit for the rest");
     else
-        buf_put_text(out, bytes_equal_text(result, "no-hit")    ? "no hit"
-                          : bytes_equal_text(result, "waiting") ? "waiting"
-                                                                : "not answered");
+        buf_put_text(out, bytes_equal_text(result, "waiting") ? "waiting" : "not answered");
+}
+
+/* The values of one row of "unanswered". */
+struct unanswered {
+    struct buf *out, text;
+    struct bytes document;
+    uint64_t at, first, end;
+};
+
+static void value_name(void *context, struct bytes row) {
+    struct unanswered *unanswered = context;
+    const uint64_t at = unanswered->at++;
+    if (at < unanswered->first || at >= unanswered->end) return;
+    buf_put_text(&unanswered->text, at == unanswered->first ? ": " : "; ");
+    buf_put(&unanswered->text, document_string(row, "value"));
+}
+
+static void unanswered_put(void *context, struct bytes row) {
+    struct unanswered *unanswered = context;
+    unanswered->at = 0;
+    unanswered->first = document_number(row, "first");
+    unanswered->end = unanswered->first + document_number(row, "values");
+    buf_put_text(&unanswered->text, "not compared by ");
+    buf_put(&unanswered->text, document_string(row, "agency"));
+    document_each(unanswered->document, "values", value_name, unanswered);
+    print_text(unanswered->out, "values", bytes_of_buf(&unanswered->text));
+    unanswered->out->failed |= unanswered->text.failed;
+    buf_free(&unanswered->text);
+}
+
+static void skipped_put(struct buf *out, struct bytes document, const char *columns) {
+    const uint64_t more = document_number(document, "skipped_more");
+    if (document_count(document, "skipped") > 0) buf_put_u8(out, '\n');
+    print_table(out, document, "skipped", columns, NULL);
+    if (more > 0) buf_put_format(out, "Up to %llu more records were not wholly compared.\n", (unsigned long long)more);
 }
 
 static enum err question_words(struct buf *out, struct bytes document) {
@@ -49,8 +102,8 @@ static enum err question_words(struct buf *out, struct bytes document) {
     print_table(out, document, "partners", "partner: agency, result", cells);
     if (document_count(document, "unanswered") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "unanswered", "not answered by: agency, kind, values, why", NULL);
-    if (document_count(document, "skipped") > 0) buf_put_u8(out, '\n');
-    print_table(out, document, "skipped", "not asked: value, why", NULL);
+    document_each(document, "unanswered", unanswered_put, &(struct unanswered){.out = out, .document = document});
+    skipped_put(out, document, "not asked: value, why");
     if (document_flag(document, "waiting"))
         buf_put_format(out, "`comity hit show %.*s` has the answers that arrive within a minute.\n", (int)id.size,
                        (const char *)id.data);
@@ -65,6 +118,7 @@ static enum err found_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "There is no hit. `comity hit status` shows whether the partners have answered.\n");
     else
         hits_put(out, document, "case, hit at: agency, value, match: grade, found (UTC): found 16");
+    skipped_put(out, document, "not compared: value, why");
     return buf_result(out);
 }
 
@@ -140,7 +194,6 @@ static enum outcome question_print(const struct invocation *invocation, const st
     enum outcome outcome = client_fetch(invocation, question, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), question_words);
     if (outcome == OUTCOME_SUCCESS) {
-        verdicts.unanswered = document_count(bytes_of_buf(&document), "skipped") > 0;
         if (document_each(bytes_of_buf(&document), "partners", partner_count, &verdicts) == 0) verdicts.unanswered = true;
         outcome = verdicts.hit ? OUTCOME_SUCCESS : verdicts.unanswered ? OUTCOME_REFUSED : OUTCOME_NOT_FOUND;
     }
@@ -233,9 +286,12 @@ const struct command cmd_hit = {
     .details =
         "`ask` asks blindly about the VALUEs, or about all values of the case (`comity case`): 'Anna Example 1980-03-04',\n"
         "'+43 660 555 0123', an IBAN, a wallet, 'plate:W 12345 X'. Each partner gives a hit, no hit or no answer, and learns only\n"
-        "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: an answer is missing.\n"
+        "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: no hit, but some\n"
+        "values, which are named, were not compared. A telephone number without its country is compared under the policy's\n"
+        "`own: {nation: AT}`, as a possible hit.\n"
         "`offer` lists a case, so that these partners' questions can hit its values. `deconflict` also asks them regularly: if\n"
-        "both sides do so, both get an open matter when their cases share a subject. `found` shows the hits.\n"
+        "both sides do so, both get an open matter when their cases share a subject. `found` shows the hits, and for one\n"
+        "listed case the values that cannot be compared.\n"
         "Both sides must allow it, in policy.yaml (then `comity reload`) and in an agreement (`comity agreement`):\n"
         "  policy:     agencies: {NAME: {hit_no_hit: yes}}, or with budgets for a day: hit_no_hit: {person: 2048, phone: 64}\n"
         "  agreement:  hit_no_hit: {kinds: [person, phone, iban], uses: [questions, deconfliction, covert]}\n"

@@ -36,6 +36,8 @@ struct match_scan {
     /* where the next match is read: the index of a part, and the offset in that part's buffer of matches */
     size_t reading, read;
     uint8_t key[FINGERPRINT_KEY_BYTES];
+    uint8_t tail[LOGSCAN_BEFORE_BYTES]; /* the end of the last run's lines */
+    size_t tail_size;
     pthread_t threads[THREADS_MAX];
     size_t thread_count;
     pthread_mutex_t lock; /* mutex that protects the members of this struct after it, which the threads share */
@@ -132,6 +134,7 @@ static size_t split(struct match_scan *scan, struct bytes lines) {
         const uint8_t *end = lines.size > size && count + 1 < parts ? memchr(lines.data + size, '\n', lines.size - size) : NULL;
         size_t taken = end ? (size_t)(end - lines.data) + 1 : lines.size;
         scan->parts[count].lines = bytes_of(lines.data, taken);
+        scan->parts[count].logscan.before = count > 0 ? scan->parts[count - 1].lines : bytes_of(scan->tail, scan->tail_size);
         lines = bytes_of(lines.data + taken, lines.size - taken);
     }
     return count;
@@ -147,6 +150,8 @@ bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count
     parts_take(scan);
     while (scan->done < scan->part_count) pthread_cond_wait(&scan->changed, &scan->lock);
     pthread_mutex_unlock(&scan->lock);
+    scan->tail_size = lines.size < sizeof scan->tail ? lines.size : sizeof scan->tail;
+    if (lines.size > 0) memcpy(scan->tail, lines.data + lines.size - scan->tail_size, scan->tail_size);
     *count = 0;
     for (struct part *part = scan->parts; part < scan->parts + scan->part_count; part++) {
         part->first = *count;

@@ -4,7 +4,6 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
-#include "node/formats/stix/comparison_keys.h"
 
 #include <stdio.h>
 
@@ -12,49 +11,17 @@
 
 /* --- finding --- */
 
-static void key_keep(void *context, const struct comparison_key *key) {
-    buf_put_u16(context, (uint16_t)key->key.size);
-    buf_put(context, key->key);
-}
-
-static void person_keep(void *context, const struct particular *particular) {
-    if (particular->kind == PARTICULAR_PERSON) (void)comparison_keys(particular, key_keep, context);
-}
-
 bool case_sought_of(struct case_sought *out, struct bytes value) {
     *out = (struct case_sought){.value = value};
-    if (!subject_meanings_guess(&out->meanings, value)) return false;
-    (void)!particulars_of_text(value, person_keep, &out->keys);
-    return true;
+    return subject_meanings_guess(&out->meanings, value);
 }
 
-void case_sought_free(struct case_sought *sought) {
-    arena_free(&sought->meanings.arena);
-    buf_free(&sought->keys);
-}
-
-struct comparing {
-    struct bytes keys;
-    bool met;
-};
-
-static void key_compare(void *context, const struct comparison_key *key) {
-    struct comparing *comparing = context;
-    for (struct cursor keys = cursor_of(comparing->keys); keys.left > 0 && !keys.failed;)
-        comparing->met |= bytes_equal(cursor_take(&keys, cursor_u16(&keys)), key->key);
-}
-
-static void person_compare(void *context, const struct particular *particular) {
-    if (particular->kind == PARTICULAR_PERSON) (void)comparison_keys(particular, key_compare, context);
-}
+void case_sought_free(struct case_sought *sought) { arena_free(&sought->meanings.arena); }
 
 enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item) {
-    struct comparing comparing = {bytes_of_buf(&sought->keys), false};
     for (size_t i = 0; i < sought->meanings.count; i++)
         if (ledger_asked_tells(item, sought->meanings.list[i])) return SUBJECT_EXACT;
-    const enum subject_match match = subject_in_kept(item, sought->value);
-    if (match != SUBJECT_ABSENT || comparing.keys.size == 0) return match;
-    return particulars_of_item(item, person_compare, &comparing) && comparing.met ? SUBJECT_SIMILAR_NAME : SUBJECT_ABSENT;
+    return subject_in_kept(item, sought->value);
 }
 
 void item_summary(struct buf *out, const struct item *item) {

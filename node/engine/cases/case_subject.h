@@ -11,7 +11,6 @@ struct ask_erase;
 struct case_sought {
     struct bytes value;
     struct subject_meanings meanings;
-    struct buf keys; /* its comparison keys if it is a name with a date of birth, each after its size (2 bytes) */
 };
 
 /* False: the value is empty or too long. Call case_sought_free in any case. */

@@ -4,6 +4,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/policy/nations.h"
 
 #include <stdlib.h>
 
@@ -23,9 +24,11 @@ struct keying {
     struct engine *engine;
     void (*take)(struct keying *keying, const struct comparison_key *key, uint64_t hash);
     const struct particular *particular;
+    const struct country *home; /* of the agency that wrote the item */
     /* the row number of the own record, or the cursor of the object, whose comparison keys are visited; for key_confirm, the hash
        to look for */
     uint64_t number;
+    enum comparison_grade grade; /* for key_confirm: the best grade of the keys with that hash */
     bool confirmed;
     struct buf *found; /* struct candidate values */
 };
@@ -34,7 +37,6 @@ struct keying {
    `row` is 0, `cursor` is instead the index of an existing meeting to check again. */
 struct candidate {
     uint64_t row, cursor, hash;
-    enum comparison_grade grade;
 };
 
 static void key_visit(void *context, const struct comparison_key *key) {
@@ -45,10 +47,11 @@ static void key_visit(void *context, const struct comparison_key *key) {
 static void particular_take(void *context, const struct particular *particular) {
     struct keying *keying = context;
     keying->particular = particular;
-    (void)comparison_keys(particular, key_visit, keying);
+    (void)comparison_keys(particular, keying->home, key_visit, keying);
 }
 
-static void keys_each(struct keying *keying, const struct item *item) {
+static void keys_each(struct keying *keying, const struct item *item, const uint8_t *author) {
+    keying->home = nations_country(keying->engine, author);
     must(keying->engine, particulars_of_item(item, particular_take, keying));
 }
 
@@ -108,26 +111,33 @@ static struct meeting *place_for(struct engine *engine, const struct meeting *me
 }
 
 static void key_confirm(struct keying *keying, const struct comparison_key *key, uint64_t hash) {
-    (void)key;
-    keying->confirmed |= hash == keying->number;
+    if (hash != keying->number || (keying->confirmed && keying->grade <= key->grade)) return;
+    keying->confirmed = true;
+    keying->grade = key->grade;
 }
 
 /* Confirms that the item has a comparison key with this hash. The store's index also returns networks that contain an address, and
-   rare hash collisions. */
-static bool has_key(struct engine *engine, const struct item *item, uint64_t hash) {
+   rare hash collisions. Lowers *grade to that of the key. */
+static bool has_key(struct engine *engine, const struct item *item, const uint8_t *author, uint64_t hash,
+                    enum comparison_grade *grade) {
     struct keying keying = {.engine = engine, .take = key_confirm, .number = hash};
-    keys_each(&keying, item);
+    keys_each(&keying, item, author);
+    if (keying.grade > *grade) *grade = keying.grade;
     return keying.confirmed;
 }
 
 static void meet(struct engine *engine, const struct candidate *candidate) {
     struct meetings *meetings = meetings_of(engine);
-    struct meeting meeting = {.row = candidate->row, .cursor = candidate->cursor, .grade = candidate->grade};
+    struct meeting meeting = {.row = candidate->row, .cursor = candidate->cursor};
     struct object_view view;
     struct case_row row;
+    struct item item;
     uint8_t hash[HASH_BYTES];
     if (!case_row_at(engine, candidate->row, &row) || object_view_at(engine, &view, candidate->cursor) != OK) return;
-    if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0 || !has_key(engine, &view.item, candidate->hash)) return;
+    if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0 ||
+        !has_key(engine, &view.item, view.author, candidate->hash, &meeting.grade))
+        return;
+    if (item_decode(&item, row.body) != OK || !has_key(engine, &item, engine->agency_id, candidate->hash, &meeting.grade)) return;
     memcpy(meeting.author, view.author, AGENCY_ID_BYTES);
     meeting.id_mark = store_id_mark(engine->store, view.item.id);
     meeting.arrived_ms = view.head.arrived_ms;
@@ -159,8 +169,9 @@ static void candidates_take(struct engine *engine, struct buf *found) {
 
 static void record_key_take(struct keying *keying, const struct comparison_key *key, uint64_t hash) {
     struct found holders = {0};
+    (void)key;
     struct meetings *meetings = meetings_of(keying->engine);
-    struct candidate candidate = {.row = keying->number, .hash = hash, .grade = key->grade};
+    struct candidate candidate = {.row = keying->number, .hash = hash};
     must(keying->engine, multimap_add(&meetings->records, hash, keying->number));
     for (uint32_t at = 0; multimap_next(&meetings->objects, hash, &at, &candidate.cursor);) candidate_add(keying->found, candidate);
     if (keying->particular->kind != PARTICULAR_OBSERVABLE || meetings->compared.after == 0) return;
@@ -184,7 +195,7 @@ static bool records_index(struct engine *engine) {
     while (count < TURN_RECORDS && found.size < TURN_OBJECTS * sizeof(struct candidate) &&
            case_row_next(engine, NULL, CASE_ROW_RECORD, &meetings->indexed, &row)) {
         keying.number = meetings->indexed;
-        if (item_decode(&item, row.body) == OK) keys_each(&keying, &item);
+        if (item_decode(&item, row.body) == OK) keys_each(&keying, &item, engine->agency_id);
         count++;
     }
     candidates_take(engine, &found);
@@ -195,7 +206,8 @@ static bool records_index(struct engine *engine) {
 
 static void object_key_take(struct keying *keying, const struct comparison_key *key, uint64_t hash) {
     struct meetings *meetings = meetings_of(keying->engine);
-    struct candidate candidate = {.cursor = keying->number, .hash = hash, .grade = key->grade};
+    struct candidate candidate = {.cursor = keying->number, .hash = hash};
+    (void)key;
     for (uint32_t at = 0; multimap_next(&meetings->records, hash, &at, &candidate.row);) candidate_add(keying->found, candidate);
     if (keying->particular->kind != PARTICULAR_OBSERVABLE)
         must(keying->engine, multimap_add(&meetings->objects, hash, keying->number));
@@ -208,7 +220,7 @@ static void object_compare(struct keying *keying, const struct object_view *view
     const uint64_t id_mark = store_id_mark(keying->engine->store, view->item.id);
     struct candidate earlier = {0};
     for (uint32_t at = 0; multimap_next(&meetings->places, id_mark, &at, &earlier.cursor);) candidate_add(keying->found, earlier);
-    keys_each(keying, &view->item);
+    keys_each(keying, &view->item, view->author);
 }
 
 static bool objects_compare(struct engine *engine) {
@@ -257,9 +269,13 @@ void meetings_work(struct engine *engine) {
     const uint64_t stale = cases_losses(engine) - meetings->losses + meetings->over;
     const bool mended = follow_mended(engine, &meetings->compared);
     const struct read_mark mark = store_read_mark(engine->store);
-    if (mended || (stale > STALE_MIN && stale > case_rows_of(engine)->live + meetings->count - meetings->over)) {
+    const bool same_facts = meetings->nations != 0 && meetings->facts == engine->facts_changes + cases_losses(engine);
+    const uint64_t nations = same_facts ? meetings->nations : nations_mark(engine);
+    if (mended || nations != meetings->nations ||
+        (stale > STALE_MIN && stale > case_rows_of(engine)->live + meetings->count - meetings->over)) {
         meetings_free(engine);
         meetings->losses = cases_losses(engine);
+        meetings->nations = nations;
     }
     meetings->busy = records_index(engine) || (meetings->records.count > 0 && objects_compare(engine));
     meetings->busy |= meetings_check(engine);

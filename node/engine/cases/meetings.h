@@ -32,8 +32,9 @@ struct meetings {
     struct follow compared;  /* the objects */
     /* the value of cases_losses (a counter of removed or replaced cases and records) when these tables were begun */
     uint64_t losses;
-    uint64_t facts; /* the engine's facts_changes when the last check of all meetings began */
-    size_t checked; /* in the current re-check of all meetings, those before this index are done */
+    uint64_t facts;   /* the engine's facts_changes when the last check of all meetings began */
+    uint64_t nations; /* nations_mark when these tables were begun */
+    size_t checked;   /* in the current re-check of all meetings, those before this index are done */
     bool busy;
 };
 MODULE_STATE(meetings);

@@ -176,7 +176,9 @@ static bool record_add(struct group *group, const struct case_row *row, uint64_t
     struct own_record record;
     size_t next = done;
     if (listing_record(group->engine, row, &record))
-        hit_values_of_record(&all, &(struct hit_record_walk){.row = row, .item = &record.item, .kinds = 1u << group->kind});
+        hit_values_of_record(
+            &all, &(struct hit_record_walk){
+                      .row = row, .item = &record.item, .kinds = 1u << group->kind, .home = listings_of(group->engine)->home});
     for (; next < all.count; next++) {
         if (group->values.count > 0 && group->values.key_count + all.list[next].key_count > group->points_max) break;
         hit_values_move(&group->values, &all.list[next]);

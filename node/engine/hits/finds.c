@@ -158,6 +158,13 @@ static void option_put(struct buf *out, const char *name, struct bytes value) {
     buf_put_u8(out, '\'');
 }
 
+static enum comparison_grade grade_of(const struct find *find) {
+    struct identifier number;
+    const bool national =
+        find->found.kind == COMPARISON_PHONE && identifier_evident(&number, find->text) && identifier_national(&number);
+    return national ? COMPARISON_NO_COUNTRY : find->found.grade;
+}
+
 void find_put(const struct engine *engine, struct document_rows *rows, const struct find *find) {
     const char *agency = AGENCY(engine, find->found.agency_id);
     const char *request_kind = find->found.kind <= COMPARISON_EMAIL ? "record-check" : "more-information";
@@ -171,7 +178,7 @@ void find_put(const struct engine *engine, struct document_rows *rows, const str
     option_put(&command, "legal-basis", find->file.legal_basis);
     option_put(&command, "text", bytes_of_text(REQUEST_TEXT));
     document_row(rows, KEY("agency", agency), KEY("case", find->file.name), KEY("command", bytes_of_buf(&command)),
-                 KEY_TIME("found", find->found.found_ms), KEY("grade", comparison_grade_name(find->found.grade)),
+                 KEY_TIME("found", find->found.found_ms), KEY("grade", comparison_grade_name(grade_of(find))),
                  KEY("kind", comparison_kind_name(find->found.kind)), KEY("legal_basis", find->file.legal_basis),
                  KEY("purpose", find->file.purpose), KEY_HEX("question", find->found.question, HIT_GROUP_BYTES),
                  KEY("request_kind", request_kind), KEY("text", REQUEST_TEXT), KEY("tlp", tlp_name(find->secrecy.tlp)),

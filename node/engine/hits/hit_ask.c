@@ -2,6 +2,8 @@
 #include "node/engine/hits/hit_ask.h"
 
 #include "node/engine/hits/asking.h"
+#include "node/engine/hits/keyless.h"
+#include "node/engine/policy/nations.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -9,11 +11,10 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-/* This limit and the following ones keep the engine's work for one `comity hit ask` below a fifth of a second. */
-#define KEYS_MAX      1024
-#define RECORDS_READ  2048
+/* This limit and the following ones keep the engine's work for one `comity hit ask` below a third of a second. */
+#define KEYS_MAX      1536
+#define RECORDS_READ  KEYLESS_READ_MAX
 #define QUESTIONS_MAX (2 * KEYS_MAX / HIT_POINTS_MAX + COMPARISON_KIND_COUNT)
-#define SKIPPED_MAX   64
 /* A console user waits with a thread of the web process, which ends if the engine is silent for half a minute. */
 #define USER_WAIT_MS 5000
 
@@ -46,20 +47,16 @@ static enum err typed_read(struct engine *engine, struct client *client, const s
     struct pack_reader each = pack_reader_of(ask->values.values);
     if (ask->values.count > KEYS_MAX) return server_refuse(client, ERR_LIMIT, "one command asks at most %d values", KEYS_MAX);
     for (uint32_t i = 0; i < ask->values.count && values->key_count <= KEYS_MAX; i++) {
-        const char *why = hit_values_typed(values, pack_read_str(&each), &engine->random);
+        const char *why =
+            hit_values_typed(values, pack_read_str(&each), nations_country(engine, engine->agency_id), &engine->random);
         if (why) return server_refuse(client, ERR_DENIED, "value %u cannot be asked, so nothing was: %s", i + 1, why);
     }
     return OK;
 }
 
-static void skipped_note(void *context, struct bytes text, const char *why) {
-    struct document_rows *skipped = context;
-    if (skipped->count < SKIPPED_MAX) document_row(skipped, KEY("value", text), KEY("why", why));
-}
-
 static enum err records_read(struct engine *engine, struct client *client, const struct case_file *file,
                              struct hit_values *values) {
-    struct hit_record_walk walk = {.kinds = UINT32_MAX, .keyless = skipped_note, .context = &hit_waiting_of(client)->skipped};
+    struct hit_record_walk walk = {.kinds = UINT32_MAX, .home = nations_country(engine, engine->agency_id)};
     struct case_row row;
     size_t count = 0;
     for (uint64_t after = 0; values->key_count <= KEYS_MAX && case_row_next(engine, file->id, CASE_ROW_RECORD, &after, &row);) {
@@ -125,9 +122,7 @@ static bool under_way(const struct engine *engine, const uint8_t *id) {
 static enum err answers_await(struct engine *engine, struct client *client) {
     struct hit_waiting *waiting = hit_waiting_of(client);
     if (under_way(engine, waiting->id) && engine_monotonic_ms(engine) < waiting->until_ms) return OK;
-    enum err err = hit_show(engine, client, client->tag, waiting->case_id, waiting->id, &waiting->skipped);
-    hit_ask_left(engine, client);
-    return err;
+    return hit_show(engine, client, client->tag, waiting->case_id, waiting->id);
 }
 
 enum err hit_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -141,6 +136,7 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
     if (file.state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: only an open case may ask");
     if (asking_of(engine)->flight_count + QUESTIONS_MAX > FLIGHTS_MAX)
         return server_refuse(client, ERR_BUSY, "too many questions are under way: try again in a minute");
+    *waiting = (struct hit_waiting){0};
     memcpy(waiting->case_id, file.id, CASE_ID_BYTES);
     random_bytes(&engine->random, waiting->id, HIT_GROUP_BYTES);
     err = partners_choose(engine, client, ask, &partners);
@@ -148,10 +144,7 @@ enum err hit_ask(struct engine *engine, struct client *client, const struct fram
     if (err == OK) err = questions_send(engine, client, &values, bytes_of_buf(&partners));
     hit_values_cut(&values, 0);
     buf_free(&partners);
-    if (err != OK) {
-        hit_ask_left(engine, client);
-        return err;
-    }
+    if (err != OK) return err;
     const uint64_t wait_ms = client->principal.role == BY_LOGIN ? ask->wait_ms : MIN(ask->wait_ms, USER_WAIT_MS);
     waiting->until_ms = engine_monotonic_ms(engine) + wait_ms;
     server_later(client, frame->tag, answers_await);
@@ -165,10 +158,4 @@ uint64_t hit_ask_due_ms(const struct engine *engine) {
         if (client->used && client->go_on == answers_await) due_ms = MIN(due_ms, hit_waiting_of(client)->until_ms);
     }
     return due_ms;
-}
-
-void hit_ask_left(struct engine *engine, struct client *client) {
-    (void)engine;
-    buf_free(&hit_waiting_of(client)->skipped.values);
-    *hit_waiting_of(client) = (struct hit_waiting){0};
 }

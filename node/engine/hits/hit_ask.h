@@ -9,18 +9,16 @@
 struct hit_waiting {
     uint8_t case_id[CASE_ID_BYTES], id[HIT_ID_BYTES];
     uint64_t until_ms; /* the monotonic time at which the client stops waiting for answers */
-    struct document_rows skipped;
 };
 CLIENT_STATE(hit_waiting);
 uint64_t hit_ask_due_ms(const struct engine *engine);
-void hit_ask_left(struct engine *engine, struct client *client);
 
 /* Appends the ids of the named partners, each once. Sets the client's error message. */
 enum err hit_partners_named(const struct engine *engine, struct client *client, const struct schema_list *names,
                             struct buf *ids) MUST_USE;
 
-/* hit_show.c: replies with the questions of one command, whose first has this id. `skipped` may be null. */
+/* hit_show.c: replies with the questions of one command, whose first has this id. */
 enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, const uint8_t case_id[static CASE_ID_BYTES],
-                  const uint8_t id[static HIT_ID_BYTES], struct document_rows *skipped) MUST_USE;
+                  const uint8_t id[static HIT_ID_BYTES]) MUST_USE;
 
 #endif

@@ -31,10 +31,6 @@ static struct list_member *member_find(const struct hit_lists *lists, const uint
                                : NULL;
 }
 
-const struct list_member *hit_lists_member(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]) {
-    return member_find(hit_lists_of(engine), case_id);
-}
-
 /* --- one list --- */
 
 static void waiting_drop(struct hit_lists *lists) {
@@ -75,7 +71,7 @@ static void list_renew(struct engine *engine, struct hit_lists *lists, struct hi
     }
     secret_wipe(seed, sizeof seed);
     for (struct list_member *member = lists->members; member < lists->members + lists->member_count; member++)
-        if (member->list == list) member->taken = member->rows = member->keyless = 0;
+        if (member->list == list) member->taken = member->rows = 0;
     lists->after = 0;
     lists->building = true;
 }
@@ -190,7 +186,7 @@ bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[stat
 struct reading {
     struct buf *keys; /* the comparison keys of a record, each as its kind (1 byte), its size (2 bytes) and its bytes */
     uint32_t kinds;
-    bool keyless;
+    const struct country *home;
 };
 
 static void key_note(void *context, const struct comparison_key *key) {
@@ -203,14 +199,11 @@ static void key_note(void *context, const struct comparison_key *key) {
 
 static void particular_note(void *context, const struct particular *particular) {
     struct reading *reading = context;
-    struct identifier evident;
-    if (!comparison_keys(particular, key_note, reading)) return;
-    /* A record of one identifier has that as its name, and is listed by the identifier. */
-    reading->keyless |= particular->kind != PARTICULAR_PERSON || !identifier_evident(&evident, particular->name);
+    (void)comparison_keys(particular, reading->home, key_note, reading);
 }
 
 static void record_read(struct engine *engine, struct hit_lists *lists, struct list_member *member, const struct case_row *row) {
-    struct reading reading = {.keys = &lists->waiting};
+    struct reading reading = {.keys = &lists->waiting, .home = listings_of(engine)->home};
     struct own_record record;
     member->taken = lists->after;
     member->rows++;
@@ -218,7 +211,6 @@ static void record_read(struct engine *engine, struct hit_lists *lists, struct l
     if (listing_record(engine, row, &record) &&
         (!particulars_of_item(&record.item, particular_note, &reading) || lists->waiting.failed))
         engine_fail(engine, "out of memory for a list of hit/no-hit");
-    member->keyless += reading.keyless;
     if (member->taken <= member->known) return;
     member->known = member->taken;
     if (lists->started) member->list->grown |= reading.kinds;

@@ -38,8 +38,6 @@ struct list_member {
     uint64_t taken, known;
     /* how many of the case's records were read for the list (up to row `taken`) */
     uint64_t rows;
-    /* how many of those records have a name or number without a comparison key, which no question can hit */
-    uint64_t keyless;
 };
 
 struct hit_lists {
@@ -70,6 +68,5 @@ enum err hit_list_seal(struct engine *engine, struct hit_list *list, enum compar
 void hit_lists_signed(struct engine *engine, uint64_t request, const uint8_t *signature);
 /* Would this agency stay within its limit of hit/no-hit lists if the case were listed for exactly these partners (ids, sorted)? */
 bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES], struct bytes partners);
-const struct list_member *hit_lists_member(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]);
 
 #endif

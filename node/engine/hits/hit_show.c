@@ -1,6 +1,7 @@
 /* The results of blind questions, and the hits, as documents. */
 #include "node/engine/hits/asking.h"
 #include "node/engine/hits/finds.h"
+#include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/id_choice.h"
@@ -25,7 +26,9 @@ struct showing {
     struct tally *tallies;
     size_t partner_count;
     struct document_rows values, unanswered, hits;
-    uint64_t more; /* hits that did not fit */
+    uint64_t more;   /* hits that did not fit */
+    bool of_records; /* the question was about the whole case */
+    struct keyless_shown keyless;
 };
 
 /* Returns the result of the question's partner number `index`: from memory while the question is under way, otherwise from the
@@ -53,6 +56,7 @@ static uint64_t values_put(struct showing *showing, const struct hit_asked *aske
         const struct secrecy secrecy = find_secrecy(showing->engine, &showing->file, points->points[i].record);
         if (!secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
         shown |= 1ull << i;
+        showing->of_records |= points->points[i].record.size > 0;
         document_row(&showing->values, KEY("kind", comparison_kind_name(asked->kind)), KEY("value", points->points[i].text));
     }
     return shown;
@@ -73,7 +77,7 @@ static void hit_put(struct showing *showing, const struct hit_asked *asked, cons
 static void question_put(struct showing *showing, const struct hit_asked *asked) {
     struct hit_points points;
     hit_points_read(&points, showing->engine, showing->file.id, asked);
-    const uint64_t shown = values_put(showing, asked, &points);
+    const uint64_t first = showing->values.count, shown = values_put(showing, asked, &points);
     for (size_t k = 0; shown != 0 && k < showing->partner_count && k < asked->partners.size / AGENCY_ID_BYTES; k++) {
         const uint8_t *agency_id = asked->partners.data + k * AGENCY_ID_BYTES;
         const struct hit_result result = result_of(showing, asked, k);
@@ -86,7 +90,7 @@ static void question_put(struct showing *showing, const struct hit_asked *asked)
         if (result.outcome == HIT_ANSWERED) continue;
         tally->unanswered = true;
         tally->waits |= result.outcome == HIT_WAITING;
-        document_row(&showing->unanswered, KEY("agency", AGENCY(showing->engine, agency_id)),
+        document_row(&showing->unanswered, KEY("agency", AGENCY(showing->engine, agency_id)), KEY("first", first),
                      KEY("kind", comparison_kind_name(asked->kind)), KEY("values", (unsigned)__builtin_popcountll(shown)),
                      KEY("why", hit_outcome_text(result.outcome)));
     }
@@ -100,7 +104,8 @@ static bool partners_put(const struct showing *showing, struct bytes ids, struct
         const struct tally *tally = &showing->tallies[k];
         const char *result = tally->hit ? "hit" : tally->waits ? "waiting" : tally->unanswered ? "not-answered" : "no-hit";
         document_row(rows, KEY("agency", AGENCY(showing->engine, ids.data + k * AGENCY_ID_BYTES)),
-                     KEY("complete", (bool)!tally->unanswered), KEY("result", result));
+                     KEY("complete", (bool)(!tally->unanswered && showing->keyless.rows.count + showing->keyless.more == 0)),
+                     KEY("result", result));
         waiting |= tally->waits;
     }
     return waiting;
@@ -112,9 +117,9 @@ static bool question_read(const struct showing *showing, const uint8_t *id, stru
 }
 
 enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, const uint8_t case_id[static CASE_ID_BYTES],
-                  const uint8_t id[static HIT_ID_BYTES], struct document_rows *skipped) {
+                  const uint8_t id[static HIT_ID_BYTES]) {
     struct showing showing = {.engine = engine, .principal = &client->principal};
-    struct document_rows partners = {0}, none = {0};
+    struct document_rows partners = {0};
     struct buf document = {0};
     struct hit_asked first, asked;
     uint8_t next[HIT_ID_BYTES];
@@ -126,12 +131,14 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     memcpy(next, id, sizeof next);
     for (; next[HIT_ID_BYTES - 1] < UINT8_MAX && question_read(&showing, next, &asked); next[HIT_ID_BYTES - 1]++)
         question_put(&showing, &asked);
+    if (showing.of_records) keyless_show(&showing.keyless, engine, showing.principal, case_id);
     const bool waiting = partners_put(&showing, first.partners, &partners);
     document_map(&document, KEY_TIME("asked", first.asked_ms), KEY("by", first.by), KEY("case", showing.file.name),
                  KEY("hits", &showing.hits), KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more),
-                 KEY("partners", &partners), KEY("skipped", skipped ? skipped : &none), KEY("unanswered", &showing.unanswered),
-                 KEY("values", &showing.values), KEY("waiting", waiting));
+                 KEY("partners", &partners), KEY("skipped", &showing.keyless.rows), KEY("skipped_more", showing.keyless.more),
+                 KEY("unanswered", &showing.unanswered), KEY("values", &showing.values), KEY("waiting", waiting));
     free(showing.tallies);
+    buf_free(&showing.keyless.rows.values);
     buf_free(&showing.values.values);
     buf_free(&showing.unanswered.values);
     buf_free(&showing.hits.values);
@@ -149,7 +156,7 @@ enum err hit_ask_show(struct engine *engine, struct client *client, const struct
         if (secrecy_shown(engine, &client->principal, &secrecy) && id_choice_offer(&choice, bytes_of(row.key, HIT_GROUP_BYTES)))
             chosen = row;
     }
-    if (choice.count == 1) return hit_show(engine, client, frame->tag, chosen.case_id, chosen.key, NULL);
+    if (choice.count == 1) return hit_show(engine, client, frame->tag, chosen.case_id, chosen.key);
     if (choice.count > 1) return id_choice_refuse(&choice, client, "questions");
     return server_refuse(client, ERR_NOT_FOUND,
                          "no question's id begins with these (8 to 16) digits: `comity hit audit` lists them");
@@ -158,6 +165,7 @@ enum err hit_ask_show(struct engine *engine, struct client *client, const struct
 enum err hit_ask_found(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes name = ((const struct ask_named *)frame->record)->name;
     struct document_rows hits = {0};
+    struct keyless_shown keyless = {0};
     struct case_file file;
     uint64_t more = 0;
     enum err err = name.size > 0 ? case_asked(engine, client, name, &file) : OK;
@@ -172,7 +180,10 @@ enum err hit_ask_found(struct engine *engine, struct client *client, const struc
         else
             more++;
     }
-    err = reply(client, frame, KEY("hits", &hits), KEY("more", more));
+    if (name.size > 0 && listed_case_of(engine, file.id)) keyless_show(&keyless, engine, &client->principal, file.id);
+    err = reply(client, frame, KEY("hits", &hits), KEY("more", more), KEY("skipped", &keyless.rows),
+                KEY("skipped_more", keyless.more));
+    buf_free(&keyless.rows.values);
     buf_free(&hits.values);
     return err;
 }

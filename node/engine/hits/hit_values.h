@@ -28,16 +28,15 @@ void hit_values_cut(struct hit_values *values, size_t count);
 void hit_values_move(struct hit_values *values, struct hit_value *value);
 
 /* Adds what a user typed, unless it is there already. Returns null, or why it cannot be asked. */
-const char *hit_values_typed(struct hit_values *values, struct bytes text, struct random *random);
+const char *hit_values_typed(struct hit_values *values, struct bytes text, const struct country *home, struct random *random);
 
-/* Adds the values of an own record that have one of these kinds. Values that are there already are left out. */
+/* Adds the values of an own record that have one of these kinds. Values that are there already, or have no key (keyless.h), are
+   left out. */
 struct hit_record_walk {
     const struct case_row *row;
     const struct item *item;
     uint32_t kinds;
-    /* Called for a value that has no key, with the reason; may be null. */
-    void (*keyless)(void *context, struct bytes text, const char *why);
-    void *context;
+    const struct country *home;
 };
 void hit_values_of_record(struct hit_values *values, const struct hit_record_walk *walk);
 

@@ -3,6 +3,7 @@
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/deconflict.h"
+#include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/ledger/ledger.h"
@@ -19,7 +20,7 @@
 /* --- the state --- */
 
 static void pair_put(struct engine *engine, struct document_rows *rows, const struct listed_partner *partner) {
-    const struct list_member *member = listing_offers(partner->mode) ? hit_lists_member(engine, partner->case_id) : NULL;
+    const struct listed_case *listed = listed_case_of(engine, partner->case_id);
     struct case_file file;
     struct buf state = {0};
     struct verdict verdict;
@@ -34,10 +35,10 @@ static void pair_put(struct engine *engine, struct document_rows *rows, const st
     else
         deconflict_state(engine, &state, partner->case_id, partner->agency_id);
     const bool refuses = listing_refusal(&verdict, engine, partner);
-    document_row(rows, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("case", file.name),
-                 KEY("keyless", member ? member->keyless : 0), KEY("left_out", listed_case_of(engine, partner->case_id)->left_out),
-                 KEY("mode", listing_mode_name(partner->mode)), KEY("reason", refuses ? verdict.reason : ""),
-                 KEY("refused", partner->refused), KEY("rule", refuses ? verdict.rule : ""), KEY("state", bytes_of_buf(&state)));
+    document_row(rows, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("case", file.name), KEY("keyless", listed->keyless),
+                 KEY("left_out", listed->left_out), KEY("mode", listing_mode_name(partner->mode)),
+                 KEY("reason", refuses ? verdict.reason : ""), KEY("refused", partner->refused),
+                 KEY("rule", refuses ? verdict.rule : ""), KEY("state", bytes_of_buf(&state)));
     buf_free(&state);
 }
 
@@ -77,6 +78,7 @@ static void budgets_put(struct engine *engine, struct document_rows *rows, const
 static void modules_catch_up(struct engine *engine) {
     answerer_look(engine);
     listings_work(engine);
+    keyless_work(engine);
     hit_lists_work(engine);
     deconflict_work(engine);
 }

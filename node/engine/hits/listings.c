@@ -2,6 +2,7 @@
 
 #include "node/control/matter.h"
 #include "node/engine/policy/facts.h"
+#include "node/engine/policy/nations.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
@@ -15,7 +16,7 @@ static struct listed_case *case_find(const struct listings *listings, const uint
                                 : NULL;
 }
 
-const struct listed_case *listed_case_of(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]) {
+struct listed_case *listed_case_of(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]) {
     return case_find(listings_of(engine), case_id);
 }
 
@@ -157,13 +158,15 @@ static bool cases_group(struct listings *listings) {
 static bool listings_renew(struct engine *engine, struct listings *listings, uint64_t known) {
     const struct listings before = *listings;
     listings->serial++;
+    listings->home = nations_country(engine, engine->agency_id);
     listings->cases = NULL;
     listings->case_count = 0;
     const bool whole = partners_read(engine, listings) && cases_group(listings) && records_count(engine, listings, 0, known);
     for (size_t i = 0; i < listings->case_count; i++) {
         struct listed_case *listed = &listings->cases[i];
         const struct listed_case *former = case_find(&before, listed->id);
-        if (former && former->left_out_sum == listed->left_out_sum) listed->selection = former->selection;
+        if (former && before.home == listings->home && former->left_out_sum == listed->left_out_sum)
+            listed->selection = former->selection;
     }
     free(before.cases);
     return whole;

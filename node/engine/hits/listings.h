@@ -21,7 +21,8 @@ struct listed_case {
     struct listed_partner *partners; /* sorted by id */
     size_t partner_count;
     uint64_t left_out, left_out_sum; /* how many records are left out, and a checksum of their row numbers */
-    uint64_t selection;              /* changes when records that the case already had are newly left out, or no longer */
+    uint64_t keyless;                /* how many records have a value that cannot be compared; keyless.h counts them */
+    uint64_t selection; /* changes when records that the case already had are newly left out, or no longer, or get other keys */
 };
 
 struct listings {
@@ -29,8 +30,9 @@ struct listings {
     size_t partner_count, partner_capacity;
     struct listed_case *cases; /* sorted by id */
     size_t case_count;
-    uint64_t serial;  /* rises whenever the arrays of partners and cases are rebuilt, which a new selection also does */
-    uint64_t records; /* rises when an own record is added to any case */
+    uint64_t serial;            /* rises whenever the arrays of partners and cases are rebuilt, which a new selection also does */
+    const struct country *home; /* the agency's own country (nations.h) */
+    uint64_t records;           /* rises when an own record is added to any case */
     /* the state from which the listings were made: the number of the last case row, the counters of changes to the policy's facts
        and of lost rows, and the hour, because markings and agreements have periods */
     uint64_t after, facts_changes, losses, hour;
@@ -49,7 +51,7 @@ void listing_decide(struct verdict *out, struct engine *engine, const struct own
 bool listing_record(struct engine *engine, const struct case_row *row, struct own_record *out);
 /* Why the policy refuses the first of the records that it refuses for this partner. False: it refuses none. */
 bool listing_refusal(struct verdict *out, struct engine *engine, const struct listed_partner *partner);
-const struct listed_case *listed_case_of(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]);
+struct listed_case *listed_case_of(const struct engine *engine, const uint8_t case_id[static CASE_ID_BYTES]);
 /* Reports a matter for each partner because of which records of a listed case are left out. */
 void listings_matters(struct engine *engine, const struct matter_visitor *visitor);
 

@@ -230,7 +230,7 @@ void ledger_ask_signed(struct engine *engine, enum err err);
 bool ledger_asked_read(struct observable *out, struct pack_reader *reader) MUST_USE;
 /* The most values that a client may ask for in one query. ledger_asked_take decodes all values of such a query into an array of
    this size. */
-#define LEDGER_MEANINGS_MAX 16
+#define LEDGER_MEANINGS_MAX 72 /* what a text may be, and all keys of a name */
 enum err ledger_asked_take(struct observable out[static LEDGER_MEANINGS_MAX], size_t *count, struct client *client,
                            const struct schema_list *values) MUST_USE;
 bool ledger_asked_tells(const struct item *item, struct observable asked);

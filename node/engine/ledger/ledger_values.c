@@ -11,6 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define BORN_BYTES 12
+
 /* --- names --- */
 
 struct naming {
@@ -25,14 +27,29 @@ static void on_sound(void *context, const char *key) {
     naming->visit(naming->context, LEDGER_NAME_SOUND, bytes_of_text(text));
 }
 
-void ledger_name_texts(const struct name *name, uint32_t born, ledger_name_visit *visit, void *context) {
-    char text[NAME_SORTED_BYTES + 24] = "name:";
-    name_keys(name, on_sound, &(struct naming){visit, context});
-    name_sorted(text + strlen(text), name);
-    visit(context, LEDGER_NAME_WORDS, bytes_of_text(text));
+/* `text` has room for the date behind it. */
+static void words_tell(const struct naming *naming, char *text, uint32_t born) {
+    naming->visit(naming->context, LEDGER_NAME_WORDS, bytes_of_text(text));
     if (born == 0) return;
-    snprintf(text + strlen(text), sizeof text - strlen(text), ":%u", born);
-    visit(context, LEDGER_NAME_AND_BIRTH, bytes_of_text(text));
+    snprintf(text + strlen(text), BORN_BYTES, ":%u", born);
+    naming->visit(naming->context, LEDGER_NAME_AND_BIRTH, bytes_of_text(text));
+}
+
+static void sorted_tell(const struct naming *naming, const struct name *name, uint32_t born) {
+    char text[sizeof "name:" + NAME_SORTED_BYTES + BORN_BYTES] = "name:";
+    name_sorted(text + strlen(text), name);
+    words_tell(naming, text, born);
+}
+
+void ledger_name_texts(const struct name *name, uint32_t born, ledger_name_visit *visit, void *context) {
+    char written[sizeof "written:" + NAME_WRITTEN_BYTES + BORN_BYTES] = "written:";
+    struct naming naming = {visit, context};
+    struct name former;
+    name_keys(name, on_sound, &naming);
+    sorted_tell(&naming, name, born);
+    if (name_read_former(&former, name)) sorted_tell(&naming, &former, born);
+    name_written(written + strlen(written), name);
+    words_tell(&naming, written, born);
 }
 
 /* --- a block's items --- */

@@ -15,7 +15,9 @@ size_t ledger_values_count(const struct item *item);
    have the same words and date of birth. */
 enum ledger_name { LEDGER_NAME_SOUND, LEDGER_NAME_WORDS, LEDGER_NAME_AND_BIRTH };
 typedef void ledger_name_visit(void *context, enum ledger_name kind, struct bytes text);
-/* Visits the texts that are hashed for a name. `born`: as date_birth gives it, or 0. */
+/* Visits the texts that are hashed for a name. `born`: as date_birth gives it, or 0. The words come in up to LEDGER_NAME_FORMS
+   forms: in Latin letters, in those of latin_former, and as written. */
+#define LEDGER_NAME_FORMS 3
 void ledger_name_texts(const struct name *name, uint32_t born, ledger_name_visit *visit, void *context);
 
 #endif

@@ -4,15 +4,14 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/search_key.h"
-#include "node/engine/ledger/ledger_values.h"
 
 #include <string.h>
 
-/* Keeps one of the texts under which the ledger hashes a name. All phonetic keys are kept; of the other texts only the last, which
-   is the most exact. */
+/* Keeps one of the texts under which the ledger hashes a name. The words with a date of birth replace the same words without it. */
 static void name_text_take(void *context, enum ledger_name kind, struct bytes text) {
     struct subject_meanings *meanings = context;
-    *(kind == LEDGER_NAME_SOUND ? &meanings->sounds[meanings->sound_count++] : &meanings->name) =
+    meanings->name_count += kind == LEDGER_NAME_WORDS;
+    *(kind == LEDGER_NAME_SOUND ? &meanings->sounds[meanings->sound_count++] : &meanings->names[meanings->name_count - 1]) =
         arena_copy(&meanings->arena, text);
 }
 
@@ -49,7 +48,8 @@ enum subject_match subject_in_row(const struct subject_meanings *meanings, struc
         if (ledger_details_asked(details, salt, kind, meanings->list[i].value)) return SUBJECT_EXACT;
         if (meanings->keys[i].size > 0 && ledger_details_asked(details, salt, kind, meanings->keys[i])) return SUBJECT_EXACT;
     }
-    if (meanings->name.size > 0 && ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->name)) return SUBJECT_EXACT;
+    for (size_t i = 0; i < meanings->name_count; i++)
+        if (ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->names[i])) return SUBJECT_EXACT;
     for (size_t i = 0; i < meanings->sound_count; i++)
         if (ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->sounds[i])) return SUBJECT_SIMILAR_NAME;
     return SUBJECT_ABSENT;

@@ -7,7 +7,7 @@
 #include "gossip/records/disclosure.h"
 #include "gossip/records/entry.h"
 #include "node/formats/values/observable.h"
-#include "node/formats/text/name.h"
+#include "node/engine/ledger/ledger_values.h"
 
 /* The possible interpretations of a search term: an observable of some kind, plain text, or an object's id (kind 0). */
 struct subject_meanings {
@@ -15,8 +15,8 @@ struct subject_meanings {
     struct bytes keys[OBSERVABLE_CANDIDATES_MAX + 1]; /* the search key of each, if that differs from it */
     size_t count;
     /* if the term is a name: the texts that ledger rows have hashes of, for that name and for those that sound like it */
-    struct bytes name, sounds[NAME_KEYS_MAX];
-    size_t sound_count;
+    struct bytes names[LEDGER_NAME_FORMS], sounds[NAME_KEYS_MAX];
+    size_t name_count, sound_count;
     struct arena arena; /* memory for these values; the caller frees it */
 };
 

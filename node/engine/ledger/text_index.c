@@ -12,7 +12,7 @@ LAYOUT(text_index_head, U64(version), U64(unkeyed), FIXED(texts));
 #define LAYOUT_VERSION 1 /* since 1, an object that was passed on is listed under its own type */
 
 uint64_t text_index_version(void) {
-    return (uint64_t)LAYOUT_VERSION << 48 | (uint64_t)TEXT_KEYS_VERSION << 32 | COMPARISON_VERSION << 16 | latin_version();
+    return (uint64_t)LAYOUT_VERSION << 48 | (uint64_t)TEXT_KEYS_VERSION << 32 | COMPARISON_REVISION << 16;
 }
 
 bool text_index_head_load(struct store *store, uint64_t stretch, struct text_index_head *out) {

@@ -6,7 +6,7 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/stix/particulars.h"
+#include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
 
 #include <stdlib.h>
@@ -78,7 +78,9 @@ static void piece_add(struct text_index_draft *draft, struct bytes piece, bool r
 }
 
 static void on_particular(void *context, const struct particular *particular) {
-    if (particular->kind == PARTICULAR_PERSON) piece_add(context, particular->name, true);
+    if (particular->kind != PARTICULAR_PERSON) return;
+    piece_add(context, particular->name, true);
+    text_keys_person(particular->name, particular->born, key_add, context);
 }
 
 /* Adds the keys of all that ledger_match reads, and of the item's type. */
@@ -94,9 +96,7 @@ static void item_add(struct text_index_draft *draft, const struct object_view *v
     put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
     const bool record = person_record_type(item->type);
     while (words.size > 0 && !slice_full(draft)) piece_add(draft, text_keys_piece(&words), record);
-    /* An identity may have the parts of a name in separate properties. */
-    const bool read = !bytes_equal_text(item->type, "identity") || particulars_of_item(item, on_particular, draft);
-    if (!read || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
+    if (!particular_persons(item, on_particular, draft) || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
 }
 
 /* --- one stretch --- */

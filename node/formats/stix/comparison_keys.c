@@ -7,7 +7,7 @@
 #include <assert.h>
 #include <stdio.h>
 
-static_assert(COMPARISON_KEYS_MAX == 2 * NAME_KEYS_MAX, "each key of a name comes in two grades");
+static_assert(COMPARISON_KEYS_MAX == 2 * NAME_KEYS_MAX + 1, "each key of a name comes in two grades, and one is as written");
 
 const char *comparison_kind_name(enum comparison_kind kind) {
     static const char *const names[COMPARISON_KIND_COUNT] = {NULL,       "person", "phone",  "iban", "wallet",  "vehicle",
@@ -16,7 +16,8 @@ const char *comparison_kind_name(enum comparison_kind kind) {
 }
 
 const char *comparison_grade_name(enum comparison_grade grade) {
-    return grade == COMPARISON_SAME_VALUE ? "same-value" : grade == COMPARISON_NAME_AND_DATE ? "name-and-date" : "name-and-year";
+    static const char *const names[] = {"same-value", "name-and-date", "name-and-year", "no-country"};
+    return names[grade];
 }
 
 struct naming {
@@ -32,16 +33,55 @@ static void on_person_term(void *context, struct bytes term) {
     naming->visit(naming->context, &(struct comparison_key){COMPARISON_PERSON, naming->grade, bytes_of_text(key)});
 }
 
+static const char *person_gap(struct name *out, const struct particular *person) {
+    if (!name_read(out, person->name)) return "the name has digits or signs that no name has";
+    if (person->born == 0) return "a name alone meets too many people: add the date of birth, or at least the year";
+    return person->born % 10000 == 0 && out->count == 1 ? "a name of one word needs the full date of birth" : NULL;
+}
+
 static const char *person_keys(const struct particular *person, comparison_visit *visit, void *context) {
     struct name name;
+    char written[NAME_WRITTEN_BYTES], key[NAME_WRITTEN_BYTES + 32];
     const bool dated = person->born % 10000 != 0;
-    if (!name_read(&name, person->name)) return "the name has digits or signs that no name has";
-    if (person->born == 0) return "a name alone meets too many people: add the date of birth, or at least the year";
-    if (!dated && name.count == 1) return "a name of one word needs the full date of birth";
+    const char *gap = person_gap(&name, person);
+    if (gap) return gap;
+    name_written(written, &name);
+    snprintf(key, sizeof key, "%d/written:%s:%u", COMPARISON_VERSION, written, dated ? person->born : person->born / 10000);
+    visit(context, &(struct comparison_key){COMPARISON_PERSON, dated ? COMPARISON_NAME_AND_DATE : COMPARISON_NAME_AND_YEAR,
+                                            bytes_of_text(key)});
     if (dated) term_persons(&name, person->born, on_person_term, &(struct naming){visit, context, COMPARISON_NAME_AND_DATE});
     if (name.count > 1)
         term_persons(&name, person->born / 10000, on_person_term, &(struct naming){visit, context, COMPARISON_NAME_AND_YEAR});
     return NULL;
+}
+
+static bool national(const struct particular *particular) {
+    return particular->kind == PARTICULAR_IDENTIFIER && identifier_national(&particular->identifier);
+}
+
+const char *comparison_gap(const struct particular *particular, const struct country *home) {
+    struct identifier numbers[IDENTIFIER_COMPLETIONS_MAX];
+    struct name name;
+    if (particular->kind == PARTICULAR_PERSON) return person_gap(&name, particular);
+    if (!national(particular)) return NULL;
+    if (!home) return "the telephone number has no country code: write it as +43 ..., or give the policy `own: {nation: AT}`";
+    return identifier_complete(numbers, &particular->identifier, home) > 0
+               ? NULL
+               : "the telephone number is too long: write it as +43 ...";
+}
+
+/* They are the keys of the numbers with the country, so a list does not show how a number was written. */
+static const char *national_keys(const struct particular *particular, const struct country *home, comparison_visit *visit,
+                                 void *context) {
+    struct identifier numbers[IDENTIFIER_COMPLETIONS_MAX];
+    char key[IDENTIFIER_TERM_BYTES + 16], room[IDENTIFIER_TERM_BYTES];
+    const size_t count = home ? identifier_complete(numbers, &particular->identifier, home) : 0;
+    for (size_t i = 0; i < count; i++) {
+        (void)identifier_term(&numbers[i], room);
+        snprintf(key, sizeof key, "%d/%s", COMPARISON_VERSION, room);
+        visit(context, &(struct comparison_key){COMPARISON_PHONE, COMPARISON_NO_COUNTRY, bytes_of_text(key)});
+    }
+    return comparison_gap(particular, home);
 }
 
 static enum comparison_kind kind_of(const struct particular *particular) {
@@ -70,11 +110,11 @@ static void observable_put(struct buf *key, struct observable value) {
     arena_free(&arena);
 }
 
-const char *comparison_keys(const struct particular *particular, comparison_visit *visit, void *context) {
+const char *comparison_keys(const struct particular *particular, const struct country *home, comparison_visit *visit,
+                            void *context) {
     struct buf key = {0};
     if (particular->kind == PARTICULAR_PERSON) return person_keys(particular, visit, context);
-    if (particular->kind == PARTICULAR_IDENTIFIER && identifier_national(&particular->identifier))
-        return "the telephone number has no country code: write it as +43 ...";
+    if (national(particular)) return national_keys(particular, home, visit, context);
     buf_put_format(&key, "%d/", COMPARISON_VERSION);
     if (particular->kind == PARTICULAR_IDENTIFIER)
         particular_text(&key, particular);

@@ -5,9 +5,12 @@
 
 #include "node/formats/stix/particulars.h"
 
-/* Each key begins with this number. Any change of a normal form or of name_sound.c needs a new one. */
+/* Keys are made from the program's own tables alone, so they are the same on every system. Each begins with COMPARISON_VERSION, and
+   nodes with different ones refuse each other's questions. Ledgers keep keys for years. So a key is never changed or dropped: a
+   better rule adds keys, under a new COMPARISON_REVISION, which also has the indexes made anew. */
 #define COMPARISON_VERSION   1
-#define COMPARISON_KEYS_MAX  64 /* of one particular; a usual name has 2 to 6 of each grade */
+#define COMPARISON_REVISION  2
+#define COMPARISON_KEYS_MAX  113 /* of one particular; a usual name has 2 to 6 of each grade, and one as it is written */
 #define COMPARISON_KEY_BYTES (ITEM_VALUE_BYTES_MAX + 32)
 
 /* The numbers travel between nodes, and are never reused. */
@@ -32,9 +35,10 @@ const char *comparison_kind_name(enum comparison_kind kind);
 enum comparison_grade {
     COMPARISON_SAME_VALUE,
     COMPARISON_NAME_AND_DATE, /* two words of the names have the same consonants, and the date of birth is the same */
-    COMPARISON_NAME_AND_YEAR  /* two words of the names have the same consonants, and the year of birth is the same */
+    COMPARISON_NAME_AND_YEAR, /* two words of the names have the same consonants, and the year of birth is the same */
+    COMPARISON_NO_COUNTRY     /* the same telephone number, if one that names no country is of the assumed one */
 };
-const char *comparison_grade_name(enum comparison_grade grade); /* "same-value", "name-and-date", "name-and-year" */
+const char *comparison_grade_name(enum comparison_grade grade); /* "same-value", "name-and-date" ... */
 
 struct comparison_key {
     enum comparison_kind kind;
@@ -43,7 +47,11 @@ struct comparison_key {
 };
 typedef void comparison_visit(void *context, const struct comparison_key *key);
 
-/* Visits each key once, the strongest grade first. Returns null; or, if there is no key, why not, as a sentence for the user. */
-const char *comparison_keys(const struct particular *particular, comparison_visit *visit, void *context);
+/* Visits each key once, the strongest grade first. `home` is the country under which a telephone number without one is compared; it
+   may be null. Returns comparison_gap. */
+const char *comparison_keys(const struct particular *particular, const struct country *home, comparison_visit *visit,
+                            void *context);
+/* Why the particular has no key, as a sentence for the user; null: it has one. */
+const char *comparison_gap(const struct particular *particular, const struct country *home);
 
 #endif

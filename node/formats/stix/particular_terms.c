@@ -25,12 +25,14 @@ static void term_count(void *context, struct bytes term) {
 static void terms_visit(void *context, const struct particular *particular) {
     struct visiting *visiting = context;
     char room[IDENTIFIER_TERM_BYTES];
+    struct identifier dialled;
     struct name name;
     if (visiting->count >= TERMS_MAX) return;
     if (particular->kind == PARTICULAR_IDENTIFIER) {
         term_count(visiting, identifier_term(&particular->identifier, room));
         const struct bytes national = identifier_national_term(&particular->identifier, room);
         if (national.size > 0) term_count(visiting, national);
+        if (identifier_dialled(&dialled, &particular->identifier)) term_count(visiting, identifier_national_term(&dialled, room));
     } else if (particular->kind == PARTICULAR_PERSON && particular->born % 10000 != 0 && name_read(&name, particular->name)) {
         term_persons(&name, particular->born, term_count, visiting);
     }
@@ -38,6 +40,10 @@ static void terms_visit(void *context, const struct particular *particular) {
 
 bool particular_terms(const struct item *item, term_visit *visit, void *context) {
     return particulars_of_item(item, terms_visit, &(struct visiting){visit, context, 0});
+}
+
+void particular_terms_of(const struct particular *particular, term_visit *visit, void *context) {
+    terms_visit(&(struct visiting){visit, context, 0}, particular);
 }
 
 struct seeking {
@@ -54,7 +60,7 @@ static void term_compare(void *context, struct bytes term) {
 static void particular_seek(void *context, const struct particular *particular) {
     struct seeking *seeking = context;
     if (seeking->found) return;
-    terms_visit(&(struct visiting){term_compare, seeking, 0}, particular);
+    particular_terms_of(particular, term_compare, seeking);
     if (seeking->found && seeking->text) particular_text(seeking->text, particular);
 }
 
@@ -68,7 +74,7 @@ struct observable particular_span_term(uint64_t cursor, char room[static PARTICU
     return (struct observable){OBSERVABLE_TEXT, bytes_of_text(room)};
 }
 
-uint32_t particular_terms_version(void) { return COMPARISON_VERSION << 16 | latin_version(); }
+uint32_t particular_terms_version(void) { return COMPARISON_REVISION << 16; }
 
 /* --- closeness --- */
 
@@ -99,24 +105,34 @@ struct matching {
 static void person_compare(void *context, const struct particular *particular) {
     struct matching *matching = context;
     if (particular->kind != PARTICULAR_PERSON) return;
-    const enum person_closeness closeness = person_find(matching->wanted, particular->name, bytes_of_text("identity")).closeness;
-    const enum particular_birth birth = births_compare(matching->wanted->born, particular->born);
+    const struct person_wanted *wanted = matching->wanted;
+    const enum person_closeness spelled = person_find(wanted, particular->name, bytes_of_text("identity")).closeness;
+    const enum person_closeness keyed =
+        spelled < PERSON_CONSONANTS ? person_keys_meet(wanted, particular->name, particular->born) : spelled;
+    const enum person_closeness closeness = keyed > spelled ? keyed : spelled;
+    const enum particular_birth birth = births_compare(wanted->keyed_born, particular->born);
     if (closeness == PERSON_ABSENT) return;
     if (closeness > matching->best.closeness) matching->best.closeness = closeness;
     if (birth > matching->best.birth) matching->best.birth = birth;
     matching->best.own_name = true;
 }
 
+bool particular_persons(const struct item *item, particular_visit *visit, void *context) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes about = about_text(item, room);
+    if (about.size > 0) (void)!particulars_of_text(about, visit, context); /* it may be any text */
+    return particulars_of_item(item, visit, context);
+}
+
 struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words) {
     const enum person_closeness in_text = person_find(wanted, words, item->type).closeness;
     struct matching matching = {.wanted = wanted};
-    /* The item's persons are parsed only if its text matches the name, or if it is an identity, which may have the parts of the
-       name in separate properties. */
+    /* For a name alone, the item's persons are parsed only if its text matches, or if it is an identity, which may have the parts
+       of the name in separate properties. */
     const bool read = wanted->named && (in_text != PERSON_ABSENT || bytes_equal_text(item->type, "identity"));
-    if (read && !particulars_of_item(item, person_compare, &matching)) matching.best = (struct particular_match){0};
-    uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct bytes about = wanted->born != 0 ? about_text(item, room) : bytes_of(NULL, 0);
-    if (about.size > 0) (void)!particulars_of_text(about, person_compare, &matching);
+    const bool whole = wanted->key_count > 0 ? particular_persons(item, person_compare, &matching)
+                                             : !read || particulars_of_item(item, person_compare, &matching);
+    if (!whole) matching.best = (struct particular_match){0};
     struct particular_match match = matching.best;
     if (match.closeness == PERSON_SAME_WORDS && match.birth == BIRTH_SAME) match.closeness = PERSON_EXACT;
     if (in_text > match.closeness) match.closeness = in_text;

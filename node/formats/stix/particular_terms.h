@@ -9,6 +9,8 @@
 
 /* Visits the terms of the item's identifiers, and of its persons with a full date of birth. False: out of memory. */
 bool particular_terms(const struct item *item, term_visit *visit, void *context) MUST_USE;
+/* The same for one particular. */
+void particular_terms_of(const struct particular *particular, term_visit *visit, void *context);
 
 /* Does the item have this term? If so, and unless `text` is null, appends the particular that has it (particular_text). */
 bool particular_terms_include(const struct item *item, struct bytes term, struct buf *text);
@@ -33,8 +35,11 @@ struct particular_match {
     bool own_name; /* the wanted name is that of the person whom the object describes, and does not merely stand in its text */
 };
 
+/* Visits the particulars of the item, and what a request or a file says that it is about. False: out of memory. */
+bool particular_persons(const struct item *item, particular_visit *visit, void *context) MUST_USE;
+
 /* Searches `words`, the item's text or a message's wording, and the persons that the item describes. The same words of a name with
-   the same date of birth are an exact match. */
+   the same date of birth are an exact match. It finds every person whom hit/no-hit would. */
 struct particular_match particular_match_of(const struct person_wanted *wanted, const struct item *item, struct bytes words);
 
 #endif

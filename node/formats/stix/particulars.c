@@ -124,11 +124,17 @@ static void person_tell(const struct reading *reading, struct bytes name) {
 static void persons_tell(struct reading *reading, const struct item *item, uint32_t root) {
     uint8_t joined[3 * (NAME_BYTES_MAX + 1)];
     size_t size = 0;
+    struct identifier identifier;
+    const struct bytes name = jsontree_string(&reading->tree, root, "name");
     const struct bytes class = jsontree_string(&reading->tree, root, "identity_class");
     const bool identity = bytes_equal_text(item->type, "identity");
     if (identity && class.size > 0 && !bytes_equal_text(class, "individual") && !bytes_equal_text(class, "unknown")) return;
-    if (identity || bytes_equal_text(item->type, "threat-actor") || person_field_of(item->type) == PERSON_FULL_NAME)
-        field_read(reading, PERSON_FULL_NAME, jsontree_string(&reading->tree, root, "name"));
+    /* The unknown owner of a telephone or an account has that as a name. */
+    if (identity && identifier_evident(&identifier, name)) {
+        if (reading->identifier_count == 0) identifier_tell(reading, &identifier, PERSON_FIELD_NONE);
+    } else if (identity || bytes_equal_text(item->type, "threat-actor") || person_field_of(item->type) == PERSON_FULL_NAME) {
+        field_read(reading, PERSON_FULL_NAME, name);
+    }
     for (size_t i = 0; i < sizeof reading->parts / sizeof *reading->parts; i++) {
         if (reading->parts[i].size == 0) continue;
         if (size > 0) joined[size++] = ' ';
@@ -193,19 +199,36 @@ static const char *prefixed_fault(struct bytes text) {
     return NULL;
 }
 
+/* Is it a telephone number as people write it at home: a zero first, and digits in groups? */
+static bool written_national(struct identifier *out, struct bytes text) {
+    return text.size > 0 && text.data[0] == '0' && !identifier_read(out, IDENTIFIER_PHONE, text) && strlen(out->value) >= 9 &&
+           strlen(out->value) < text.size && !memchr(text.data, '.', text.size);
+}
+
+/* Turns the fillers of a passport's machine-readable name into blanks. */
+static struct bytes fillers_off(uint8_t room[static NAME_BYTES_MAX], struct bytes name) {
+    size_t size = 0;
+    for (size_t i = 0; i < name.size; i++)
+        if (name.data[i] != '<' || i == 0 || name.data[i - 1] != '<') room[size++] = name.data[i] == '<' ? ' ' : name.data[i];
+    return bytes_of(room, size);
+}
+
 const char *particulars_of_text(struct bytes text, particular_visit *visit, void *context) {
     struct particular particular = {.kind = PARTICULAR_IDENTIFIER};
     struct arena arena = {0};
     struct name name;
+    uint8_t room[NAME_BYTES_MAX];
     const char *fault = NULL, *ignored;
     text = blanks_off(text);
-    if (identifier_evident(&particular.identifier, text) || (fault = prefixed_fault(text)) != NULL ||
-        (fault = identifier_mistyped(text)) != NULL) {
+    if (identifier_evident(&particular.identifier, text) || written_national(&particular.identifier, text) ||
+        (fault = prefixed_fault(text)) != NULL || (fault = identifier_mistyped(text)) != NULL) {
         if (!fault) visit(context, &particular);
         return fault;
     }
     if (!name_split_birth(text, &particular.name, &particular.born))
         return "the date can be read in two ways: write it as YYYY-MM-DD";
+    /* A name has no "<" but in machine-readable lines, where it comes with a date. */
+    if (particular.born != 0 && particular.name.size <= NAME_BYTES_MAX) particular.name = fillers_off(room, particular.name);
     if (particular.name.size <= NAME_BYTES_MAX && name_read(&name, particular.name))
         particular.kind = PARTICULAR_PERSON;
     else if (observable_of_list(&particular.observable, text, &arena, &ignored) == OK &&
@@ -213,7 +236,7 @@ const char *particulars_of_text(struct bytes text, particular_visit *visit, void
         particular.kind = PARTICULAR_OBSERVABLE;
     else
         fault = "not a value or name that can be compared: write a telephone number with its country (+43 ...), and "
-                "put plate: or document: before such numbers";
+                "put phone:, plate: or document: before such numbers";
     if (!fault) visit(context, &particular);
     arena_free(&arena);
     return fault;

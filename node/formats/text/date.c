@@ -4,6 +4,7 @@
 #include "node/formats/text/blanks.h"
 #include "node/base/moment.h"
 #include "node/formats/text/month_words.h"
+#include "node/formats/text/passport.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -259,7 +260,7 @@ static bool birth_digits(struct bytes text, struct day *out) {
     return !left(&reader) && (digits == 4 || digits == 8);
 }
 
-enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order order) {
+static enum date_said birth_read(uint32_t *out, struct bytes text, enum date_order order) {
     enum date_order proved;
     struct day day = {0};
     struct tm time = {0};
@@ -267,8 +268,6 @@ enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order orde
     unsigned ms;
     long east;
     *out = 0;
-    uint8_t room[TEXT_BYTES_MAX];
-    text = plain_of(room, blanks_off(text));
     if (text.size < 4) return DATE_NONE;
     struct reader reader = {text.data, text.data + text.size};
     enum date_said said = DATE_GOOD;
@@ -283,6 +282,15 @@ enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order orde
     if ((day.month != 0 || day.day != 0) && (time.tm_mon != (int)day.month - 1 || time.tm_mday != (int)day.day)) return DATE_NONE;
     if (said == DATE_GOOD) *out = day.year * 10000 + day.month * 100 + day.day;
     return said;
+}
+
+enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order order) {
+    uint8_t room[TEXT_BYTES_MAX];
+    text = plain_of(room, blanks_off(text));
+    const enum date_said said = birth_read(out, text, order);
+    if (said != DATE_NONE) return said;
+    *out = passport_date(text);
+    return *out != 0 ? DATE_GOOD : DATE_NONE;
 }
 
 const char *date_birth_text(char out[static DATE_BIRTH_BYTES], uint32_t born) {

@@ -23,7 +23,7 @@ enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_o
 enum date_order date_order_of(struct bytes text);
 
 /* Parses a date of birth as YYYYMMDD, or a year alone as YYYY0000; *out is 0 unless the result is DATE_GOOD. The year needs four
-   digits. A time after the date is ignored. */
+   digits, except in the forms of passports (passport.h). A time after the date is ignored. */
 enum date_said date_birth(uint32_t *out, struct bytes text, enum date_order order) MUST_USE;
 /* "1980-03-04" or "1980"; returns `out`. */
 #define DATE_BIRTH_BYTES 11

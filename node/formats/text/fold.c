@@ -1,7 +1,8 @@
 #include "node/formats/text/fold.h"
 
+#include "node/formats/text/latin.h"
+
 #include <string.h>
-#include <unicase.h>
 
 /* The size in bytes of a space, dash or other word separator at this position; 0: there is none. Covers U+00A0 to U+00BF, U+2000 to
    U+206F and U+3000. */
@@ -51,7 +52,7 @@ bool fold(char *out, size_t room, struct bytes text, bool camel) {
 static uint32_t letter_plain(uint32_t point, bool last) {
     static const uint32_t marked[] = U"άέήίόύώϊϋΐΰёأإآى", plain[] = U"αεηιουωιυιυеاااي";
     if (point == 0x640 || (point >= 0x64b && point <= 0x652)) return 0;
-    point = uc_tolower(point);
+    point = latin_lower(point);
     for (size_t i = 0; marked[i]; i++)
         if (marked[i] == point) return plain[i];
     return point == U'σ' && last ? U'ς' : point;

@@ -214,3 +214,33 @@ struct bytes identifier_national_term(const struct identifier *identifier, char 
     snprintf(room, IDENTIFIER_TERM_BYTES, "national:%s", digits + strspn(digits, "0"));
     return bytes_of_text(room);
 }
+
+bool identifier_dialled(struct identifier *out, const struct identifier *identifier) {
+    const bool international = identifier->kind == IDENTIFIER_PHONE && !identifier_national(identifier);
+    const struct country *country = international ? country_called(identifier->value + 1) : NULL;
+    if (!country || country->trunk[strspn(country->trunk, "0")] == 0) return false;
+    out->kind = IDENTIFIER_PHONE;
+    snprintf(out->value, sizeof out->value, "%s%.15s", country->trunk, identifier->value + 1 + strlen(country->calling));
+    return true;
+}
+
+static size_t completion_add(struct identifier *list, size_t count, const char *calling, const char *digits) {
+    char text[IDENTIFIER_BYTES];
+    size_t same = 0;
+    snprintf(text, sizeof text, "+%s%.15s", calling, digits);
+    if (identifier_read(&list[count], IDENTIFIER_PHONE, bytes_of_text(text))) return count;
+    while (strcmp(list[same].value, list[count].value) != 0) same++;
+    return count + (same == count);
+}
+
+size_t identifier_complete(struct identifier out[static IDENTIFIER_COMPLETIONS_MAX], const struct identifier *national,
+                           const struct country *country) {
+    const char *digits = national->value;
+    const bool trunk = strncmp(digits, country->trunk, strlen(country->trunk)) == 0;
+    size_t count = completion_add(out, 0, country->calling, digits + (trunk ? strlen(country->trunk) : 0));
+    /* Where the trunk prefix is 8, area codes begin with 8 too. */
+    if (trunk && country->trunk[0] == '8') count = completion_add(out, count, country->calling, digits);
+    /* Spreadsheets and call records drop the "+". */
+    if (strncmp(digits, country->calling, strlen(country->calling)) == 0) count = completion_add(out, count, "", digits);
+    return count;
+}

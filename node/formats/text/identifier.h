@@ -2,7 +2,7 @@
 #ifndef NODE_IDENTIFIER_H
 #define NODE_IDENTIFIER_H
 
-#include "crypto/bytes.h"
+#include "node/formats/text/country.h"
 
 #define IDENTIFIER_BYTES      112 /* the longest is a Monero address with a payment id */
 #define IDENTIFIER_TERM_BYTES (IDENTIFIER_BYTES + 16)
@@ -49,5 +49,13 @@ struct bytes identifier_term(const struct identifier *identifier, char room[stat
 /* The term that a telephone number shares with all that differ only in the country or lack it: "national:6605550123". Empty for
    other kinds. */
 struct bytes identifier_national_term(const struct identifier *identifier, char room[static IDENTIFIER_TERM_BYTES]);
+/* A number with a country as it is dialled within that country, if that takes other digits than zeros before it: "89125550123" for
+   +7 912 555 0123, "06305550123" for +36 30 555 0123. False for all other identifiers. */
+bool identifier_dialled(struct identifier *out, const struct identifier *identifier) MUST_USE;
+
+/* What a telephone number without a country may be if it was dialled in this one. Returns their number. */
+#define IDENTIFIER_COMPLETIONS_MAX 3
+size_t identifier_complete(struct identifier out[static IDENTIFIER_COMPLETIONS_MAX], const struct identifier *national,
+                           const struct country *country);
 
 #endif

@@ -2,79 +2,84 @@
 
 #include <assert.h>
 #include <pthread.h>
-#include <stdatomic.h>
-#include <unicode/uchar.h>
-#include <unicode/udata.h>
-#include <unicode/uscript.h>
-#include <unicode/utrans.h>
+#include <stdlib.h>
+#include <unistr.h>
 
 #define LETTERS_MAX 0x32400 /* the end of the Chinese characters; no letter comes later */
-#define UNITS_MAX   32
 
-/* ICU's general transliteration is the scholars', whose accents carry what passports write with two letters. So the romanisations
-   of maps come first, and before them the letters that ICU lacks (Urdu, Tajik) or that names pronounce in two ways. */
-static const UChar rules[] =
-    u"[ةۃع] > a; [ضظ] > dh; [ہھۀ] > h; ے > y; ٹ > t; ڈ > d; ڑ > r; ں > n; ב > bh; [פף] > ph; [כך] > kh; [אע] > a;"
-    u"υ > u; [её] > e; ҳ > h; ҷ > j; [ђџ] > dj; ー > ; [っッ] > ;"
-    u"::Russian-Latin/BGN; ::Ukrainian-Latin/BGN; ::Kazakh-Latin/BGN; ::Greek-Latin/UNGEGN; ::Any-Latin; ::Latin-ASCII;"
-    u"[əǝ] > e;";
-static const UChar chinese_rules[] = u"::Han-Latin/Names; ::Latin-ASCII;";
+/* Embeds a table of this folder. The Makefile rebuilds this object when one changes. */
+#define TABLE(name)                                                                                                                \
+    __asm__(".section .rodata\n.global " #name "_text\n.hidden " #name "_text\n" #name "_text: .incbin \"node/formats/text/" #name \
+            ".txt\"\n.byte 0\n.previous\n");                                                                                       \
+    extern const char name##_text[]
+TABLE(letters);
+TABLE(letters_former);
 
-static _Atomic uint64_t known[LETTERS_MAX]; /* each letter's struct latin; 0: not converted yet, or a gap */
-static_assert(sizeof(struct latin) == sizeof(uint64_t), "a letter's Latin form is stored atomically");
+static struct latin today[LETTERS_MAX], former[LETTERS_MAX];
+static uint32_t lowers[LETTERS_MAX];       /* 0: the letter has no other lower-case form */
+static uint64_t changed[LETTERS_MAX / 64]; /* a bit for each letter that `former` has */
+static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* ICU's transliterators serve one thread at a time */
+/* --- reading the tables --- */
 
-/* Returns the number of UTF-16 units in `out`; -1 if ICU fails. */
-static int32_t transliterate(UChar out[static UNITS_MAX], uint32_t letter, bool chinese) {
-    static UTransliterator *opened[2];
-    UErrorCode error = U_ZERO_ERROR;
-    int32_t size = 0;
-    U16_APPEND_UNSAFE(out, size, letter);
-    int32_t end = size;
-    pthread_mutex_lock(&lock);
-    if (!opened[0] && !opened[1]) udata_setFileAccess(UDATA_NO_FILES, &error);
-    if (!opened[chinese])
-        opened[chinese] = utrans_openU(u"Names", -1, UTRANS_FORWARD, chinese ? chinese_rules : rules, -1, NULL, &error);
-    if (U_SUCCESS(error)) utrans_transUChars(opened[chinese], out, &size, UNITS_MAX, 0, &end, &error);
-    pthread_mutex_unlock(&lock);
-    return U_SUCCESS(error) ? size : -1;
+static uint32_t code_take(const char **at) {
+    char *end;
+    const uint32_t code = (uint32_t)strtoul(*at, &end, 16);
+    assert(end > *at && code < LETTERS_MAX);
+    *at = end;
+    return code;
 }
 
-static enum latin_script script_of(uint32_t letter) {
-    UErrorCode error = U_ZERO_ERROR;
-    switch (uscript_getScript((UChar32)letter, &error)) {
-    case USCRIPT_LATIN: return LATIN_PLAIN;
-    case USCRIPT_CYRILLIC: return LATIN_CYRILLIC;
-    case USCRIPT_GREEK: return LATIN_GREEK;
-    case USCRIPT_ARABIC:
-    case USCRIPT_HEBREW:
-    case USCRIPT_SYRIAC: return LATIN_ABJAD;
-    case USCRIPT_HAN:
-    case USCRIPT_HANGUL: return LATIN_SYLLABLE;
-    default: return LATIN_OTHER;
+static enum latin_script script_take(const char **at) {
+    static const char *const names[] = {" gap", " mark", " plain", " cyrillic", " greek", " abjad", " syllable", " other", " none"};
+    enum latin_script script = LATIN_GAP;
+    while (script < LATIN_NONE && strncmp(*at, names[script], strlen(names[script])) != 0) script++;
+    *at += strlen(names[script]);
+    return script;
+}
+
+/* Reads one letter's entry, which may be empty, and returns its end. */
+static const char *letter_take(struct latin *table, uint32_t letter, enum latin_script script, const char *at) {
+    struct latin *latin = &table[letter];
+    uint32_t lower = letter;
+    if (*at == '?') script = LATIN_NONE;
+    *latin = (struct latin){.script = script & 0x7f};
+    for (size_t size = 0; (*at >= 'a' && *at <= 'z') || (*at >= '0' && *at <= '9'); size++) latin->text[size] = *at++;
+    latin->small = *at == '*';
+    at += *at == '*' || *at == '-' || *at == '?';
+    if (*at == '=') {
+        at++;
+        lower = code_take(&at);
+    }
+    if (script == LATIN_NONE) (void)u8_uctomb((uint8_t *)latin->text, lower, 4);
+    if (table == former) changed[letter / 64] |= 1ull << letter % 64;
+    if (table == today && lower != letter) lowers[letter] = lower;
+    return at;
+}
+
+static void table_read(struct latin *table, const char *at) {
+    for (; *at; at = strchr(at, '\n') + 1) {
+        if (*at == '#') continue;
+        uint32_t letter = code_take(&at), last = 0;
+        if (*at == '.') {
+            at += 2;
+            last = code_take(&at);
+        }
+        const enum latin_script script = script_take(&at);
+        for (; letter <= last; letter++) (void)letter_take(table, letter, script, "");
+        for (; *at == ' '; letter++) at = letter_take(table, letter, script, at + 1);
     }
 }
 
-static struct latin convert(uint32_t letter) {
-    UChar units[UNITS_MAX];
-    /* Georgian letters count as lower case, but no word begins with a capital. */
-    struct latin latin = {.script = script_of(letter) & 0x7f, .small = u_totitle((UChar32)letter) != (UChar32)letter};
-    const uint32_t lower = latin_lower(letter);
-    const bool chinese = u_hasBinaryProperty((UChar32)letter, UCHAR_IDEOGRAPHIC);
-    const int32_t count = transliterate(units, lower, chinese);
-    size_t size = 0;
-    bool unchanged = count < 0;
-    for (int32_t i = 0; i < count; i++) {
-        const UChar unit = units[i] >= 'A' && units[i] <= 'Z' ? units[i] | 0x20 : units[i];
-        if (unit >= 'a' && unit <= 'z' && size + 1 < sizeof latin.text) latin.text[size++] = (char)unit;
-        unchanged |= unit == (lower > 0xffff ? U16_LEAD(lower) : lower);
-    }
-    if (size > 0 || !unchanged) return latin;
-    U8_APPEND_UNSAFE(latin.text, size, lower);
-    latin.script = LATIN_NONE;
-    return latin;
+static void tables_read(void) {
+    table_read(today, letters_text);
+    table_read(former, letters_former_text);
 }
+
+/* Is the letter within the tables? Reads them at the first call. */
+static bool tabled(uint32_t letter) { return letter >= 0x80 && letter < LETTERS_MAX && pthread_once(&once, tables_read) == 0; }
+
+/* --- letters --- */
 
 static struct latin ascii_of(uint32_t letter) {
     const uint32_t lower = latin_lower(letter);
@@ -84,30 +89,18 @@ static struct latin ascii_of(uint32_t letter) {
 }
 
 struct latin latin_of(uint32_t letter) {
-    struct latin latin = {0};
-    if (letter < 0x80) return ascii_of(letter);
-    if (letter >= LETTERS_MAX) return latin;
-    uint64_t word = atomic_load_explicit(&known[letter], memory_order_relaxed);
-    memcpy(&latin, &word, sizeof latin);
-    if (word != 0) return latin;
-    const uint32_t category = U_GET_GC_MASK((UChar32)letter);
-    const enum latin_script script = script_of(letter);
-    /* The marks of Indic scripts and of Thai are vowels and nasals; those of the other scripts are accents. */
-    const bool accent = (category & U_GC_M_MASK) && (script != LATIN_OTHER || letter < 0x900);
-    if (category & U_GC_ND_MASK)
-        latin = ascii_of('0' + (uint32_t)u_charDigitValue((UChar32)letter));
-    else if (accent || letter == 0x2019 || (category & (U_GC_LM_MASK | U_GC_CF_MASK)))
-        latin.script = LATIN_MARK;
-    else if (category & (U_GC_L_MASK | U_GC_M_MASK))
-        latin = convert(letter);
-    memcpy(&word, &latin, sizeof word);
-    atomic_store_explicit(&known[letter], word, memory_order_relaxed);
-    return latin;
+    return letter < 0x80 ? ascii_of(letter) : tabled(letter) ? today[letter] : (struct latin){0};
+}
+
+bool latin_changed(uint32_t letter) { return tabled(letter) && (changed[letter / 64] >> letter % 64 & 1); }
+
+struct latin latin_former(uint32_t letter) {
+    return latin_changed(letter) ? former[letter] : latin_of(letter);
 }
 
 uint32_t latin_lower(uint32_t letter) {
     if (letter < 0x80) return letter >= 'A' && letter <= 'Z' ? letter | 0x20 : letter;
-    return (uint32_t)u_tolower((UChar32)letter);
+    return tabled(letter) && lowers[letter] != 0 ? lowers[letter] : letter;
 }
 
 /* Decodes an escape such as "\u00fc" at the start of the text; 0 if there is none. */
@@ -118,21 +111,21 @@ static uint32_t escaped(const uint8_t *at, size_t size) {
 
 uint32_t latin_next(struct bytes *text) {
     const uint8_t *at = text->data;
-    UChar32 letter = (UChar32)escaped(at, text->size);
-    int32_t size = 0;
+    ucs4_t letter = escaped(at, text->size);
+    int size = 1;
     if (letter != 0) {
-        const uint32_t trail = U16_IS_LEAD(letter) ? escaped(at + 6, text->size - 6) : 0;
-        size = U16_IS_TRAIL(trail) ? 12 : 6;
-        if (size == 12) letter = U16_GET_SUPPLEMENTARY(letter, trail);
+        const uint32_t trail = letter >> 10 == 0xd800 >> 10 ? escaped(at + 6, text->size - 6) : 0;
+        size = trail >> 10 == 0xdc00 >> 10 ? 12 : 6;
+        if (size == 12) letter = 0x10000 + ((letter & 0x3ff) << 10 | (trail & 0x3ff));
     } else if (at[0] == '\\' && text->size > 1 && (at[1] == 'n' || at[1] == 'r' || at[1] == 't')) {
         letter = ' ';
         size = 2;
-    } else {
-        const int32_t most = text->size < 4 ? (int32_t)text->size : 4;
-        U8_NEXT(at, size, most, letter);
+    } else if (at[0] < 0x80) {
+        letter = at[0];
+    } else if ((size = u8_mbtoucr(&letter, at, text->size)) < 0) {
+        letter = ' ';
+        size = 1;
     }
     *text = bytes_of(at + size, text->size - (size_t)size);
-    return letter < 0 ? ' ' : (uint32_t)letter;
+    return letter;
 }
-
-unsigned latin_version(void) { return U_ICU_VERSION_MAJOR_NUM; }

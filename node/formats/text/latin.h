@@ -1,6 +1,5 @@
-/* latin: the letters of all scripts as plain Latin letters, through ICU. Letters are converted one by one and remembered, so texts
-   are read at the speed of a table. ICU's rules are loaded when the first letter beyond ASCII is met (30 ms; Chinese: 200 ms), and
-   no file is opened. Any thread may call. */
+/* latin: the letters of all scripts as plain Latin letters. They come from letters.txt and from no library, because keys that are
+   made from them travel and are stored. The table is read when the first letter beyond ASCII is met. Any thread may call. */
 #ifndef NODE_LATIN_H
 #define NODE_LATIN_H
 
@@ -15,7 +14,7 @@ enum latin_script {
     LATIN_ABJAD,    /* Arabic, Hebrew and Syriac, which leave most vowels out */
     LATIN_SYLLABLE, /* Chinese and Korean: each character is a syllable, and words may lack blanks between them */
     LATIN_OTHER,
-    LATIN_NONE /* ICU has no Latin form for it; `text` is the letter itself in UTF-8 */
+    LATIN_NONE /* it has no Latin form; `text` is the letter itself in UTF-8 */
 };
 
 struct latin {
@@ -30,7 +29,8 @@ uint32_t latin_lower(uint32_t letter); /* returns the lower-case form of the let
 /* Takes the next character off a text that is not empty. JSON's escapes are decoded; invalid UTF-8 counts as a blank. */
 uint32_t latin_next(struct bytes *text);
 
-/* ICU's major version: another one may convert some letters differently. */
-unsigned latin_version(void);
+/* Release 0.3.0 took its letters from the system: on Debian 13 those of latin_of, on Debian 12 those of latin_former. */
+struct latin latin_former(uint32_t letter);
+bool latin_changed(uint32_t letter); /* do the two differ? */
 
 #endif

@@ -3,6 +3,9 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/passport.h"
+
+#include <unistr.h>
 
 #define MINOR_WORDS    "al el ul ud ad de del della der den des dos das von vom zu ter ibn bint bn ould mr mrs ms dr prof jr sr"
 #define MINOR_OR_NAMES "ben bin van le la do da di du ten"
@@ -28,17 +31,20 @@ static void letter_put(struct name_word *word, struct latin latin) {
 }
 
 static bool hyphen(uint32_t letter) { return letter == '-' || letter == 0x2010 || letter == 0x2011; }
-/* May this sign stand between the words of a name? Beyond ASCII: blanks, dashes, and the dots and commas of other scripts. */
-static bool between_words(uint32_t letter) { return letter >= 0x80 || (letter != 0 && strchr(" -,.\t", (int)letter)); }
+/* May this sign stand between the words of a name? "<" does in passports. Beyond ASCII: blanks, dashes, and the dots and commas of
+   other scripts. */
+static bool between_words(uint32_t letter) { return letter >= 0x80 || (letter != 0 && strchr(" -,.<\t", (int)letter)); }
 
-bool name_word_next(struct name_word *out, struct bytes *text) {
+static struct latin letter_of(uint32_t letter, bool former) { return former ? latin_former(letter) : latin_of(letter); }
+
+static bool word_next(struct name_word *out, struct bytes *text, bool former) {
     out->size = 0;
     out->script = LATIN_PLAIN;
     out->hyphenated = out->apart = false;
     for (bool begun = false; text->size > 0;) {
         const struct bytes before = *text;
         const uint32_t letter = latin_next(text);
-        const struct latin latin = latin_of(letter);
+        const struct latin latin = letter_of(letter, former);
         if (latin.script == LATIN_MARK) continue;
         if (out->size > 0 && (latin.script == LATIN_GAP || latin.script == LATIN_SYLLABLE)) {
             *text = before;
@@ -62,6 +68,8 @@ bool name_word_next(struct name_word *out, struct bytes *text) {
     return out->size > 0;
 }
 
+bool name_word_next(struct name_word *out, struct bytes *text) { return word_next(out, text, false); }
+
 struct name_word name_word_joined(const struct name_word *first, const struct name_word *second) {
     struct name_word word = *first;
     const size_t room = NAME_WORD_BYTES - 1 - word.size, size = second->size < room ? second->size : room;
@@ -82,10 +90,10 @@ bool name_word_minor(const struct name_word *word) { return never_name(word) || 
 /* --- names --- */
 
 /* A dot ends an initial; inside a word, it makes the text a domain or a file's name. */
-static bool signs_fit(struct bytes text) {
+static bool signs_fit(struct bytes text, bool former) {
     for (size_t letters = 0; text.size > 0;) {
         const uint32_t letter = latin_next(&text);
-        const struct latin latin = latin_of(letter);
+        const struct latin latin = letter_of(letter, former);
         if (latin.text[0] >= '0' && latin.text[0] <= '9') return false;
         if (latin.script == LATIN_GAP && !between_words(letter)) return false;
         if (letter == '.' && text.size > 0 && text.data[0] != ' ' && text.data[0] != ',' &&
@@ -102,13 +110,14 @@ static bool incomplete(const struct name_word *word) {
     return word->size <= 6 && fold_find("abd abde abdu abdul abdel abdal abdol abdur abdoul", word->latin);
 }
 
-bool name_read(struct name *out, struct bytes text) {
+static bool words_read(struct name *out, struct bytes text, bool former) {
     struct name_word word;
     size_t major = 0;
     out->count = 0;
-    if (!signs_fit(text)) return false;
-    for (struct bytes rest = text; name_word_next(&word, &rest);) major += !name_word_minor(&word);
-    for (bool dropped = false; out->count < NAME_WORDS_MAX && name_word_next(&word, &text);) {
+    out->text = text;
+    if (!signs_fit(text, former)) return false;
+    for (struct bytes rest = text; word_next(&word, &rest, former);) major += !name_word_minor(&word);
+    for (bool dropped = false; out->count < NAME_WORDS_MAX && word_next(&word, &text, former);) {
         word.hyphenated &= !dropped;
         dropped = major < 2 ? never_name(&word) : name_word_minor(&word);
         if (dropped) continue;
@@ -118,6 +127,28 @@ bool name_read(struct name *out, struct bytes text) {
             out->words[out->count++] = word;
     }
     return out->count > 0;
+}
+
+bool name_read(struct name *out, struct bytes text) { return words_read(out, text, false); }
+
+bool name_read_former(struct name *out, const struct name *name) {
+    for (struct bytes rest = name->text; rest.size > 0;)
+        if (latin_changed(latin_next(&rest))) return words_read(out, name->text, true);
+    return false;
+}
+
+void name_written(char out[static NAME_WRITTEN_BYTES], const struct name *name) {
+    size_t size = 0;
+    bool parted = false;
+    for (struct bytes rest = name->text; rest.size > 0 && size + 6 <= NAME_WRITTEN_BYTES;) {
+        const uint32_t letter = latin_lower(latin_next(&rest));
+        const bool sign = letter < 0x80 && (letter < 'a' || letter > 'z');
+        if (!sign && parted && size > 0) out[size++] = ' ';
+        const int length = sign ? 0 : u8_uctomb((uint8_t *)out + size, letter, 4);
+        size += length > 0 ? (size_t)length : 0;
+        parted = sign;
+    }
+    out[size] = 0;
 }
 
 /* --- a name with a date of birth --- */
@@ -147,13 +178,26 @@ static struct bytes lead_off(struct bytes text) {
     }
 }
 
+/* After a word or two letters, six digits are rather the number of a document, a plate or a file than a date. */
+static bool number_follows(struct bytes words, struct bytes digits) {
+    struct name name;
+    return digits.size == 6 && !(name_read(&name, words) && name.count > 1 && !name.words[name.count - 1].small);
+}
+
 bool name_split_birth(struct bytes text, struct bytes *name, uint32_t *born) {
+    struct passport_zone zone;
     size_t digit = 0;
+    if (passport_zone_find(&zone, text) && zone.checked && zone.name.size > 0) {
+        *name = zone.name;
+        *born = zone.born;
+        return true;
+    }
     *name = blanks_off(text);
     *born = 0;
     text = signs_off(*name);
     while (digit < text.size && (text.data[digit] < '0' || text.data[digit] > '9')) digit++;
     if (digit == 0 || digit == text.size || signs_off(bytes_of(text.data, digit)).size == digit) return true;
+    if (number_follows(lead_off(bytes_of(text.data, digit)), bytes_of(text.data + digit, text.size - digit))) return true;
     /* The date begins with its first digit, or with the month's name before it. */
     const size_t starts[] = {digit, last_word_at(signs_off(bytes_of(text.data, digit)))};
     for (size_t i = 0; i < 2 && starts[i] > 0; i++) {

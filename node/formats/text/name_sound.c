@@ -1,9 +1,10 @@
 /* The keys that different spellings of a name share. Implements the second half of name.h. Indexes, ledgers and other agencies hold
-   these keys: a change needs a new COMPARISON_VERSION. */
+   these keys: see comparison_keys.h before you change them. */
 #include "node/formats/text/name.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #define COUNT(table) (sizeof(table) / sizeof *(table))
 /* most letters with two pronunciations that vary independently in one word; any later ones vary together with the last of these */
@@ -181,8 +182,76 @@ static unsigned reading_write(char out[static NAME_SOUND_BYTES], const struct na
     return ambiguous;
 }
 
+static void reading_add(struct name_sounds *out, const struct name_word *word, unsigned choices) {
+    size_t same = 0;
+    reading_write(out->list[out->count], word, choices);
+    while (strcmp(out->list[same], out->list[out->count]) != 0) same++;
+    out->count += same == out->count;
+}
+
+/* --- other spellings of a word --- */
+
+/* Ways to write a word in Latin letters that look at more than one letter at a time: that of passports (ELOT 743 in Greece,
+   "sht" and "h" in Bulgaria), and two by sound, which keep or drop the nasals within a Greek word. */
+enum { PASSPORT = 1, NASAL = 2, PLAIN = 4, ALL_WAYS = 7 };
+enum place { ANYWHERE, AT_START, AT_END };
+
+/* `from` is in the letters of latin_of, which gives y for an accented υ. The first row that fits is used. */
+static const struct respelling {
+    enum latin_script script;
+    unsigned ways;
+    enum place place;
+    const char *from, *to;
+} respellings[] = {
+    {LATIN_CYRILLIC, PASSPORT, ANYWHERE, "shch", "sht"},
+    {LATIN_CYRILLIC, PASSPORT, ANYWHERE, "kh", "h"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "ay", "av"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "ey", "ev"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "iy", "iv"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "iu", "iv"},
+    {LATIN_GREEK, ALL_WAYS, AT_START, "mp", "b"},
+    {LATIN_GREEK, ALL_WAYS, AT_END, "mp", "b"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "gx", "nx"},
+    {LATIN_GREEK, ALL_WAYS, ANYWHERE, "gch", "nch"},
+    {LATIN_GREEK, PASSPORT | NASAL, ANYWHERE, "gg", "ng"},
+    {LATIN_GREEK, NASAL | PLAIN, AT_START, "nt", "d"},
+    {LATIN_GREEK, NASAL | PLAIN, AT_START, "gk", "g"},
+    {LATIN_GREEK, NASAL | PLAIN, AT_START, "gi", "y"},
+    {LATIN_GREEK, NASAL | PLAIN, AT_START, "ge", "ye"},
+    {LATIN_GREEK, NASAL | PLAIN, ANYWHERE, "ch", "h"},
+    {LATIN_GREEK, NASAL, ANYWHERE, "gk", "ng"},
+    {LATIN_GREEK, PLAIN, ANYWHERE, "mp", "b"},
+    {LATIN_GREEK, PLAIN, ANYWHERE, "nt", "d"},
+    {LATIN_GREEK, PLAIN, ANYWHERE, "gg", "g"},
+    {LATIN_GREEK, PLAIN, ANYWHERE, "gi", "y"},
+};
+
+static const struct respelling *respelling_at(const struct name_word *word, size_t at, unsigned way) {
+    for (const struct respelling *row = respellings; row < respellings + COUNT(respellings); row++) {
+        if (row->script != word->script || !(row->ways & way) || !begins(word->latin + at, row->from)) continue;
+        if (row->place == ANYWHERE || (row->place == AT_START ? at == 0 : at + strlen(row->from) == word->size)) return row;
+    }
+    return NULL;
+}
+
+/* False: this way changes nothing. No row makes a word longer. */
+static bool respell(struct name_word *out, const struct name_word *word, unsigned way) {
+    bool changed = false;
+    *out = (struct name_word){.script = LATIN_PLAIN};
+    for (size_t at = 0; at < word->size;) {
+        const struct respelling *row = respelling_at(word, at, way);
+        const size_t size = row ? strlen(row->to) : 1;
+        memcpy(out->latin + out->size, row ? row->to : word->latin + at, size);
+        out->size += size;
+        at += row ? strlen(row->from) : 1;
+        changed |= row != NULL;
+    }
+    return changed;
+}
+
 void name_sounds(struct name_sounds *out, const struct name_word *word) {
-    out->count = 1;
+    struct name_word other;
+    out->count = out->own = 1;
     if (word->script == LATIN_NONE) {
         /* A word without a Latin form matches only itself. Its key is a hash, so that all letters of a long word count. */
         uint64_t hash = 0xcbf29ce484222325;
@@ -191,12 +260,12 @@ void name_sounds(struct name_sounds *out, const struct name_word *word) {
         return;
     }
     const unsigned ambiguous = reading_write(out->list[0], word, 0);
-    for (unsigned choices = 1; choices < 1u << (ambiguous < CHOICES_MAX ? ambiguous : CHOICES_MAX); choices++) {
-        size_t same = 0;
-        reading_write(out->list[out->count], word, choices);
-        while (strcmp(out->list[same], out->list[out->count]) != 0) same++;
-        out->count += same == out->count;
-    }
+    for (unsigned choices = 1; choices < 1u << (ambiguous < CHOICES_MAX ? ambiguous : CHOICES_MAX); choices++)
+        reading_add(out, word, choices);
+    out->own = out->count;
+    /* One reading is enough, for whoever has that spelling makes all of them. */
+    for (unsigned way = PASSPORT; way <= PLAIN && (word->script == LATIN_GREEK || word->script == LATIN_CYRILLIC); way *= 2)
+        if (respell(&other, word, way)) reading_add(out, &other, 0);
 }
 
 /* --- the keys of a whole name --- */
@@ -207,13 +276,16 @@ struct unit {
     unsigned words; /* a bit for each word in it */
 };
 
+#define OWN_KEYS_MAX       32
+#define RESPELLED_KEYS_MAX 12
+
 struct keys {
     char list[NAME_KEYS_MAX][NAME_KEY_BYTES];
-    size_t count;
+    size_t count, most;
 };
 
 static void key_add(struct keys *keys, const char *a, const char *b) {
-    if (keys->count == NAME_KEYS_MAX) return;
+    if (keys->count == keys->most) return;
     const bool turned = b[0] && strcmp(a, b) > 0;
     size_t same = 0;
     snprintf(keys->list[keys->count], NAME_KEY_BYTES, "%s%s%s", turned ? b : a, b[0] ? " " : "", turned ? a : b);
@@ -227,9 +299,7 @@ static bool joinable(const struct name *name, size_t second) {
     return name->count > 2 && (b->hyphenated || b->script == LATIN_SYLLABLE || (name->count == 3 && a->size + b->size <= 9));
 }
 
-void name_keys(const struct name *name, name_key_visit *visit, void *context) {
-    struct unit units[2 * NAME_WORDS_MAX];
-    struct keys keys = {.count = 0};
+static size_t units_of(struct unit units[static 2 * NAME_WORDS_MAX], const struct name *name) {
     size_t count = 0;
     for (; count < name->count; count++) {
         name_sounds(&units[count].sounds, &name->words[count]);
@@ -241,13 +311,35 @@ void name_keys(const struct name *name, name_key_visit *visit, void *context) {
         name_sounds(&units[count].sounds, &both);
         units[count++].words = 3u << (i - 1);
     }
-    for (size_t i = 0; count == 1 && i < units[0].sounds.count; i++) key_add(&keys, units[0].sounds.list[i], "");
-    /* Makes a key from the sounds of each pair of words. The likelier pronunciations of all pairs come first, so that the limit on
-       keys drops only rare ones. */
-    for (size_t rank = 0; rank < 2 * NAME_SOUNDS_MAX - 1; rank++)
+    return count;
+}
+
+static size_t readings_of(const struct unit *unit, bool respelled) { return respelled ? unit->sounds.count : unit->sounds.own; }
+
+/* Makes a key from the sounds of each pair of words. The likelier pronunciations of all pairs come first, so that the limit on keys
+   drops only rare ones. */
+static void pairs_add(struct keys *keys, const struct unit *units, size_t count, bool respelled) {
+    size_t longest = 0;
+    for (size_t i = 0; i < count; i++) longest = MAX(longest, readings_of(&units[i], respelled));
+    for (size_t i = 0; count == 1 && i < longest; i++) key_add(keys, units[0].sounds.list[i], "");
+    for (size_t rank = 0; rank + 1 < 2 * longest; rank++)
         for (const struct unit *a = units; a < units + count; a++)
             for (const struct unit *b = a + 1; b < units + count; b++)
-                for (size_t i = 0; !(a->words & b->words) && i <= rank && i < a->sounds.count; i++)
-                    if (rank - i < b->sounds.count) key_add(&keys, a->sounds.list[i], b->sounds.list[rank - i]);
+                for (size_t i = 0; !(a->words & b->words) && i <= rank && i < readings_of(a, respelled); i++)
+                    if (rank - i < readings_of(b, respelled)) key_add(keys, a->sounds.list[i], b->sounds.list[rank - i]);
+}
+
+void name_keys(const struct name *name, name_key_visit *visit, void *context) {
+    struct unit units[2 * NAME_WORDS_MAX];
+    struct keys keys = {.most = OWN_KEYS_MAX};
+    struct name former;
+    const size_t count = units_of(units, name);
+    bool respelled = false;
+    pairs_add(&keys, units, count, false);
+    for (size_t i = 0; i < count; i++) respelled |= units[i].sounds.count > units[i].sounds.own;
+    keys.most += RESPELLED_KEYS_MAX;
+    if (respelled) pairs_add(&keys, units, count, true);
+    keys.most = NAME_KEYS_MAX;
+    if (name_read_former(&former, name)) pairs_add(&keys, units, units_of(units, &former), false);
     for (size_t i = 0; i < keys.count; i++) visit(context, keys.list[i]);
 }

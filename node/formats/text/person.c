@@ -65,9 +65,14 @@ struct comparing {
     struct person_match best;
 };
 
+static bool national_same(const struct identifier *one, const struct identifier *other) {
+    char a[IDENTIFIER_TERM_BYTES], b[IDENTIFIER_TERM_BYTES];
+    return bytes_equal(identifier_national_term(one, a), identifier_national_term(other, b));
+}
+
 static enum person_closeness identifiers_compare(const struct identifier *wanted, bool evident,
                                                  const struct identifier_found *found) {
-    char a[IDENTIFIER_TERM_BYTES], b[IDENTIFIER_TERM_BYTES];
+    struct identifier dialled;
     const struct identifier *written = &found->identifier;
     if (wanted->kind != written->kind) return PERSON_ABSENT;
     if (strcmp(wanted->value, written->value) == 0) {
@@ -75,8 +80,10 @@ static enum person_closeness identifiers_compare(const struct identifier *wanted
         return evident ? PERSON_EXACT : PERSON_SAME_WORDS;
     }
     if (!identifier_national(wanted) && !identifier_national(written)) return PERSON_ABSENT;
-    const bool same = !found->guessed && bytes_equal(identifier_national_term(wanted, a), identifier_national_term(written, b));
-    return same ? PERSON_NO_COUNTRY : PERSON_ABSENT;
+    const bool same = national_same(wanted, written) ||
+                      (identifier_dialled(&dialled, wanted) && national_same(&dialled, written)) ||
+                      (identifier_dialled(&dialled, written) && national_same(wanted, &dialled));
+    return same && !found->guessed ? PERSON_NO_COUNTRY : PERSON_ABSENT;
 }
 
 static void on_identifier(void *context, const struct identifier_found *found) {
@@ -104,12 +111,20 @@ bool person_exact_in(struct bytes text, struct bytes value) {
 
 /* --- all ways --- */
 
+static void key_keep(void *context, const char *key) {
+    struct person_wanted *wanted = context;
+    snprintf(wanted->keys[wanted->key_count++], NAME_KEY_BYTES, "%s", key);
+}
+
 void person_wanted_of(struct person_wanted *out, struct bytes value) {
     struct name name;
     struct bytes words;
     out->value = value;
-    out->name_words = out->word_count = 0;
-    out->named = name_split_birth(value, &words, &out->born) && name_read(&name, words) && (out->born == 0 || name.count > 1);
+    out->name_words = out->word_count = out->key_count = 0;
+    const bool read = name_split_birth(value, &words, &out->born) && name_read(&name, words);
+    out->named = read && (out->born == 0 || name.count > 1);
+    out->keyed_born = read && (name.count > 1 || out->born % 10000 != 0) ? out->born : 0;
+    if (out->keyed_born != 0) name_keys(&name, key_keep, out);
     if (out->named) person_name_prepare(out, &name);
     if (!out->named) out->born = 0;
     out->evident = identifier_evident(out->identifiers, value);
@@ -121,6 +136,24 @@ void person_wanted_of(struct person_wanted *out, struct bytes value) {
 
 bool person_record_type(struct bytes type) {
     return bytes_equal_text(type, "identity") || bytes_equal_text(type, "threat-actor") || bytes_equal_text(type, "user-account");
+}
+
+struct meeting_keys {
+    const struct person_wanted *wanted;
+    bool met;
+};
+
+static void key_compare(void *context, const char *key) {
+    struct meeting_keys *meeting = context;
+    for (size_t i = 0; i < meeting->wanted->key_count; i++) meeting->met |= strcmp(meeting->wanted->keys[i], key) == 0;
+}
+
+enum person_closeness person_keys_meet(const struct person_wanted *wanted, struct bytes name, uint32_t born) {
+    struct meeting_keys meeting = {wanted, false};
+    struct name words;
+    const bool born_alike = wanted->named ? born / 10000 == wanted->keyed_born / 10000 : born == wanted->keyed_born;
+    if (wanted->key_count > 0 && born_alike && name_read(&words, name)) name_keys(&words, key_compare, &meeting);
+    return !meeting.met ? PERSON_ABSENT : wanted->name_words > 2 ? PERSON_SHORTER_NAME : PERSON_CONSONANTS;
 }
 
 static bool year_in(struct bytes text, uint32_t born) {

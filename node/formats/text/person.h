@@ -11,7 +11,7 @@
 /* From the weakest match to the strongest. */
 enum person_closeness {
     PERSON_ABSENT,
-    PERSON_SHORTER_NAME, /* a record's name consists of two or more of the wanted words, and lacks others */
+    PERSON_SHORTER_NAME, /* a record's name has two or more of the wanted words, and lacks others */
     PERSON_MORE_DIGITS,  /* the telephone number is there, but further groups of digits follow it */
     PERSON_SCATTERED,    /* the text has all longer words, but not together */
     PERSON_CONSONANTS,
@@ -42,6 +42,10 @@ struct person_wanted {
     size_t name_words;
     struct person_word words[2 * NAME_WORDS_MAX]; /* the name's words, then the pairs of neighbours */
     size_t word_count;
+    /* What hit/no-hit would compare: the date of birth, and the name's keys. One word with a date has keys, but is not `named`. */
+    uint32_t keyed_born;
+    char keys[NAME_KEYS_MAX][NAME_KEY_BYTES];
+    size_t key_count;
     /* For ruling texts out quickly. `anchor`: the index of the name's word with the most consonants; `anchor_classes`: the
        consonant classes that all its pronunciations have; `classes`: all consonant classes of the name. */
     size_t anchor;
@@ -67,6 +71,9 @@ struct person_match {
 struct person_match person_find(const struct person_wanted *wanted, struct bytes text, struct bytes type);
 bool person_mentioned(const struct person_wanted *wanted, struct bytes text);
 bool person_record_type(struct bytes type);
+/* How a person who has this name and date of birth would meet the wanted one in hit/no-hit (comparison_keys.h); PERSON_ABSENT: not
+   at all. */
+enum person_closeness person_keys_meet(const struct person_wanted *wanted, struct bytes name, uint32_t born);
 
 /* True if the text has the value itself as a whole word: a match of PERSON_EXACT. */
 bool person_exact_in(struct bytes text, struct bytes value);

@@ -7,7 +7,7 @@
 #define HALVED_BYTES 9 /* from this length on, half of a word is rare enough to be a key */
 
 /* A key's first byte. */
-enum kind { LITERAL = 'l', IDENTIFIER = 'i', SPELLING = 's', FRONT = 'f', BACK = 'b', SOUND = 'c', RECORD = 'r' };
+enum kind { LITERAL = 'l', IDENTIFIER = 'i', SPELLING = 's', FRONT = 'f', BACK = 'b', SOUND = 'c', RECORD = 'r', PERSON = 'p' };
 
 struct keys {
     text_key_visit *visit;
@@ -58,7 +58,9 @@ static void literal_keys(const struct keys *keys, struct bytes text) {
 
 static void identifier_key(const struct keys *keys, const struct identifier *identifier) {
     char room[IDENTIFIER_TERM_BYTES];
+    struct identifier dialled;
     const bool phone = identifier->kind == IDENTIFIER_PHONE;
+    if (identifier_dialled(&dialled, identifier)) identifier_key(keys, &dialled);
     key_tell(keys, IDENTIFIER, phone ? identifier_national_term(identifier, room) : bytes_of_text(identifier->value), nothing);
 }
 
@@ -133,6 +135,23 @@ void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *
     if (record) key_tell(&keys, RECORD, nothing, nothing);
 }
 
+struct dated_keys {
+    struct keys keys;
+    uint32_t born;
+};
+
+static void person_key(void *context, const char *key) {
+    const struct dated_keys *dated = context;
+    uint8_t year[2];
+    put_be16(year, (uint16_t)(dated->born / 10000));
+    key_tell(&dated->keys, PERSON, bytes_of(year, sizeof year), bytes_of_text(key));
+}
+
+void text_keys_person(struct bytes name, uint32_t born, text_key_visit *visit, void *context) {
+    struct name words;
+    if (born != 0 && name_read(&words, name)) name_keys(&words, person_key, &(struct dated_keys){{visit, context}, born});
+}
+
 /* --- where a value may be --- */
 
 struct asking {
@@ -183,5 +202,7 @@ uint64_t text_keys_where(const struct person_wanted *wanted, text_key_places *pl
     struct asking asking = {places, context, EVERYWHERE};
     literal_keys(&(struct keys){in_all, &asking}, wanted->value);
     for (size_t i = 0; i < wanted->identifier_count; i++) identifier_key(&(struct keys){in_any, &asking}, &wanted->identifiers[i]);
+    for (size_t i = 0; i < wanted->key_count; i++)
+        person_key(&(struct dated_keys){{in_any, &asking}, wanted->keyed_born}, wanted->keys[i]);
     return asking.found | (wanted->named ? name_where(wanted, (struct asking){places, context, 0}) : 0);
 }

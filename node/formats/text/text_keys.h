@@ -5,7 +5,7 @@
 
 #include "node/formats/text/person.h"
 
-#define TEXT_KEYS_VERSION 1 /* raise it when a text gets other keys, or person_find matches in a new way */
+#define TEXT_KEYS_VERSION 2 /* raise it when a text gets other keys, or person_find matches in a new way */
 
 /* Takes the next piece off a text: all up to a quotation mark. No word, name or identifier reaches across one. */
 struct bytes text_keys_piece(struct bytes *text);
@@ -16,6 +16,8 @@ void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *
 /* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or
    numbers. */
 void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);
+/* The keys of a person whom an object describes, for person_keys_meet. */
+void text_keys_person(struct bytes name, uint32_t born, text_key_visit *visit, void *context);
 
 /* For an index over 64 sets of texts: the callback `places` returns a bit for each set that has `key`, and text_keys_where returns
    a bit for each set that may contain a match for `wanted`. */

@@ -1,13 +1,15 @@
+#define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/logpersons.h"
 
 #include "node/formats/text/date.h"
 #include "node/formats/text/identifier_scan.h"
+#include "node/formats/text/passport.h"
 #include "node/formats/text/term.h"
 
 #include <stdio.h>
 
-#define DATE_GROUPS    3
-#define DATE_BYTES_MAX 24
+#define DATE_GROUPS    5 /* of digits or letters; passports name the month in up to three languages */
+#define DATE_BYTES_MAX 48
 #define DATES_MAX      8 /* stored dates of birth in one line for which its words are tried */
 #define WINDOW_WORDS   3 /* how many consecutive words of a line are considered together; any two of them may form a name */
 
@@ -36,6 +38,9 @@ static void on_identifier(void *context, const struct identifier_found *found) {
     }
     /* The line's telephone number has a country code and was not found, so only a number that is stored without a country can still
        match. */
+    struct identifier home;
+    if (identifier_dialled(&home, identifier))
+        (void)held(line, identifier_term(&home, (char[IDENTIFIER_TERM_BYTES]){0}), LOGSCAN_NO_COUNTRY);
     snprintf(dialled, sizeof dialled, "phone:%s", identifier->value + 1);
     (void)held(line, bytes_of_text(dialled), LOGSCAN_NO_COUNTRY);
     for (int zeros = 0; zeros < 2; zeros++) {
@@ -56,13 +61,14 @@ static void on_person(void *context, struct bytes term) {
     naming->found = naming->found || held(naming->line, term, LOGSCAN_SIMILAR_NAME);
 }
 
-/* Reports the first name in the line that is stored with this date of birth. */
-static void names_look(const struct logline *line, uint32_t born) {
+/* Reports the first name in the text that is stored with this date of birth. `capitals`: only words with a capital count. */
+static void names_look(const struct logline *line, struct bytes text, uint32_t born, bool capitals) {
     struct naming naming = {.line = line};
     struct name window = {.count = 0};
     struct name_word word;
-    for (struct bytes rest = line->text; !naming.found && name_word_next(&word, &rest);) {
+    while (!naming.found && name_word_next(&word, &text)) {
         if (strpbrk(word.latin, "0123456789") || (name_word_minor(&word) && (word.small || word.size == 1))) continue;
+        if (capitals && word.small) continue;
         if (window.count == WINDOW_WORDS) memmove(window.words, window.words + 1, --window.count * sizeof word);
         window.words[window.count++] = word;
         if (window.count > 1) term_persons(&window, born, on_person, &naming);
@@ -73,50 +79,117 @@ static bool alphanumeric(uint8_t byte) {
     return byte >= 0x80 || (byte >= '0' && byte <= '9') || ((byte | 0x20) >= 'a' && (byte | 0x20) <= 'z');
 }
 
-/* Returns the end of a date that begins at `at`: eight digits, or three groups of digits or letters. Null: there is none. */
-static const uint8_t *date_end(const uint8_t *at, const uint8_t *end) {
+/* Finds where a date that begins at `at` may end: after eight digits, or after three or more groups of digits or letters. */
+static size_t date_ends(const uint8_t *ends[static DATE_GROUPS], const uint8_t *at, const uint8_t *end) {
     const uint8_t *const first = at;
+    size_t count = 0;
     if (end - at > DATE_BYTES_MAX) end = at + DATE_BYTES_MAX;
     for (size_t group = 0; group < DATE_GROUPS; group++) {
         const uint8_t *const before = at;
-        while (group > 0 && at < end && at - before < 2 && *at != 0 && strchr("-./ ,", *at)) at++;
-        if (at == end || !alphanumeric(*at)) return NULL;
+        while (group > 0 && at < end && at - before < 3 && *at != 0 && strchr("-./ ,", *at)) at++;
+        if (at == end || !alphanumeric(*at)) break;
         const bool number = *at <= '9';
         while (at < end && alphanumeric(*at) && (*at <= '9') == number) at++;
-        if (group == 0 && number && at - first == 8) break;
+        if (group >= 2 || (group == 0 && number && at - first == 8)) ends[count++] = at;
+        if (count > 0 && number) break;
     }
-    return at;
+    return count;
 }
 
-/* Does a number of four or eight digits begin with the year in which a stored person was born? */
+static bool born_held(const struct logline *line, uint32_t born) {
+    char digits[12];
+    snprintf(digits, sizeof digits, "%u", born);
+    return valueset_has(line->scan->set, VALUESET_BORN, bytes_of_text(digits));
+}
+
+/* Reads six digits that are a word or a cell as a passport's YYMMDD; 0: they are none. */
+static uint32_t six_digits(const struct logline *line, const uint8_t *at) {
+    static const char signs[] = " \t,;|\"";
+    const uint8_t *const end = line->text.data + line->text.size;
+    if (end - at < 6 || (at > line->text.data && !strchr(signs, at[-1])) || (end - at > 6 && !strchr(signs, at[6]))) return 0;
+    for (size_t i = 0; i < 6; i++)
+        if (at[i] < '0' || at[i] > '9') return 0;
+    return passport_digits(at);
+}
+
+/* Does a day or another language's month, and then a word, stand before these digits, as in "23JUL85" or "23 JUL/JUIL 85"? */
+static bool after_month(const uint8_t *begin, const uint8_t *at) {
+    at -= at > begin && !alphanumeric(at[-1]);
+    const uint8_t *const word_end = at;
+    while (at > begin && alphanumeric(at[-1]) && at[-1] > '9') at--;
+    const bool word = word_end - at >= 3;
+    at -= at > begin && (at[-1] == ' ' || at[-1] == '-');
+    return word && at > begin && at[-1] >= '/' && at[-1] <= '9';
+}
+
+/* Does a number in the line have the year in which a stored person was born? */
 static bool year_held(const struct logline *line) {
     const uint8_t *const end = line->text.data + line->text.size;
     for (const uint8_t *at = line->text.data; at < end; at += at < end) {
         const uint8_t *const first = at;
         while (at < end && *at >= '0' && *at <= '9') at++;
         if ((at - first == 4 || at - first == 8) && valueset_has(line->scan->set, VALUESET_BORN, bytes_of(first, 4))) return true;
+        if (at - first == 6 && six_digits(line, first) != 0 && born_held(line, six_digits(line, first))) return true;
+        if (at - first == 2 && after_month(line->text.data, first) && born_held(line, passport_year(first))) return true;
     }
     return false;
+}
+
+/* Looks for the persons with the date that begins at `at`. Returns the number of stored dates that it can be read as. */
+static size_t date_look(const struct logline *line, const uint8_t *at) {
+    const uint8_t *ends[DATE_GROUPS];
+    uint32_t born = six_digits(line, at), before = 0;
+    size_t tried = born != 0 && born_held(line, born);
+    /* Logs are full of such numbers, and of small words that would pass for a name beside them. */
+    if (tried > 0) names_look(line, line->text, born, true);
+    const size_t count = born != 0 ? 0 : date_ends(ends, at, line->text.data + line->text.size);
+    for (size_t i = 0; i < count; i++)
+        for (enum date_order order = DATE_DAY_FIRST; order <= DATE_MONTH_FIRST; order++) {
+            if (date_birth(&born, bytes_of(at, (size_t)(ends[i] - at)), order) != DATE_GOOD || born == before) break;
+            before = born;
+            if (!born_held(line, born)) continue;
+            tried++;
+            names_look(line, line->text, born, false);
+        }
+    return tried;
 }
 
 /* Looks for stored persons in a log line. It looks for their dates of birth first, because few lines contain one. */
 static void persons_look(const struct logline *line) {
     const uint8_t *const end = line->text.data + line->text.size;
     size_t tried = 0;
-    for (const uint8_t *at = line->text.data; at < end && tried < DATES_MAX; at++) {
-        if (!alphanumeric(*at) || *at >= 'a' || (at > line->text.data && alphanumeric(at[-1]))) continue;
-        const uint8_t *stop = date_end(at, end);
-        uint32_t born, before = 0;
-        for (enum date_order order = DATE_DAY_FIRST; stop && order <= DATE_MONTH_FIRST; order++) {
-            char digits[12];
-            if (date_birth(&born, bytes_of(at, (size_t)(stop - at)), order) != DATE_GOOD || born == before) break;
-            before = born;
-            snprintf(digits, sizeof digits, "%u", born);
-            if (!valueset_has(line->scan->set, VALUESET_BORN, bytes_of_text(digits))) continue;
-            tried++;
-            names_look(line, born);
-        }
+    for (const uint8_t *at = line->text.data; at < end && tried < DATES_MAX; at++)
+        if (alphanumeric(*at) && *at < 'a' && (at == line->text.data || !alphanumeric(at[-1]))) tried += date_look(line, at);
+}
+
+/* --- machine-readable lines --- */
+
+static bool fillers_in(struct bytes text) {
+    return text.size > 0 && memchr(text.data, '<', text.size) && memmem(text.data, text.size, "<<", 2);
+}
+
+void logpersons_zone(const struct logline *line, struct bytes before) {
+    uint8_t room[2 * LOGSCAN_BEFORE_BYTES];
+    char term[IDENTIFIER_TERM_BYTES];
+    struct passport_zone zone;
+    struct identifier document;
+    struct bytes text = line->text;
+    const size_t taken = text.size > LOGSCAN_BEFORE_BYTES     ? 0
+                         : before.size < LOGSCAN_BEFORE_BYTES ? before.size
+                                                              : LOGSCAN_BEFORE_BYTES;
+    before = bytes_of(taken > 0 ? before.data + before.size - taken : NULL, taken);
+    if (!fillers_in(text) && !fillers_in(before)) return;
+    if (taken > 0) {
+        memcpy(room, before.data, taken);
+        memcpy(room + taken, text.data, text.size);
+        text = bytes_of(room, taken + text.size);
     }
+    if (!passport_zone_find(&zone, text) || zone.end <= text.data + taken) return;
+    /* An identity card's number is told with its dates, and not again with its name. */
+    const bool told = zone.name.size > 0 && zone.end == zone.name.data + zone.name.size && zone.dates < text.data + taken;
+    if (!told && zone.document.size > 0 && !identifier_read(&document, IDENTIFIER_DOCUMENT, zone.document))
+        (void)held(line, identifier_term(&document, term), LOGSCAN_SURE);
+    if (zone.name.size > 0 && born_held(line, zone.born)) names_look(line, zone.name, zone.born, false);
 }
 
 void logpersons_look(struct logline *line) {

@@ -7,5 +7,7 @@
 
 /* Reports each match as its term (term.h). */
 void logpersons_look(struct logline *line);
+/* The same for a passport's machine-readable lines that end in this line. `before`: the text before the line. */
+void logpersons_zone(const struct logline *line, struct bytes before);
 
 #endif

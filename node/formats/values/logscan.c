@@ -219,13 +219,25 @@ static void layer_look(struct logline line, size_t depth) {
         inner_look(line, depth, true, line.outer);
 }
 
+/* Returns the end of the text before a line, of which `scanned` is the part in this call. */
+static struct bytes before_of(const struct logscan *scan, uint8_t room[static 2 * LOGSCAN_BEFORE_BYTES], struct bytes scanned) {
+    const size_t size = scan->before.size < LOGSCAN_BEFORE_BYTES ? scan->before.size : LOGSCAN_BEFORE_BYTES;
+    if (size == 0 || scanned.size >= LOGSCAN_BEFORE_BYTES) return scanned;
+    memcpy(room, scan->before.data + scan->before.size - size, size);
+    memcpy(room + size, scanned.data, scanned.size);
+    return bytes_of(room, size + scanned.size);
+}
+
 void logscan_lines(struct logscan *scan, struct bytes lines) {
+    uint8_t room[2 * LOGSCAN_BEFORE_BYTES];
     const uint8_t *at = lines.data, *end = at + lines.size;
     while (at < end) {
         const uint8_t *stop = memchr(at, '\n', (size_t)(end - at));
         struct bytes line = bytes_of(at, (size_t)((stop ? stop : end) - at));
         if (line.size > 0 && line.data[line.size - 1] == '\r') line.size--;
-        layer_look((struct logline){.scan = scan, .written = line, .text = line}, 0);
+        const struct logline whole = {.scan = scan, .written = line, .text = line};
+        layer_look(whole, 0);
+        if (scan->set->terms != 0) logpersons_zone(&whole, before_of(scan, room, bytes_of(lines.data, (size_t)(at - lines.data))));
         scan->lines++;
         at = stop ? stop + 1 : end;
     }

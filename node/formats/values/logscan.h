@@ -7,7 +7,8 @@
 #include "node/formats/text/arena.h"
 #include "node/formats/values/valueset.h"
 
-#define LOGSCAN_LAYERS 5 /* the most layers of escaping that are undone in a log line, where escaped text has been escaped again */
+#define LOGSCAN_LAYERS       5   /* the most layers of escaping that are undone in a log line */
+#define LOGSCAN_BEFORE_BYTES 128 /* how much of the text before a line is looked at */
 
 /* Reasons why a match between a log line and an indicator's value is uncertain. */
 enum logscan_doubt {
@@ -40,6 +41,7 @@ struct logscan {
     logscan_found *found;
     logscan_met *met; /* called for every value in the log; null: only the set's values are looked for, which is faster */
     void *context;
+    struct bytes before; /* the text before the next lines, for a passport's machine-readable lines; may be empty */
     struct arena arena;
     struct buf layers[LOGSCAN_LAYERS];
     uint64_t lines; /* number of lines scanned so far */

@@ -23,6 +23,7 @@ words({
   "case.ours": ["Our record", "Unser Eintrag"],
   "case.match": ["They share", "Gemeinsam"],
   "case.match.same-value": ["a value", "ein Wert"],
+  "case.match.no-country": ["possibly a telephone number", "möglicherweise eine Telefonnummer"],
   "case.match.name-and-date": ["name and date of birth", "Name und Geburtsdatum"],
   "case.match.name-and-year": ["name and year of birth", "Name und Geburtsjahr"],
   "case.purpose": ["Purpose", "Zweck"],

@@ -104,6 +104,9 @@ export const sentences = {
   "held.jump.least":
     "{3} hat weit mehr als je zuvor veröffentlicht. Objekte in Quarantäne, die nicht gesperrt werden: mindestens {4}",
   "hit.found": "{1} führt ebenfalls einen Vorgang zu Personen oder Werten des Vorgangs {4} (Treffer: {2})",
+  "hit.keyless":
+    "Der Treffer-Abgleich kann in {1} Datensätzen des gelisteten Vorgangs {2} einen Namen oder eine Nummer nicht vergleichen: " +
+    "Geburtsdatum oder Land fehlt",
   "hit.perhaps":
     "{1} führt vielleicht ebenfalls einen Vorgang zu Personen des Vorgangs {4} (Treffer: {2}): Nur Name und Geburtsjahr " +
     "passen",

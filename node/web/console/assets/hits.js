@@ -37,10 +37,14 @@ function hits_table(hits) {
 }
 
 function answers(question) {
-  const notes = (partner) => question.unanswered.filter((each) => each.agency === partner.agency).map((each) => each.why);
+  const note = (each) => {
+    const values = question.values.slice(each.first, each.first + each.values).map((row) => row.value);
+    return values.join(", ") + ": " + each.why;
+  };
+  const notes = (partner) => question.unanswered.filter((each) => each.agency === partner.agency).map(note);
   const result = (partner) => [
     badge(t_or("hits.result." + partner.result, partner.result), TONES[partner.result]),
-    partner.result === "hit" && !partner.complete ? el("small", {}, " ", t("hits.incomplete")) : null,
+    ["hit", "no-hit"].includes(partner.result) && !partner.complete ? el("small", {}, " ", t("hits.incomplete")) : null,
   ];
   const columns = [
     { head: t("agency"), cell: (partner) => foreign(partner.agency, 80), class: "name" },
@@ -50,13 +54,13 @@ function answers(question) {
   const values = foreign(question.values.map((each) => each.value).join(", "), 400);
   return [
     el("p", {}, t("hits.case"), " ", el("strong", {}, foreign(question.case)), " · ", when(question.asked), " · ", values),
+    ...question.skipped.map((each) =>
+      el("p", { class: "problem" }, t("hits.skipped"), " ", foreign(each.value), ": ", foreign(each.why)),
+    ),
     section(t("hits.answers"), table(t("hits.answers"), columns, question.partners)),
     question.hits.length > 0 && section(t("hits.found"), hits_table(question.hits)),
   ];
 }
-
-// Values that the node did not ask about are named only in its reply to the question.
-const skipped = new Map();
 
 async function one(page) {
   const { id } = page.fields,
@@ -68,10 +72,7 @@ async function one(page) {
     if (question.waiting && pause < PAUSE_MS_MAX) setTimeout(again, pause);
   };
   await look(700);
-  const left = (skipped.get(id) ?? []).map((each) =>
-    el("p", { class: "problem" }, t("hits.skipped"), " ", foreign(each.value), ": ", foreign(each.why)),
-  );
-  put(page.main, head(t("page.hits"), el("div", { class: "buttons" }, el("a", { href: "#hits" }, t("hits.all")))), left, place);
+  put(page.main, head(t("page.hits"), el("div", { class: "buttons" }, el("a", { href: "#hits" }, t("hits.all")))), place);
 }
 
 async function asking(page) {
@@ -100,7 +101,6 @@ async function asking(page) {
       .map((each) => each.trim())
       .filter(Boolean);
     const question = await told("hit ask", { case_name: given.case, values, partners: new FormData(node).getAll("partner") });
-    skipped.set(question.id, question.skipped);
     location.hash = address("hits", { id: question.id });
   };
   return card(el("p", { class: "quiet" }, t("hits.note")), form(fields, t("hits.ask"), submit));

@@ -114,7 +114,7 @@ static void on_key(void *context, const struct comparison_key *key) {
 }
 
 static void on_particular(void *context, const struct particular *particular) {
-    const char *fault = comparison_keys(particular, on_key, context);
+    const char *fault = comparison_keys(particular, NULL, on_key, context);
     assert_int_equal(fault != NULL, ((struct keys *)context)->count == 0);
 }
 
@@ -147,13 +147,14 @@ static void test_keys_meet(void **state) {
     assert_int_equal(meeting("Anna Example 1980-03-04", "Anna Muster 1980-03-04"), -1);
 }
 
-/* Other agencies hold these keys: if one changes, so must COMPARISON_VERSION. */
+/* Other agencies hold these keys: none may change. */
 static void test_keys_stay(void **state) {
     (void)state;
     const struct keys keys = keys_of("Muhammad al-Khatib 1980-03-04");
-    assert_int_equal(keys.count, 4);
-    assert_string_equal(keys.list[0], "1/person:KTP MHMT:19800304");
-    assert_string_equal(keys.list[3], "1/person:HTP MHMT:1980");
+    assert_int_equal(keys.count, 5);
+    assert_string_equal(keys.list[0], "1/written:muhammad al khatib:19800304");
+    assert_string_equal(keys.list[1], "1/person:KTP MHMT:19800304");
+    assert_string_equal(keys.list[4], "1/person:HTP MHMT:1980");
     assert_string_equal(keys_of("+43 660 555 0123").list[0], "1/phone:+436605550123");
     assert_string_equal(keys_of("192.0.2.1").list[0], "1/ipv4:192.0.2.1");
 }

@@ -374,7 +374,7 @@ static void test_mark(void **state) {
 
 static bool try_names(void) { return strcmp(latin_of(0x416).text, "zh") == 0 && strcmp(latin_of(0x738b).text, "wang") == 0; }
 
-/* ICU loads its rules when the first such letter is met, which is inside the sandbox. */
+/* The table of letters is read when the first such letter is met, which is inside the sandbox. */
 static void test_names_are_converted(void **state) {
     (void)state;
     assert_int_equal(outcome(ROLE_ENGINE, try_names), EXIT_DONE);
