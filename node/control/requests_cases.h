@@ -51,6 +51,7 @@ struct ask_case_records {
     struct bytes name, value;
     uint64_t after;
     bool encoded;
+    bool one; /* look at the first record after `after` only */
 };
 SCHEMA_FOR(ask_case_records);
 

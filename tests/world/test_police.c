@@ -1,5 +1,6 @@
 /* Two agencies with one suspect, written in two scripts, find each other, exchange a request and records, correct a mistake, and
    answer the citizen. Then what may go wrong at single steps of that story. */
+#include "tests/world/parts.h"
 #include "tests/world/police.h"
 
 #include <setjmp.h>
@@ -27,6 +28,8 @@ static struct world *agencies_open(void) {
     world_run(world, 5 * SECOND);
     return world;
 }
+
+static bool says(const struct world *world, const char *text) { return strstr(world_said(world), text) != NULL; }
 
 static void find_each_other(struct world *world) {
     world_must(world, A, "case open Lark " GROUNDS);
@@ -185,6 +188,102 @@ static void test_records_that_cannot_be_hit(void **state) {
     world_must(world, A, "hit offer Lark --to b");
     world_run(world, 10 * SECOND);
     assert_true(police_says(world, A, "hit status --json", "\"keyless\":2,"));
+    assert_true(police_says(world, A, police_offer(world, A, "delivery"), "Anna Beispiel") && says(world, "phone:06605550124"));
+    /* The asker is told, also later. */
+    world_must(world, B, "case open Heron " GROUNDS);
+    world_must(world, B, "case add Heron --value 'Jonas Muster 1990-01-01' --value 'Maria Sample' --value 'plate:W 12345 X'");
+    assert_int_equal(world_ask(world, B, "hit ask Heron --json"), 3);
+    assert_int_equal(world_ask(world, B, "hit show %s", police_string(world, "id")), 3);
+    assert_true(says(world, "Maria Sample") && says(world, "not compared by a: plate:W12345X") && !says(world, "Muster"));
+    world_must(world, A, "hit withdraw Lark");
+    world_run(world, SECOND);
+    assert_null(police_offer(world, A, "delivery"));
+    world_close(world);
+}
+
+/* A number as it is written at home is listed, asked about and met under the agency's country, from when the policy names that. */
+static void test_national_number(void **state) {
+    char path[WORLD_DIR_BYTES + 32];
+    (void)state;
+    struct world *world = agencies_open();
+    police_policy(world, A, "own: {police: yes, nation: DE}\nagencies: {b: {police: yes, nation: GR, hit_no_hit: {phone: 64}}}\n");
+    police_policy(world, B, "own: {police: yes}\nagencies: {a: {police: yes, hit_no_hit: {phone: 64}}}\n");
+    world_must(world, A, "agreement propose %s",
+               world_file(world, "phones.yaml",
+                          "agreement: Phones\nparties: [self, b]\nhit_no_hit: {kinds: [phone]}\n"
+                          "clauses: [{from: any, to: any, label_max: 'TLP:AMBER'}]\n"));
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "%s", police_offer(world, B, "signature"));
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, B, "case open Heron " GROUNDS);
+    world_must(world, B, "case add Heron --value phone:6945550102 --value '+49 171 555 0123'");
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "hit offer Heron --to a");
+    assert_non_null(police_offer(world, B, "delivery"));
+    assert_int_equal(world_ask(world, A, "hit ask Lark '0171 555 0123' --json"), 0);
+    assert_true(says(world, "\"grade\":\"no-country\""));
+    snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, B));
+    FILE *policy = fopen(path, "w");
+    assert_true(
+        policy &&
+        fputs("version: 1\nown: {police: yes, nation: GR}\nagencies: {a: {police: yes, hit_no_hit: {phone: 64}}}\n", policy) >= 0 &&
+        fclose(policy) == 0);
+    world_must(world, B, "reload");
+    assert_int_equal(world_ask(world, A, "hit ask Lark '+30 694 555 0102'"), 0);
+    assert_int_equal(world_ask(world, A, "hit ask Lark '+49 694 555 0102'"), 1);
+    assert_null(police_offer(world, B, "delivery"));
+    assert_false(police_says(world, B, "case show Heron", "+30"));
+    world_must(world, A, "case add Lark --value '+30 694 555 0177'");
+    world_must(world, B, "publish %s --tlp amber --to a --personal " GROUNDS,
+               world_file(world, "one.csv", "name,date of birth,phone\nIvan Primer,1975-01-02,694 555 0177\n"));
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, A, "case show Lark --json", "\"match\":\"no-country\""));
+    world_close(world);
+}
+
+/* Runs the words of `line` at a, with this standard input. */
+static int stdin_ask(struct world *world, const char *line, const char *input) {
+    char text[600], *words[12] = {NULL}, *rest;
+    int count = 0;
+    snprintf(text, sizeof text, "comity %s --dir %s", line, world_dir(world, A));
+    for (char *word = strtok_r(text, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) words[count++] = word;
+    return world_command(world, count, words, bytes_of_text(input));
+}
+
+static void test_own_records_in_bulk(void **state) {
+    static const char statement[] = "2031-01-30;GB82 WEST 1234 5698 7654 32;-4900\n2031-01-30;DE89370400440532013000;12\n"
+                                    "call 0660 5550123\nOBRAZTSOV/DMITRIY 04MAR80\nfrom 198.51.100.77\n";
+    static const char values[] =
+        "GB82WEST12345698765432\nDE89370400440532013000\n0660 5550123\nDmitry Obraztsov 1980\nBeispiel Anna\n";
+    (void)state;
+    struct world *world = agencies_open();
+    assert_int_equal(stdin_ask(world, "match", statement), 1);
+    assert_string_equal(world_blamed(world), "");
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, A, "case open Heron " GROUNDS);
+    world_must(world, A,
+               "case add Lark --value GB82WEST12345698765432 --value '+43 660 555 0123' --value '" CYRILLIC " 1980-03-04'");
+    world_must(world, A, "case add Heron --value GB82WEST12345698765432 --value 198.51.100.0/24 --value 'Anna Beispiel'");
+    assert_int_equal(stdin_ask(world, "match", statement), 1);
+    assert_true(strstr(world_blamed(world), "own records were not compared") && !says(world, "Lark"));
+    assert_int_equal(stdin_ask(world, "search --stdin", values), 1);
+    assert_true(strstr(world_blamed(world), "own records were not compared") && says(world, "GB82WEST12345698765432\t0\n"));
+    assert_int_equal(stdin_ask(world, "match --cases", statement), 0);
+    assert_true(says(world, "GB82WEST12345698765432\town case Heron, Lark\tTLP:AMBER") &&
+                says(world, "+436605550123\town case Lark"));
+    assert_true(says(world, CYRILLIC ", 1980-03-04\town case Lark") && says(world, "198.51.100.77\town case Heron"));
+    assert_false(says(world, "DE89") || strstr(world_blamed(world), "not compared"));
+    assert_int_equal(stdin_ask(world, "match --cases --exact --json", statement), 0);
+    assert_true(says(world, "\"objects\":[],\"records\":[{\"case\":\"Heron\"") && !says(world, "+43660"));
+    assert_int_equal(stdin_ask(world, "search --stdin --cases", values), 0);
+    assert_true(says(world, "GB82WEST12345698765432\t0\t2\tHeron, Lark\nDE89370400440532013000\t0\t0\t\n"
+                            "0660 5550123\t0\t1\tLark (possible hit)\nDmitry Obraztsov 1980\t0\t1\tLark (possible hit)\n"
+                            "Beispiel Anna\t0\t1\tHeron (possible hit)\n"));
+    world_must(world, A,
+               "alert send --kind wanted --about '" LATIN " 1980-03-04' --text 'May be armed' --tlp amber --to b " GROUNDS);
+    world_run(world, 5 * SECOND);
+    assert_int_equal(stdin_ask(world, "search --stdin --cases", values), 0);
+    assert_true(says(world, "Lark (possible hit), ") && says(world, "May be armed"));
     world_close(world);
 }
 
@@ -225,6 +324,8 @@ int main(void) {
                                        world_test(test_citizen_gives_the_date),
                                        world_test(test_request_shows_stored_persons),
                                        world_test(test_records_that_cannot_be_hit),
+                                       world_test(test_national_number),
+                                       world_test(test_own_records_in_bulk),
                                        world_test(test_agreement_bounds_hits)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

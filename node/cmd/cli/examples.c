@@ -51,6 +51,7 @@ static const struct example examples[] = {
     {"Show the values that are linked to one", "related evil.example"},
     {"Summarise the last day", "today"},
     {"Find stored indicators in a log", "match proxy.log"},
+    {"Compare a bank statement with the own cases too", "match statement.csv --cases"},
     {"Begin to remember the values in this agency's logs", "observed start --purpose 'find earlier break-ins' --days 30"},
     {"Show what is remembered", "observed show"},
     {"Show how reliable a partner's reports were", "source police.example"},

@@ -7,7 +7,7 @@
 #include "node/formats/stix/file_object.h"
 
 static enum outcome walk(struct client *client, struct ask_case_records ask, link_part *part, void *context) {
-    uint64_t counts[2] = {0};
+    uint64_t counts[2] = {0, ask.after};
     enum outcome outcome;
     do {
         ask.after = counts[1];
@@ -34,6 +34,11 @@ enum outcome own_records_each(struct client *client, struct bytes name, struct b
                               void *context) {
     struct visiting visiting = {visit, context};
     return walk(client, (struct ask_case_records){.name = name, .value = value, .encoded = true}, record_take, &visiting);
+}
+
+enum outcome own_records_after(struct client *client, uint64_t after, own_record_visit *visit, void *context) {
+    struct visiting visiting = {visit, context};
+    return walk(client, (struct ask_case_records){.after = after, .encoded = true}, record_take, &visiting);
 }
 
 static enum err row_take(void *context, const struct frame *frame) {

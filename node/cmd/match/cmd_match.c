@@ -2,6 +2,8 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/day_option.h"
+#include "node/cmd/cli/human.h"
+#include "node/cmd/match/match_cases.h"
 #include "node/cmd/match/match_held.h"
 #include "node/cmd/match/match_logs.h"
 #include "node/cmd/match/match_observed.h"
@@ -21,6 +23,7 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define FILES_MAX  64
 #define REFRESH_MS 2000 /* interval for fetching new and withdrawn indicators */
@@ -29,6 +32,10 @@ struct matching {
     const struct invocation *invocation;
     struct match_held held;
     struct match_scan *scan;
+    /* With --cases. Own records have a scan of their own, so that they hide no match of a stored value. */
+    struct match_cases cases;
+    struct match_scan *own_scan;
+    bool own_stale; /* records may have been removed since they were read */
     struct match_logs logs;
     struct buf out, value;
     struct buf last; /* the kind and value of the previous match, so that a value is reported only once for each log line */
@@ -62,7 +69,7 @@ static void value_put(struct buf *out, struct observable value, const struct mat
 }
 
 static void hit_json(struct matching *matching, const struct match_log *log, const struct match_hit *hit,
-                     const struct match_answer *answer) {
+                     const struct match_answer *answer, bool own) {
     struct json_out json = json_out_of(&matching->out);
     json_out_object(&json);
     json_out_keys(&json, KEY("file", bytes_of_text(log->name)), KEY("line", log->input.lines + hit->line),
@@ -74,6 +81,10 @@ static void hit_json(struct matching *matching, const struct match_log *log, con
     else
         value_verdict_json(&json, &answer->verdict);
     json_out_key(&json, "objects");
+    if (own) {
+        json_out_raw(&json, bytes_of_text("[]"));
+        json_out_key(&json, "records");
+    }
     json_out_raw(&json, bytes_of_buf(&answer->text));
     json_out_keys(&json, KEY("text", hit->text));
     json_out_object_end(&json);
@@ -104,9 +115,9 @@ static void hit_text(struct matching *matching, const struct match_log *log, con
 
 /* True if this match is not printed: a line reports each value once, and a certain match replaces a possible one of the same
    value. */
-static bool passed_over(struct matching *matching, const struct match_hit *hit) {
+static bool passed_over(struct matching *matching, struct match_scan *scan, const struct match_hit *hit) {
     struct buf *last = &matching->last;
-    if (hit->doubt != LOGSCAN_SURE && (matching->exact || match_scan_sure_follows(matching->scan, hit))) return true;
+    if (hit->doubt != LOGSCAN_SURE && (matching->exact || match_scan_sure_follows(scan, hit))) return true;
     if (matching->last_line != hit->line) buf_clear(last);
     matching->last_line = hit->line;
     struct pack_reader before = pack_reader_of(bytes_of_buf(last));
@@ -115,6 +126,17 @@ static bool passed_over(struct matching *matching, const struct match_hit *hit) 
         if (told.kind == hit->value.kind && bytes_equal(told.value, hit->value.value)) return true;
     observable_write(last, &hit->value);
     return false;
+}
+
+static void hit_print(struct matching *matching, const struct match_log *log, const struct match_hit *hit,
+                      const struct match_answer *answer, bool own) {
+    value_put(&matching->value, hit->value, answer);
+    if (matching->invocation->json)
+        hit_json(matching, log, hit, answer, own);
+    else
+        hit_text(matching, log, hit, answer);
+    command_print_buf(&matching->out);
+    matching->found++;
 }
 
 static enum outcome hits_print(struct matching *matching, const struct match_log *log) {
@@ -128,7 +150,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     match_scan_again(matching->scan);
     matching->last_line = 0;
     while (match_scan_next(matching->scan, &hit)) {
-        if (passed_over(matching, &hit)) continue;
+        if (passed_over(matching, matching->scan, &hit)) continue;
         enum outcome outcome = match_held_answer(&matching->held, hit.value, &answer);
         if (outcome != OUTCOME_SUCCESS) return outcome;
         const bool quiet =
@@ -137,10 +159,7 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
         /* skip the match if its verdict raises no alarm, or if there is no text to print because the value's objects were recalled
            or may not be shown */
         if (quiet || answer->text.size == 0) continue;
-        value_put(&matching->value, hit.value, answer);
-        (matching->invocation->json ? hit_json : hit_text)(matching, log, &hit, answer);
-        command_print_buf(&matching->out);
-        matching->found++;
+        hit_print(matching, log, &hit, answer, false);
         /* A sighting of a person or an account is for an officer to pass on. */
         const bool tells = matching->tells && !answer->incomplete && term_of(hit.value) == TERM_NONE;
         if (tells && !matching->again && hit.doubt == LOGSCAN_SURE && !match_tell_add(&matching->tell, hit.value))
@@ -148,6 +167,61 @@ static enum outcome hits_print(struct matching *matching, const struct match_log
     }
     command_flush();
     return OUTCOME_SUCCESS;
+}
+
+/* Writes the own records that were just found in the place of a value's objects. */
+static void own_answer(const struct matching *matching, size_t count, struct match_answer *out) {
+    const struct match_record *records = match_cases_found(&matching->cases);
+    const uint64_t now_ms = clock_wall_ms();
+    uint64_t newest_ms = 0;
+    enum tlp tlp = records->tlp;
+    char age[HUMAN_BYTES];
+    if (matching->invocation->json) {
+        match_cases_json(&matching->cases, &out->text);
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        newest_ms = MAX(newest_ms, records[i].changed_ms);
+        tlp = MAX(tlp, records[i].tlp);
+    }
+    human_span(age, now_ms > newest_ms + 1000 ? now_ms - newest_ms : 1000);
+    buf_put_text(&out->text, "own case ");
+    match_cases_names(&matching->cases, &out->text);
+    buf_put_format(&out->text, "\t%s\t%s old", tlp_name(tlp), age);
+}
+
+/* Prints the lines that have a value of an own record. The node is asked about each value, so that the ledger records it. */
+static enum outcome own_print(struct matching *matching, const struct match_log *log, struct bytes lines) {
+    const struct match_answer *stored;
+    struct match_hit hit;
+    uint64_t count;
+    enum outcome outcome = OUTCOME_SUCCESS;
+    if (!match_scan_run(matching->own_scan, lines, &count)) return client_lost(&matching->held.client, ERR_MEMORY);
+    matching->last_line = 0;
+    while (outcome == OUTCOME_SUCCESS && match_scan_next(matching->own_scan, &hit)) {
+        if (passed_over(matching, matching->own_scan, &hit)) continue;
+        if (matching->own_stale) outcome = match_cases_read(&matching->cases, true);
+        matching->own_stale = false;
+        if (outcome == OUTCOME_SUCCESS) outcome = match_held_answer(&matching->held, hit.value, &stored);
+        const size_t found = outcome == OUTCOME_SUCCESS ? match_cases_of_value(&matching->cases, hit.value) : 0;
+        if (outcome == OUTCOME_SUCCESS) outcome = match_cases_status(&matching->cases);
+        if (outcome != OUTCOME_SUCCESS || found == 0) continue;
+        struct match_answer own = {.verdict = stored->verdict, .incomplete = stored->incomplete};
+        if (term_of(hit.value) != TERM_NONE) buf_put(&own.particular, match_cases_found(&matching->cases)->particular);
+        own_answer(matching, found, &own);
+        hit_print(matching, log, &hit, &own, true);
+        buf_free(&own.text);
+        buf_free(&own.particular);
+    }
+    command_flush();
+    return outcome;
+}
+
+/* Fetches what is new at the node. A node that has `restarted` may number its own records anew. */
+static enum outcome values_again(struct matching *matching, bool restarted) {
+    const enum outcome outcome = match_held_again(&matching->held);
+    matching->own_stale = !restarted;
+    return outcome == OUTCOME_SUCCESS && matching->own_scan ? match_cases_read(&matching->cases, restarted) : outcome;
 }
 
 /* Reports a log that cannot be opened. Never gives exit code 1, which would mean that nothing was found in the log. */
@@ -161,7 +235,7 @@ static enum outcome open_fail(const struct matching *matching, const char *path,
    caller retries. Otherwise returns false, and *outcome is the result. */
 static bool node_back(struct matching *matching, enum outcome *outcome) {
     while (match_logs_await(&matching->logs, &matching->held.client, *outcome)) {
-        *outcome = match_held_again(&matching->held);
+        *outcome = values_again(matching, true);
         if (*outcome == OUTCOME_SUCCESS) return true;
     }
     return false;
@@ -195,6 +269,7 @@ static enum outcome lines_look(struct matching *matching, struct match_log *log,
     do {
         if (!match_scan_run(matching->scan, lines, &count)) return open_fail(matching, log->name, ERR_MEMORY);
         outcome = hits_print(matching, log);
+        if (outcome == OUTCOME_SUCCESS && matching->own_scan) outcome = own_print(matching, log, lines);
     } while (node_back(matching, &outcome));
     for (size_t i = 0; i < MATCH_PARTS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
         outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
@@ -246,7 +321,7 @@ static enum outcome follow(struct matching *matching) {
         match_logs_prune(&matching->logs);
         if (matching->active_ms < begun_ms) poll(NULL, 0, MATCH_PAUSE_MS);
         if (clock_monotonic_ms() - refreshed_ms < REFRESH_MS) continue;
-        outcome = match_held_again(&matching->held);
+        outcome = values_again(matching, false);
         (void)node_back(matching, &outcome);
         refreshed_ms = clock_monotonic_ms();
     }
@@ -271,6 +346,17 @@ static enum outcome match(struct matching *matching) {
                            "hits left out as context only or harmless: %" PRIu64 "; --all shows them", matching->quiet);
     if (failed != OUTCOME_SUCCESS) return failed;
     return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
+}
+
+static enum outcome own_open(struct matching *matching) {
+    matching->cases.client = &matching->held.client;
+    if (!command_has(matching->invocation, "cases")) {
+        match_cases_left_out(&matching->held.client, "--cases compares them");
+        return OUTCOME_SUCCESS;
+    }
+    const enum outcome outcome = match_cases_read(&matching->cases, true);
+    if (outcome == OUTCOME_SUCCESS) matching->own_scan = match_scan_new(&matching->cases.set);
+    return outcome == OUTCOME_SUCCESS && !matching->own_scan ? client_lost(&matching->held.client, ERR_MEMORY) : outcome;
 }
 
 static enum outcome run(const struct invocation *invocation) {
@@ -300,9 +386,10 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) matching->scan = match_scan_new(&matching->held.set);
         if (outcome == OUTCOME_SUCCESS && !matching->scan)
             outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-        if (outcome == OUTCOME_SUCCESS) {
-            outcome = client_outcome(&matching->held.client, match(matching));
-        }
+        if (outcome == OUTCOME_SUCCESS) outcome = own_open(matching);
+        if (outcome == OUTCOME_SUCCESS) outcome = client_outcome(&matching->held.client, match(matching));
+        match_scan_free(matching->own_scan);
+        match_cases_free(&matching->cases);
         match_scan_free(matching->scan);
         match_held_free(&matching->held);
         match_tell_free(&matching->tell);
@@ -321,6 +408,7 @@ static const struct command_option options[] = {
     {"follow", NULL,
      "keep reading the files as they grow or are rotated, also across a restart of the node, and also match indicators that arrive "
      "meanwhile"},
+    {"cases", NULL, "also compare with the own records of all cases (`comity case`), which count as found"},
     {"exact", NULL, "omit possible hits"},
     {"all", NULL, "also match values that are context only or harmless: revoked, benign, never to be blocked, or in no indicator"},
     {"remember", NULL,
@@ -334,7 +422,7 @@ static const struct command_option options[] = {
 
 const struct command cmd_match = {
     .name = "match",
-    .synopsis = "[FILE...] [--follow] [--exact] [--all] [--remember [--day DAY]] [--tell]",
+    .synopsis = "[FILE...] [--cases] [--follow] [--exact] [--all] [--remember [--day DAY]] [--tell]",
     .summary =
         "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
     .details =
@@ -346,6 +434,8 @@ const struct command cmd_match = {
         "It also finds the telephone numbers, IBANs, wallets, plates, VINs and document numbers of indicators and persons, and a\n"
         "person's name if the line has the date of birth too. A name alone is not looked for; --tell and --remember leave these "
         "out.\n"
+        "Dates of birth may be written as in passports, and their machine-readable lines are read.\n"
+        "Own records are compared only with --cases; their lines name the case in place of the authors.\n"
         "Escapes (JSON, CEF, syslog, URLs, terminal colours) are undone first. A line that shows less than a stored URL (no "
         "query,\n"
         "or only the host of a CONNECT), has another query, or can be read in two ways is marked as a possible hit.\n"

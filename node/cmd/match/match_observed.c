@@ -10,6 +10,7 @@
 #include "node/control/requests_objects.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/pattern/pattern_account.h"
+#include "node/cmd/match/match_cases.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -247,10 +248,13 @@ static enum outcome look(struct matching *matching, char *const *paths, size_t c
         return command_fail(matching->invocation, OUTCOME_USAGE, "no usable observed-data in %s%s", paths[0],
                             count > 1 ? " and the other files" : "");
     outcome = client_open(&matching->client, matching->invocation);
+    if (outcome == OUTCOME_SUCCESS) match_cases_left_out(&matching->client, "observed data is compared with indicators only");
     return outcome == OUTCOME_SUCCESS ? indicators_look(matching) : outcome;
 }
 
 enum outcome match_observed(const struct invocation *invocation, char *const *paths, size_t count) {
+    if (command_has(invocation, "cases"))
+        return command_usage(invocation, "--cases takes logs and lists, but no STIX observed data");
     struct matching *matching = calloc(1, sizeof *matching);
     if (matching == NULL) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     matching->invocation = invocation;

@@ -264,6 +264,8 @@ static enum outcome run(const struct invocation *invocation) {
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
     if (many && command_has(invocation, "below"))
         return command_usage(invocation, "--below reads all objects for one VALUE: give it without --stdin");
+    if (!many && command_has(invocation, "cases"))
+        return command_usage(invocation, "--cases belongs to --stdin: for one VALUE, own records are always listed");
     const char *wait = command_value(invocation, "wait");
     uint64_t seconds = 0;
     if (wait && (many || !fields_number(&seconds, bytes_of_text(wait), WAIT_SECONDS_MAX)))
@@ -293,12 +295,14 @@ static const struct command_option options[] = {
     {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
     {"wait", "SECONDS", "if no object has the value yet, wait so long for one to arrive"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
+    {"cases", NULL,
+     "with --stdin: also compare with the own records of all cases, which count as found; adds TAB RECORDS TAB CASES"},
     {0},
 };
 
 const struct command cmd_search = {
     .name = "search",
-    .synopsis = "VALUE | --stdin",
+    .synopsis = "VALUE | --stdin [--cases]",
     .summary = "find the objects that mention a value or a person; exit 1 when there are none",
     .details =
         "A summary comes before the objects: which agencies report the value and since when, which saw it, the verdict\n"

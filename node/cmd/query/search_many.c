@@ -1,6 +1,7 @@
 #include "node/cmd/query/search_many.h"
 
 #include "node/cmd/cli/textfile.h"
+#include "node/cmd/match/match_cases.h"
 #include "node/cmd/query/search_within.h"
 #include "node/control/bodies.h"
 #include "node/formats/filter/filter.h"
@@ -52,6 +53,10 @@ struct many {
     struct arena arena;
     struct buf body, values, out;
     uint64_t line, found;
+    bool own; /* own records are compared */
+    struct match_cases cases;
+    uint64_t own_found;
+    enum outcome own_outcome; /* of the look-ups in them */
 };
 
 static struct lookup *lookup_at(const struct many *many, size_t index) {
@@ -115,11 +120,28 @@ static enum outcome networks_count(struct many *many) {
     return outcome;
 }
 
+static struct bytes text_of(const struct many *many, const struct lookup *lookup) {
+    return bytes_of(many->texts.data + lookup->text_at, lookup->text_size);
+}
+
+static void records_json(const struct many *many, struct json_out *json) {
+    struct buf records = {0};
+    match_cases_json(&many->cases, &records);
+    json_out_key(json, "records");
+    json_out_raw(json, bytes_of_buf(&records));
+    json->out->failed |= records.failed;
+    buf_free(&records);
+}
+
 static void count_print(struct many *many, const struct lookup *lookup, const struct lookup *answered) {
     const uint64_t count = answered->count;
-    const struct bytes value = bytes_of(many->texts.data + lookup->text_at, lookup->text_size);
+    const struct bytes value = text_of(many, lookup);
+    const size_t records = many->own ? match_cases_of_text(&many->cases, value) : 0;
     struct json_out json = json_out_of(&many->out);
-    many->found += count > 0;
+    many->found += count + records > 0;
+    many->own_found += records > 0;
+    if (many->own && many->own_outcome == OUTCOME_SUCCESS) many->own_outcome = match_cases_status(&many->cases);
+    if (many->own_outcome != OUTCOME_SUCCESS) return;
     if (many->client->invocation->json) {
         json_out_object(&json);
         json_out_keys(&json, KEY("value", value));
@@ -128,14 +150,18 @@ static void count_print(struct many *many, const struct lookup *lookup, const st
             json_out_keys(&json, KEY("incomplete", (bool)true));
         else
             verdict_json(&json, answered->verdict);
+        if (many->own) records_json(many, &json);
         json_out_object_end(&json);
         json_out_line(&json);
     } else {
         buf_put(&many->out, value);
         if (count == 0 && answered->incomplete)
-            buf_put_text(&many->out, "\t?\n");
+            buf_put_text(&many->out, "\t?");
         else
-            buf_put_format(&many->out, "\t%" PRIu64 "\n", count);
+            buf_put_format(&many->out, "\t%" PRIu64, count);
+        if (many->own) buf_put_format(&many->out, "\t%zu\t", records);
+        if (many->own) match_cases_names(&many->cases, &many->out);
+        buf_put_u8(&many->out, '\n');
     }
     command_print_buf(&many->out);
 }
@@ -149,12 +175,16 @@ static enum outcome lookups_print(struct many *many) {
         const bool whole = line->count > 0 || line->parts == 0;
         const bool open = line->incomplete && (line->parts > 1 || (line->parts == 1 && line[1].count == 0));
         if (whole || open || line->parts == 1) count_print(many, line, whole || open ? line : line + 1);
+        const uint64_t own_before = many->own_found;
         for (size_t i = 1; !whole && line->parts > 1 && i <= line->parts; i++) count_print(many, line + i, line + i);
+        /* A name between the values is none of the parts. */
+        const bool unshown = many->own && !whole && !open && line->parts > 1 && many->own_found == own_before;
+        if (unshown && match_cases_of_text(&many->cases, text_of(many, line)) > 0) count_print(many, line, line);
     }
     buf_clear(&many->lookups);
     buf_clear(&many->texts);
     many->answered = 0;
-    return outcome;
+    return outcome == OUTCOME_SUCCESS ? many->own_outcome : outcome;
 }
 
 /* --- questions --- */
@@ -172,6 +202,8 @@ static enum outcome network_add(struct many *many, struct observable value) {
     return OUTCOME_SUCCESS;
 }
 
+#define MEANINGS_MAX (OBSERVABLE_CANDIDATES_MAX + NAME_KEYS_MAX)
+
 struct meanings {
     struct observable *list;
     size_t count;
@@ -180,7 +212,7 @@ struct meanings {
 
 static void term_add(void *context, struct bytes term) {
     struct meanings *meanings = context;
-    if (meanings->count < OBSERVABLE_CANDIDATES_MAX)
+    if (meanings->count < MEANINGS_MAX)
         meanings->list[meanings->count++] = (struct observable){OBSERVABLE_TEXT, arena_copy(meanings->arena, term)};
 }
 
@@ -198,9 +230,9 @@ static void terms_add(struct many *many, struct meanings *meanings, struct bytes
     uint32_t born;
     if (name_split_birth(text, &words, &born) && name_read(&name, words) && name.count > 1) {
         if (born % 10000 != 0) term_persons(&name, born, term_add, meanings);
-        note_once(
-            many, &many->names_told,
-            "here a person is found only with the full date of birth, by the name's consonants; `comity search NAME` finds more");
+        note_once(many, &many->names_told,
+                  "here a stored person is found only with the full date of birth, by the name's consonants; `comity search NAME` "
+                  "finds more");
     } else if (identifier_guess(identifiers, text) > 0 && identifier_national(identifiers) && identifiers->value[0] == '0') {
         term_add(meanings, identifier_national_term(identifiers, room));
         note_once(many, &many->numbers_told, "a telephone number without its country code counts the same number in all countries");
@@ -208,7 +240,7 @@ static void terms_add(struct many *many, struct meanings *meanings, struct bytes
 }
 
 static enum outcome lookup_ask(struct many *many, struct bytes text, size_t parts) {
-    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
+    struct observable candidates[MEANINGS_MAX];
     struct link *link = &many->client->link;
     arena_reset(&many->arena);
     struct meanings meanings = {candidates, observable_guess(candidates, text, &many->arena), &many->arena};
@@ -284,10 +316,13 @@ static enum outcome lines_ask(struct many *many, struct textfile *file, struct b
 }
 
 enum outcome search_many(struct client *client) {
-    struct many many = {.client = client};
+    struct many many = {.client = client, .own = command_has(client->invocation, "cases"), .cases.client = client};
     struct textfile file = {.fd = STDIN_FILENO};
     struct buf text = {0};
-    const enum outcome outcome = lines_ask(&many, &file, &text);
+    if (!many.own) match_cases_left_out(client, "--cases compares them");
+    enum outcome outcome = many.own ? match_cases_read(&many.cases, true) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = lines_ask(&many, &file, &text);
+    match_cases_free(&many.cases);
     struct buf *const buffers[] = {&text,      &many.lookups, &many.texts, &many.filter, &many.pasted.values,
                                    &many.body, &many.values,  &many.out};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);

@@ -253,7 +253,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
         err = server_refuse(client, ERR_FORMAT, "the value is blank, or longer than %d bytes", ITEM_VALUE_BYTES_MAX);
     /* Only the records that the client may see count towards the limit of one request; otherwise a short reply would reveal that
        hidden records exist. */
-    for (size_t looked = 0; err == OK && looked < TURN_RECORDS && bytes < TURN_BYTES;) {
+    for (size_t looked = 0; err == OK && looked < (ask->one ? 1 : TURN_RECORDS) && bytes < TURN_BYTES;) {
         if (!(more = case_row_next(engine, ask->name.size > 0 ? file.id : NULL, CASE_ROW_RECORD, &after, &row))) break;
         if (!record_seen_by(engine, client, &row, &record)) continue;
         const enum subject_match match = ask->value.size > 0 ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
