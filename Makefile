@@ -44,7 +44,7 @@ for_goals = $(if $(filter $(1),$(MAKECMDGOALS)),$(2))
 PACKAGES_DONE := $(shell sh deploy/package/packages.sh $(PACKAGES_BUILD) \
                    $(call for_goals,check check-all coverage tests bench fuzz% tidy golden sim-% %mutants kills,$(PACKAGES_TEST)) \
                    $(call for_goals,tests golden engine-mutants,valgrind softhsm2) $(call for_goals,tidy,clang-format) \
-                   $(call for_goals,bench,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink,$(PACKAGES_DEB)) \
+                   $(call for_goals,bench soak,$(PACKAGES_BENCH)) $(call for_goals,demo,$(PACKAGES_DEMO)) $(call for_goals,deb deb-sink,$(PACKAGES_DEB)) \
                    $(call for_goals,%sink check check-all coverage tests story-programs bench tidy golden,$(PACKAGES_SINK)) \
                    $(call for_goals,fuzz%,$(PACKAGES_FUZZ)) >&2 && echo yes)
 ifneq ($(PACKAGES_DONE),yes)
@@ -118,7 +118,7 @@ ARCHIVES = $(B)/node.a $(B)/gossip.a $(B)/crypto.a
 UNIT_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*/test_*.c tests/unit/node/*/test_*.c))
 TEST_HELPERS = $(call objects,$(wildcard tests/unit/support/*.c))
 
-.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo bench evaluate figures year install uninstall deb clean packages format tidy fuzz fuzz-build golden
+.PHONY: all sink install-sink uninstall-sink deb-sink check check-all coverage programs story-programs tests sim-gate sim-night sim-plain mutants policy-mutants engine-mutants histories history-mutants kills demo bench soak evaluate figures year install uninstall deb clean packages format tidy fuzz fuzz-build golden
 .DELETE_ON_ERROR:
 .SECONDARY:
 
@@ -378,6 +378,10 @@ bench: all sink
 	@/usr/bin/python3 -B tests/bench/bench.py --build $(B)
 	@$(MAKE) --no-print-directory figures year
 
+# Two nodes under a steady load for two hours, or SOAK_MINUTES: do memory, files and descriptors stay level?
+soak: all
+	@/usr/bin/python3 -B tests/bench/soak.py $(abspath $(B)/comity) $(SOAK_MINUTES) 2>$(B)/soak.log || { tail -n 5 $(B)/soak.log; exit 1; }
+
 # How well the truth is found when agencies err, copy and collude: the product's estimate beside a majority and Dawid-Skene, in made-up communities.
 $(B)/tests/community/community: $(call objects,$(wildcard tests/community/*.c)) $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
@@ -393,7 +397,7 @@ figures: $(B)/tests/sim/scale
 VERSION := $(shell sed -n 's/^.define COMITY_VERSION "\(.*\)"/\1/p' node/base/version.h)
 # What is made of one commit is the same everywhere: its time stands for all times in it.
 SOURCE_DATE_EPOCH := $(or $(SOURCE_DATE_EPOCH),$(shell git log -1 --format=%ct 2>/dev/null),$(shell stat -c %Y node/base/version.h))
-MANUALS = $(wildcard deploy/man/* deploy/manual/*.md gossip/*.md) deploy/examples/comity.yaml.example
+MANUALS = $(wildcard deploy/man/* deploy/manual/*.md deploy/manual/*/*.md gossip/*.md) deploy/examples/comity.yaml.example
 
 $(B)/man/made: $(B)/comity $(MANUALS)
 	$(Q)sh deploy/man/build.sh $(B)/comity $(@D) $(SOURCE_DATE_EPOCH)
@@ -426,6 +430,8 @@ install: all
 	install -D -m 0644 deploy/package/systemd/comity.tmpfiles $(LIB)/tmpfiles.d/comity.conf
 	for page in README.md $(wildcard gossip/*.md) $(filter-out $(POLICY_PAGES) $(AUDIT_PAGES),$(wildcard deploy/manual/*.md)); do \
 	    $(call put,$$page,$(DOC)/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	for page in $(wildcard deploy/manual/*/*.md); do \
+	    $(call put,$$page,$(DOC)/$${page#deploy/manual/},-f deploy/man/installed.sed) || exit 1; done
 	for page in $(POLICY_PAGES) $(wildcard deploy/examples/policies/*); do \
 	    $(call put,$$page,$(DOC)/policies/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
 	for page in $(AUDIT_PAGES) $(wildcard deploy/audit/*.py); do \

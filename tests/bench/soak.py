@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 """soak: do memory, files and descriptors stay level under a steady load?
 
-An author publishes a batch at each step and recalls an earlier one, so the number of objects stays the same. Its partner serves them
-by the web, the live feed and two hooks. The table has the peak of each quarter of the run. Exit 1 if the last quarter's is more than a
-tenth above those of the two before it; the first quarter is for filling the buffers.
+An author publishes a batch at each step and recalls an earlier one, so the number of objects stays the same. Its partner serves
+them by the web, the live feed and two hooks. The table has the peak of each quarter of the run. Exit 1 if the last quarter's is
+more than a tenth above those of the two before it; the first quarter is for filling the buffers.
 
 soak.py COMITY [MINUTES [SECONDS_A_STEP]]"""
 import base64
@@ -46,8 +46,8 @@ def value(step: int, number: int) -> str:
 
 def batch_publish(node: Node, path: str, step: int) -> None:
     moment = "2026-01-01T00:00:00.000Z"
-    objects = [{"type": "indicator", "spec_version": "2.1", "id": "indicator--%s" % uuid.uuid4(), "created": moment, "modified": moment,
-                "valid_from": moment, "labels": ["step-%d" % step], "pattern_type": "stix",
+    objects = [{"type": "indicator", "spec_version": "2.1", "id": "indicator--%s" % uuid.uuid4(), "created": moment,
+                "modified": moment, "valid_from": moment, "labels": ["step-%d" % step], "pattern_type": "stix",
                 "pattern": "[domain-name:value = '%s']" % value(step, number)} for number in range(BATCH)]
     with open(path, "w", encoding="utf-8") as file:
         json.dump({"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "objects": objects}, file)

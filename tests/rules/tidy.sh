@@ -146,6 +146,9 @@ files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r 
 done >"$found"
 verdict "the pages that are named exist"
 
+files '*.md' | xargs -r /usr/bin/python3 -B tests/rules/links.py >"$found" 2>&1
+verdict "links between pages lead to a page and a heading"
+
 # --- style, in files that the first release did not have --------------------------------------------------------------------
 newer() { files "$@" | grep -vxFf tests/rules/first-release.txt; }
 newer '*.c' '*.h' | xargs -r /usr/bin/python3 -B tests/rules/statements.py >"$found" 2>&1

@@ -367,7 +367,7 @@ static bool entry_put(void *context, uint64_t seq, bool verified, struct bytes b
     return true;
 }
 
-/* a publishes to one reader while first b's prekey changes, then d's, and then b gets a second node. Writes what c holds of that. */
+/* a publishes to one reader while b's prekey changes, then d's, and then b gets a second node. Writes what c holds of that. */
 static void relay_watches(const char *reader, struct buf *seen) {
     struct world *world = world_open(4, 482);
     world_publish(world, A, "first.example", "amber", reader);
