@@ -125,6 +125,40 @@ bool web_identity_faults(const struct config *config, struct bytes certificate, 
     return faults.unlimited;
 }
 
+static void host_certified(char out[static CONFIG_TEXT_MAX], gnutls_x509_crt_t crt, const char *advertised) {
+    char name[CONFIG_TEXT_MAX];
+    if (gnutls_x509_crt_check_hostname(crt, out)) return;
+    if (advertised[0] && gnutls_x509_crt_check_hostname(crt, advertised)) {
+        snprintf(out, CONFIG_TEXT_MAX, "%.*s", CONFIG_TEXT_MAX - 1, advertised);
+        return;
+    }
+    int kind = 0;
+    for (unsigned i = 0; kind >= 0; i++) {
+        size_t size = sizeof name;
+        kind = gnutls_x509_crt_get_subject_alt_name(crt, i, name, &size, NULL);
+        if (kind != GNUTLS_SAN_DNSNAME || name[0] == '*' || strcmp(name, "localhost") == 0) continue;
+        memcpy(out, name, size + 1);
+        return;
+    }
+}
+
+void web_identity_host(char out[static CONFIG_TEXT_MAX], const char *dir, const struct config *config) {
+    struct hosts hosts;
+    struct buf file = {0};
+    gnutls_x509_crt_t crt;
+    hosts_of(&hosts, config);
+    const bool all = !hosts.listen[0] || strcmp(hosts.listen, "0.0.0.0") == 0 || strcmp(hosts.listen, "::") == 0 || hosts.listen[0] == '*';
+    snprintf(out, CONFIG_TEXT_MAX, "%.*s", CONFIG_TEXT_MAX - 1, !all ? hosts.listen : hosts.machine[0] ? hosts.machine : "HOST");
+    const enum err err = config->web_certificate[0] ? dir_read_path(&file, config->web_certificate, WEB_PEM_BYTES_MAX)
+                                                    : dir_read(&file, dir, DIR_WEB_CERT, WEB_PEM_BYTES_MAX);
+    const gnutls_datum_t pem = datum_of(bytes_of_buf(&file));
+    if (err == OK && gnutls_x509_crt_init(&crt) == 0) {
+        if (gnutls_x509_crt_import(crt, &pem, GNUTLS_X509_FMT_PEM) == 0) host_certified(out, crt, hosts.advertised);
+        gnutls_x509_crt_deinit(crt);
+    }
+    buf_free(&file);
+}
+
 static enum err own_problem(const char *dir, enum err err, char *problem) {
     if (err != OK)
         snprintf(problem, WEB_IDENTITY_PROBLEM_MAX,

@@ -22,6 +22,10 @@ enum err web_identity_make(const char *dir, const struct config *config, const s
 /* Is DIR's authority unlimited? `lacking` gets a name of this node that it may not certify, or stays empty. */
 bool web_identity_faults(const struct config *config, struct bytes certificate, char lacking[static CONFIG_TEXT_MAX]);
 
+/* Gets the name for links to this node: the host of web.listen or, if that is all addresses, the machine's name. If the certificate
+   lacks it: the advertised host if the certificate has that, else its first name without a wildcard. */
+void web_identity_host(char out[static CONFIG_TEXT_MAX], const char *dir, const struct config *config);
+
 /* Reads the file of web.client_ca, if the configuration names one. */
 enum err web_identity_clients(const struct config *config, struct buf *client_ca,
                               char problem[static WEB_IDENTITY_PROBLEM_MAX]) MUST_USE;

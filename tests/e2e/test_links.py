@@ -1,11 +1,13 @@
 #!/usr/bin/python3
 """Links come back by themselves: after a move to another address, and after any absence."""
 import contextlib
+import http.client
 import os
 import pathlib
 import re
 import shutil
 import socket
+import ssl
 import subprocess
 
 from web import Authority
@@ -192,6 +194,47 @@ def the_web_certificate(place):
     check(300 < days < 825 and "web certificate" not in a("status").text, "one that the node makes lasts", days)
     on_day(a, days - 5)
     check(a.status()["web_certificate_days"] > 300, "and is renewed when the node is started before its end", a.status())
+
+
+@story
+def first_visit(place):
+    """The console's link has a name that the certificate has, and a browser at / is sent to the console."""
+    if not shutil.which("openssl"):
+        skip("openssl is not installed")
+    a = place.node("agency.a", relayed=False)
+    port = free_port()
+    configure(a, "web.listen", "127.0.0.1:%d" % port)
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=node",
+                    "-addext", "subjectAltName=DNS:*.cert.example,DNS:node.cert.example", "-keyout", "own.key", "-out", "own.crt"],
+                   cwd=a.dir, capture_output=True, check=True)
+    configure(a, "web.certificate", os.path.join(a.dir, "own.crt"))
+    configure(a, "web.key", os.path.join(a.dir, "own.key"))
+    a.start()
+    link = a("user", "add", "anna", "--role", "analyst").text
+    check(link.startswith("https://node.cert.example:%d/console/" % port), "the link has the certificate's name", link)
+    context = ssl.create_default_context(cafile=os.path.join(a.dir, "own.crt"))
+    context.check_hostname = False
+
+    def answer(accept):
+        with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPSConnection("127.0.0.1", port, context=context)) as line:
+            line.request("GET", "/", headers={"Accept": accept})
+            return line.getresponse()
+
+    must(lambda: answer("*/*"), 20, "the web process listens")
+    check_equal(answer("text/html,*/*").getheader("Location"), "console/", "a browser is sent to the console")
+    check_equal(answer("*/*").status, 401, "a tool still needs its token")
+
+
+@story
+def low_port(place):
+    """A port that the node's user may not open fails the check of the settings."""
+    with socket.socket() as probe, contextlib.suppress(PermissionError):
+        probe.bind(("127.0.0.1", 993))
+        skip("this user may open low ports")
+    a = place.node("agency.a", relayed=False)
+    configure(a, "web.listen", "127.0.0.1:993")
+    said = a("check-config")
+    check(said.code == 3 and b"web.listen: the node's user may not open port 993" in said.err, "it is refused", said)
 
 
 @story

@@ -141,7 +141,7 @@ static void token_say(const struct invocation *invocation, const struct config *
     const struct token_tool *tool = token_tool_find(asked_text(command_value(invocation, "for")));
     struct buf out = {0}, settings = {0}, address = {0};
     struct json_out json = json_out_of(&out);
-    web_address_put(&address, config);
+    web_address_put(&address, invocation->dir, config);
     if (tool) token_settings_write(&settings, tool, token, text, bytes_of_buf(&address));
     if (tool && !config->web_certificate[0] && !config->web_url[0]) token_settings_authority(&settings, tool, invocation->dir);
     if (invocation->json) {

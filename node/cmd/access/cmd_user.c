@@ -25,7 +25,7 @@ static enum outcome link_say(const struct invocation *invocation, struct bytes d
     if (outcome != OUTCOME_SUCCESS) return outcome;
     pack_read_array(&reader);
     struct bytes secret = pack_read_str(&reader);
-    web_address_put(&link, &config);
+    web_address_put(&link, invocation->dir, &config);
     buf_put_text(&link, CONSOLE_PATH "#welcome/");
     buf_put(&link, secret);
     if (invocation->json) {

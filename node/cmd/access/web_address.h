@@ -5,6 +5,6 @@
 #include "node/config/config.h"
 
 /* Appends the address without a final slash; "https://HOST:PORT" if the web process is not enabled. */
-void web_address_put(struct buf *out, const struct config *config);
+void web_address_put(struct buf *out, const char *dir, const struct config *config);
 
 #endif

@@ -5,6 +5,7 @@
 #include "node/identity/offer.h"
 
 #include <libgen.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -131,6 +132,11 @@ bool signer_opens(struct signer *out, const char *path, const struct passphrase 
 static enum outcome key_unopened(const struct signer *signer, const struct invocation *invocation, enum err err,
                                  const char *problem) {
     enum outcome outcome = err == ERR_MEMORY || err == ERR_IO ? OUTCOME_INTERNAL : OUTCOME_REFUSED;
+    if (access(signer->path, R_OK) != 0 && errno == EACCES)
+        return command_fail(invocation, outcome,
+                            "%s: this user may not read it. Give it a copy in memory: `sudo install -D -m 0600 -o comity FILE "
+                            "/run/root/root.key`, then --key /run/root/root.key; afterwards `sudo rm -r /run/root`",
+                            signer->path);
     return command_fail(invocation, outcome, "%s: %s", signer->path, problem[0] ? problem : err_text(err));
 }
 

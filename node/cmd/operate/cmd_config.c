@@ -11,6 +11,7 @@
 #include "node/sso/sso.h"
 #include "node/web/web.h"
 #include "node/web/web_identity.h"
+#include "node/cmd/operate/low_port.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -73,6 +74,13 @@ static enum outcome run(const struct invocation *invocation) {
     enum outcome outcome = settings_source_config(invocation, &config, path);
     if (outcome == OUTCOME_SUCCESS && config.web_listen[0]) outcome = sso_check(invocation, path);
     if (outcome != OUTCOME_SUCCESS) return outcome;
+    unsigned port;
+    const char *setting = low_port_setting(&config, &port);
+    if (setting)
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "%s: %s: the node's user may not open port %u. Choose one from 1024 on, such as 8443, or allow low ports "
+                            "with `sysctl net.ipv4.ip_unprivileged_port_start=%u`",
+                            path, setting, port, port);
     char warning[WARNING_BYTES];
     certificate_warning(warning, &config);
     if (invocation->json) {

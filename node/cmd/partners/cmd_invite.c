@@ -110,6 +110,7 @@ static void code_print(struct bytes document) {
     command_flush();
     newcomer_qr(text);
     fprintf(stderr, "Your partner types: comity join %s\n", text);
+    fprintf(stderr, "If this node is behind NAT or a firewall, the code cannot work: let your partner invite you.\n");
 }
 
 static enum outcome run(const struct invocation *invocation) {

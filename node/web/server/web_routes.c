@@ -170,6 +170,11 @@ static enum MHD_Result body_refused(struct web_request *request) {
     }
 }
 
+static bool browser_at_root(const struct web_request *request) {
+    const char *accept = web_header(request, "Accept");
+    return strcmp(request->url, "/") == 0 && strcmp(request->method, "GET") == 0 && accept && strstr(accept, "text/html");
+}
+
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection, const char *url, const char *method,
                                   const char *version, const char *data, size_t *data_size, void **per_request) {
     struct web_request *request = *per_request;
@@ -200,6 +205,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         return MHD_YES;
     }
     if (request->console) return console_handle(request);
+    if (browser_at_root(request)) return console_redirect(request, "console/");
     if (!request->bodied && !admitted(request, &result)) return result;
     if (request->refused != 0) return body_refused(request);
     if (buf_result(&request->body) != OK) return MHD_NO;
