@@ -147,7 +147,8 @@ void web_identity_host(char out[static CONFIG_TEXT_MAX], const char *dir, const 
     struct buf file = {0};
     gnutls_x509_crt_t crt;
     hosts_of(&hosts, config);
-    const bool all = !hosts.listen[0] || strcmp(hosts.listen, "0.0.0.0") == 0 || strcmp(hosts.listen, "::") == 0 || hosts.listen[0] == '*';
+    const bool all =
+        !hosts.listen[0] || strcmp(hosts.listen, "0.0.0.0") == 0 || strcmp(hosts.listen, "::") == 0 || hosts.listen[0] == '*';
     snprintf(out, CONFIG_TEXT_MAX, "%.*s", CONFIG_TEXT_MAX - 1, !all ? hosts.listen : hosts.machine[0] ? hosts.machine : "HOST");
     const enum err err = config->web_certificate[0] ? dir_read_path(&file, config->web_certificate, WEB_PEM_BYTES_MAX)
                                                     : dir_read(&file, dir, DIR_WEB_CERT, WEB_PEM_BYTES_MAX);

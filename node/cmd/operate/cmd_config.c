@@ -77,10 +77,11 @@ static enum outcome run(const struct invocation *invocation) {
     unsigned port;
     const char *setting = low_port_setting(&config, &port);
     if (setting)
-        return command_fail(invocation, OUTCOME_REFUSED,
-                            "%s: %s: the node's user may not open port %u. Choose one from 1024 on, such as 8443, or allow low ports "
-                            "with `sysctl net.ipv4.ip_unprivileged_port_start=%u`",
-                            path, setting, port, port);
+        return command_fail(
+            invocation, OUTCOME_REFUSED,
+            "%s: %s: the node's user may not open port %u. Choose one from 1024 on, such as 8443, or allow low ports "
+            "with `sysctl net.ipv4.ip_unprivileged_port_start=%u`",
+            path, setting, port, port);
     char warning[WARNING_BYTES];
     certificate_warning(warning, &config);
     if (invocation->json) {
