@@ -16,6 +16,9 @@ VERB(ASK_DOSSIER, "values", "dossier values", TABLE(ask_texts), BY_LOGIN | BY_US
 /* One value in full. Reply: a document as for "values", with normal: its normal form, events: [{agency, at_ms, count, until_ms,
    what}...] and scores: [{at_ms, points}...], the score from the last event on if nothing else happens. */
 VERB(ASK_DOSSIER, "value", "dossier value", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_value)
+/* One step of counting the figures of The week (node/engine/dossiers/week.c). Reply: a document {cursor: `before` for the next step,
+   or 0 at the end; objects: [{agency, at_ms, id, title, tlp, type, valued}...]; sums: [{agency, count, figure, week}...]}. */
+REQUEST(220, ASK_WEEK, "week", TABLE(ask_week), BY_LOGIN | BY_USERS, SHOWS, week_ask)
 
 #elif !defined NODE_REQUESTS_DOSSIERS_H
 #define NODE_REQUESTS_DOSSIERS_H
@@ -44,6 +47,16 @@ struct ask_subjects {
     uint64_t hours, before, limit;
 };
 SCHEMA_FOR(ask_subjects);
+
+/* The `weeks` weeks before `until_ms` (0: now); week 0 is the last. With `figure`, its objects are listed and nothing is summed;
+   `agency` then selects one partner. The figures of objects are "blocked", "concerns" and "published"; those of sightings are
+   "seen-here" and "seen-there". */
+struct ask_week {
+    uint64_t until_ms, weeks, before;
+    bool sightings;
+    struct bytes figure, agency;
+};
+SCHEMA_FOR(ask_week);
 
 struct ask_texts {
     struct schema_list texts;

@@ -174,6 +174,16 @@ class Browser:
                 if last:
                     raise
 
+    def go(self, name):
+        """By the navigation, through the entry that the page stands under."""
+        above = self.driver.execute_script("""const link = [...document.querySelectorAll("nav.pages a")].find(
+            (each) => each.textContent.startsWith(arguments[0]));
+            return link.checkVisibility() ? null : link.parentElement.firstChild""", name)
+        if above:
+            above.click()
+        self.click(name, "nav.pages")
+        must(lambda: any(each.startswith(name) for each in self.texts("main:not([aria-busy]) h1")), 20, name + " opens", self.text)
+
     def fill(self, label, text):
         """Replaces the text of the field with this label, as by pasting; in a list, chooses the entry that begins so."""
         control = self.driver.execute_script("return arguments[0].control", self._find("label", label))

@@ -191,8 +191,52 @@ static void test_rights_outlive_a_restart(void **state) {
     world_close(world);
 }
 
+#define SUM(agency, count, figure, week) "{agency=" agency ",count=" count ",figure=" figure ",week=" week ","
+
+static bool week_says(struct asker *asker, const char *fields, const char *text) {
+    assert_int_equal(asker_do(asker, "week", "{\"weeks\": 3%s}", fields), OK);
+    return strstr(asker_said(), text) != NULL;
+}
+
+/* Each figure counts what arrived or was seen in its week, as far as the reader may see it, and lists the same. */
+static void test_week(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 5);
+    struct asker anna, gina;
+    world_publish(world, B, "earlier.example", "green", "a");
+    world_run(world, 2 * SECOND);
+    world_sleep(world, 8 * 24 * 60 * MINUTE);
+    world_run(world, MINUTE);
+    world_publish(world, B, "green.example", "green", "a");
+    world_publish(world, B, "amber.example", "amber", "a");
+    world_publish(world, A, "ours.example", "amber", "b");
+    world_run(world, MINUTE);
+    world_must(world, A, "sighting %s --seen", world_id(world, A, "earlier.example"));
+    world_must(world, B, "sighting %s --seen", world_id(world, B, "ours.example"));
+    world_run(world, MINUTE);
+    world_must(world, A, "user add anna --role analyst");
+    world_must(world, A, "user add gina --role reader --max-label green");
+    asker_of_user(&anna, world, A, "anna");
+    asker_of_user(&gina, world, A, "gina");
+    assert_true(week_says(&anna, "", SUM("b", "2", "blocked", "0")) && week_says(&anna, "", SUM("b", "1", "blocked", "1")));
+    assert_true(week_says(&anna, "", SUM("a", "1", "published", "0")));
+    assert_true(week_says(&gina, "", SUM("b", "1", "blocked", "0")) && !week_says(&gina, "", "published"));
+    const char *const sightings = ", \"sightings\": true", *const listed = ", \"figure\": \"blocked\", \"agency\": \"b\"";
+    assert_true(week_says(&anna, sightings, SUM("b", "1", "seen-here", "0")));
+    assert_true(week_says(&anna, sightings, SUM("b", "1", "seen-there", "0")) && !week_says(&gina, sightings, "seen-there"));
+    assert_true(week_says(&anna, listed, "amber.example") && !week_says(&anna, listed, "ours.example"));
+    assert_true(week_says(&gina, listed, "green.example") && !week_says(&gina, listed, "amber.example"));
+    asker_close(&anna);
+    asker_close(&gina);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_sums), world_test(test_concerns), world_test(test_users_are_the_agencys),
-                                       world_test(test_only_erased_is_new), world_test(test_rights_outlive_a_restart)};
+    const struct CMUnitTest tests[] = {world_test(test_sums),
+                                       world_test(test_concerns),
+                                       world_test(test_users_are_the_agencys),
+                                       world_test(test_only_erased_is_new),
+                                       world_test(test_rights_outlive_a_restart),
+                                       world_test(test_week)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

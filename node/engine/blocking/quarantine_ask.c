@@ -143,11 +143,13 @@ static void entry_put_for(struct engine *engine, const struct client *client, st
         entry_put(engine, out, entry);
         return;
     }
+    char value[QUARANTINE_VALUE_BYTES_MAX + 1];
+    quarantine_value_text(value, sizeof value, entry);
     document_map(out, KEY("counted", seen.counted), KEY("decided_ms", entry->decided_ms), KEY("entry", entry->number),
                  KEY("from", engine_agency_name(engine, entry->agency_id)),
                  KEY("list", entry->reason == QUARANTINE_FLAGGED ? entry->list : ""), KEY("objects", seen.objects),
                  KEY("reason", quarantine_reason_name(entry->reason)), KEY("since_ms", entry->since_ms),
-                 KEY("state", quarantine_state_name(entry->state)));
+                 KEY("state", quarantine_state_name(entry->state)), KEY("value", value));
 }
 
 /* Returns the quarantine entry with the lowest number above `after`; null: there is none. */

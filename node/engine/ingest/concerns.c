@@ -89,6 +89,12 @@ static void row_fill(struct concern *row, struct observable value, const struct 
     snprintf(row->list, sizeof row->list, "%s", list);
 }
 
+bool concerns_names_us(const struct engine *engine, const struct item *item) {
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (value_list(engine, item->observables[i])) return true;
+    return false;
+}
+
 void concerns_note(struct engine *engine, struct concerns *concerns, const struct tally *tally, uint64_t cursor, uint64_t at_ms,
                    const struct item *item) {
     const char *list = NULL;

@@ -30,6 +30,8 @@ struct concerns {
 };
 
 void concerns_free(struct concerns *concerns);
+/* Does a value of the object name this agency? */
+bool concerns_names_us(const struct engine *engine, const struct item *item);
 /* Records another agency's object if it mentions this agency's names or networks. Call when it is stored or scanned again. */
 void concerns_note(struct engine *engine, struct concerns *concerns, const struct tally *tally, uint64_t cursor, uint64_t at_ms,
                    const struct item *item);

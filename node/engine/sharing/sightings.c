@@ -104,11 +104,14 @@ static bool concealed(const struct engine *engine, const struct object_view *vie
     return known && group_conceals(engine, known, agency_id);
 }
 
+const char *sighting_reporter(const struct engine *engine, const struct object_view *view, const uint8_t *agency_id) {
+    return concealed(engine, view, agency_id) ? GROUP_MEMBER_NAMELESS : AGENCY(engine, agency_id);
+}
+
 void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context) {
     struct sighting_told row;
     for (size_t i = 0; row_next(engine, view, &i, &row); i++)
-        visit(context, concealed(engine, view, row.agency_id) ? GROUP_MEMBER_NAMELESS : AGENCY(engine, row.agency_id),
-              &row.sighting);
+        visit(context, sighting_reporter(engine, view, row.agency_id), &row.sighting);
 }
 
 struct sighter {
@@ -151,8 +154,7 @@ void sighting_totals(struct engine *engine, struct sightings_told *out, struct b
     for (size_t i = 0; row_next(engine, view, &i, &row); i++) sighters_add(&sighters, &row);
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
-        const char *name = AGENCY(engine, sighter->agency_id);
-        sighter->told.name = bytes_of_text(concealed(engine, view, sighter->agency_id) ? GROUP_MEMBER_NAMELESS : name);
+        sighter->told.name = bytes_of_text(sighting_reporter(engine, view, sighter->agency_id));
         sighter_told_write(by, &sighter->told);
     }
     told->by.values = bytes_of_buf(by);

@@ -38,11 +38,6 @@ def send(page, text="Send"):
     page.click(text, ".sending")
 
 
-def go(page, name):
-    page.click(name, "nav.pages")
-    must(lambda: any(each.text.startswith(name) for each in page.all("main:not([aria-busy]) h1")), 20, name + " opens", page.text)
-
-
 def stored(node, value):
     found = node("search", value, "--json")
     return [each for each in found.values if "object" in each] if found.code == 0 else []
@@ -54,7 +49,7 @@ def sent_to(node, object_id, partners):
 
 def share(page, node, police, energy, press):
     """Open, paste, tick, send. The preview, the result and the command line name the same recipients."""
-    go(page, "Share")
+    page.go("Share")
     page.fill("Values", "\n".join(VALUES + ["left.evil.example", "wiki.ours.example", HOSTILE]))
     page.sees("What was read", "198.51.100.7", "refused", "One value is on a never-block list")
     page.click("Leave it out")
@@ -63,8 +58,8 @@ def share(page, node, police, energy, press):
     page.click(police.name, ".recipients")
     page.click(press.name, ".recipients")
     shows(page, {police.name: "blocked", press.name: "refused", energy.name: "unchosen"}, "the preview has a refusal")
-    page.sees("reader.label", "goes to nobody")
-    check_equal(page.all(".review")[0].text.count("reader.label"), 1, "the review gives a shared reason once")
+    page.sees("goes to nobody")
+    check_equal(len(page.all(".review label ~ small")), 2, "the review gives a shared reason once, beside the never-block list")
     dry = node("publish", "-", "--tlp", "amber", "--to", police.name + "," + press.name, "--dry-run", "--json",
                input=b"one.evil.example")
     check("reader.label" in dry.text, "which the command line's dry run has too", dry)
@@ -83,6 +78,7 @@ def share(page, node, police, energy, press):
     page.click("Table", ".picture")
     rows = {cells[0]: (cells[1], cells[3]) for cells in page.driver.execute_script(
         "return [...document.querySelectorAll('.picture tbody tr')].map((row) => [...row.cells].map((cell) => cell.innerText))")}
+    page.sees("reader.label")
     check_equal(rows, {police.name: ("yes", "yes"), energy.name: ("no", "yes"), press.name: ("no", "no")},
                 "the table tells 'was sent' from 'may be sent'")
 
@@ -156,10 +152,10 @@ def drafts(page, node, police):
         page.type(Keys.ENTER)
         page.ready()
 
-    go(page, "Share")
+    page.go("Share")
     page.fill("Values", "draft.evil.example")
     page.click(police.name, ".recipients")
-    go(page, "Inbox")
+    page.go("Inbox")
     page.driver.back()
     must(lambda: typed() == "draft.evil.example", 20, "the draft is there after Back", page.text)
     must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "with its recipient", page.text)
@@ -187,7 +183,7 @@ def permit_and_recall(page, node, police, energy, press):
     check_equal(police("permission", "ask", made, "--to", energy.name, "--reason", HOSTILE).code, 0,
                 "a partner wants to pass one on")
     must(lambda: node("permission", "list", "--json").value["permissions"], 20, "the request arrives")
-    go(page, "Requests")
+    page.go("Requests")
     page.sees(MARKUP)
     page.judge("permission")
     page.click("Grant", "main")
@@ -203,7 +199,7 @@ def permit_and_recall(page, node, police, energy, press):
     page.judge("recall")
     page.click("Recall")
     must(lambda: states(page).get(police.name) == "not reached", 20, "an agency that is away has not erased it", page.text)
-    go(page, "Sent")
+    page.go("Sent")
     page.sees("one receipt missing", MARKUP, VALUES[0])
     page.judge("sent")
     page.open(node, "#sent?id=" + made)
@@ -264,7 +260,7 @@ def requests(page, node, police):
     page.sees("The request is answered")
     must(lambda: request_of(police, made).get("objects") and police.finds("answer.evil.example"), 20, "and so do objects")
 
-    go(page, "Requests")
+    page.go("Requests")
     page.click("New request")
     page.fill("Agency to ask", police.name)
     page.fill("About", HOSTILE)
@@ -276,7 +272,7 @@ def requests(page, node, police):
     page.click("Send")
     must(lambda: [each for each in police("request", "list", "--json").value["requests"]
                   if each["direction"] == "asked of us" and each["text"] == each["about"] == HOSTILE], 20, "the analyst asks, too")
-    go(page, "Requests")
+    page.go("Requests")
     page.sees("Waiting for a partner", "Closed", "No record")
     page.judge("requests")
 
@@ -286,7 +282,7 @@ def alerts(page, node, police, energy, press):
                        "--about",
                        HOSTILE).code, 0, "a partner warns")
     must(lambda: node("matter", "list", "--kind", "alert", "--json").value["matters"], 20, "the alert arrives")
-    go(page, "Alerts")
+    page.go("Alerts")
     page.sees("Imminent threat", MARKUP, "U+202E")
     page.judge("alerts")
     page.click("Mark as seen")
@@ -318,8 +314,8 @@ def flood(node, energy):
 
 def quarantine(page, node, energy):
     flood(node, energy)
-    go(page, "Quarantine")
-    page.sees("sent far more than ever before", "Download the list")
+    page.go("Quarantine")
+    page.sees("far more than ever before", "Download the list")
     listed = page.driver.execute_script("return [...document.querySelectorAll('.held-values li')].map((each) => each.textContent)")
     entry = node("held", "--json").value["entries"][0]
     check_equal((len(listed), listed), (entry["objects"], node("held", "show", str(entry["entry"])).text.split()),
@@ -327,7 +323,7 @@ def quarantine(page, node, energy):
     page.judge("quarantine")
     page.click("Release", "main")
     page.click("Release")
-    page.sees("Nothing is in quarantine")
+    must(lambda: not page.all("dialog, .held-values"), 20, "nothing waits any more", page.text)
     check(listed[0] in node("export", "list", "--quiet").text, "released values block")
 
 
@@ -337,6 +333,7 @@ def sighting(page, node, police):
     police.publish_good([theirs], "TLP:GREEN", [node])
     must(lambda: node.finds("theirs.evil.example"), 20, "a partner reports a value")
     page.open(node, "#search?value=theirs.evil.example")
+    page.click("Only police.example knows")
     page.sees("its author")
     page.judge("value")
     page.click("Report a sighting", "main")
@@ -349,7 +346,7 @@ def matters(page, node):
     """The inbox: a note on one matter. Another is an action of the operator who added the analyst, so she cannot confirm it."""
     node("group", "create", "nightfall")
     check_equal(node("group", "close", "nightfall").code, 3, "closing a group needs a second person")
-    go(page, "Inbox")
+    page.go("Inbox")
     page.click("Acknowledge", "main")
     page.fill("Note", MARKUP)
     page.click("Acknowledge")
@@ -387,6 +384,47 @@ def green_matters(place):
     listed = lambda: wanted(node("matter", "--json").value["matters"])
     must(lambda: len(listed()) == 2 and web.listens(node), 20, "both are matters", listed)
     check_equal(wanted(Asker(node).enter("anna", "analyst")("matters")[1]), listed(), "in the console too")
+
+
+@story
+def flagged(place):
+    """A warninglist flags many values of a partner. The inbox has one matter, and the quarantine one table."""
+    node, police = place.mesh("cert.example", "police.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    names = ["%s-%d.example" % (kind, number) for kind in ("probe", "mirror") for number in range(9)]
+    os.makedirs(os.path.join(node.dir, "lists", "known"))
+    with open(os.path.join(node.dir, "lists", "known", "list.json"), "w") as file:
+        json.dump({"name": "Known hosts", "description": "Hosts", "version": 1, "type": "hostname", "list": names,
+                   "matching_attributes": ["domain", "hostname"]}, file)
+    with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
+        file.write("version: 1\nnever_block: {warninglists: %s/lists, flag: all}\n" % node.dir)
+    place.start(node, police)
+    police.publish_good([indicator(name) for name in names], "TLP:GREEN", [node])
+    states = lambda: sorted((each["state"], each["value"]) for each in node("held", "--json").value["entries"])
+    must(lambda: len(states()) == 18 and web.listens(node), 20, "each value is an entry", states)
+    page = Browser()
+    try:
+        page.enter(node, "anna", "analyst", "--may", "decide")
+        page.sees("18 entries of the quarantine")
+        check_equal((len(page.all("li.matter")), page.texts("[data-page=quarantine] .count")), (1, ["18"]), "they are one matter")
+        page.go("Quarantine")
+        page.sees(*names)
+        page.judge("quarantine-values")
+        page.fill("Value contains", "mirror")
+        page.click("Refuse all 9")
+        page.click("Refuse")
+        page.sees("Release all 9")
+        page.all(".held input")[0].click()
+        ticked = page.texts(".held a.value")[0]
+        page.click("Release the ticked one")
+        page.click("Release")
+        page.sees("Release all 8")
+        check_equal([each for each in states() if each[0] != "released"],
+                    sorted(("refused" if "mirror" in name else "waits", name) for name in names if name != ticked),
+                    "a decision covers what is ticked, or else what the filter shows")
+    finally:
+        page.close()
 
 
 @story
@@ -454,7 +492,7 @@ hit_no_hit: {kinds: [domain]}
     page = Browser()
     try:
         page.enter(node, "anna", "analyst", "--may", "requests,records")
-        go(page, "Hits")
+        page.go("Hits")
         page.fill("Values or persons", "listed.example\n" + HOSTILE)
         page.click("Ask", "main")
         page.sees("value 2 cannot be asked")

@@ -45,7 +45,7 @@ def first_login(page, node):
 
 def firewall(page, node):
     """Give a firewall a list: Tools, Connect a tool, its name, Make its token. The first action asks for a second factor."""
-    page.click("Tools")
+    page.go("Tools")
     page.sees("No tool reads from this node yet")
     page.click("Connect a tool")
     refuses_hostile(page, "Name", "edge")
@@ -107,7 +107,7 @@ def invitation(page, place, node):
 
 
 def groups(page, node):
-    page.click("Groups")
+    page.go("Groups")
     page.click("Create a group")
     refuses_hostile(page, "Name", "nightfall")
     page.fill("Purpose", HOSTILE)
@@ -129,7 +129,7 @@ def groups(page, node):
 
 
 def users(page, node):
-    page.click("Users")
+    page.go("Users")
     page.click("Add a user")
     refuses_hostile(page, "Name", "bert")
     page.fill("Role", "analyst")
@@ -148,7 +148,7 @@ def users(page, node):
 
 
 def ledger(page, place, node):
-    page.click("Ledger")
+    page.go("Ledger")
     page.sees("olga asked to add the user bert", "Access was granted: the account of bert, by olga")
     page.click("Verify")
     page.sees("intact")
@@ -227,7 +227,7 @@ def sign_on(page, node, mock):
     name, = [each["name"] for each in node("user", "list", "--json").value["users"] if each["factor"] == "provider"]
     node("user", "change", name, "--may", "accounts")
     page.driver.refresh()
-    page.click("Tools")
+    page.go("Tools")
     page.click("Connect a tool")
     page.fill("Tool", "Splunk")
     page.fill("Name", "siem")

@@ -1,10 +1,12 @@
 #!/usr/bin/python3
 """An analyst's reading tasks in Chromium, with real reports and with hostile texts: the morning's overview, an alert, a value, 200
 values, a campaign. With COMITY_README_PICTURE=1 it also writes deploy/manual/console.png."""
+import base64
 import csv
 import glob
 import json
 import os
+import re
 import sys
 import time
 import uuid
@@ -12,7 +14,7 @@ import uuid
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import png  # noqa: E402
 import web  # noqa: E402
-from browser import HOSTILE, Asker, Browser, Keys  # noqa: E402
+from browser import HOSTILE, PICTURES, Asker, Browser, Keys  # noqa: E402
 from lib import ROOT, check, check_equal, indicator, main, must, skip, story  # noqa: E402
 
 DATA = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "..", "shared")), "data")
@@ -269,6 +271,26 @@ def readme(page, node, police):
             file.write(png.small(page.driver.get_screenshot_as_png()))
 
 
+def week(page, node):
+    """Each figure opens as many objects as it counts, and the page prints on one sheet."""
+    page.go("The week")
+    page.sees("Who helped us", "mail.ours.example")
+    figures = dict(page.driver.execute_script("""return [...document.querySelectorAll(".figure")].map(
+        (each) => [each.dataset.figure, each.querySelector("strong").innerText])"""))
+    check_equal([figures[key] for key in ("concerns", "seen-here", "published")],
+                [str(len(node("today", "--json").value["concerns"])), "1", "12"], "the figures are those of the story")
+    page.judge("week")
+    sheet = base64.b64decode(page.driver.execute_cdp_cmd("Page.printToPDF", {"preferCSSPageSize": True})["data"])
+    check_equal(len(re.findall(rb"/Type /Page\b(?!s)", sheet)), 1, "it prints on one sheet")
+    if PICTURES:
+        with open(os.path.join(PICTURES, "week.pdf"), "wb") as file:
+            file.write(sheet)
+    for figure in ("concerns", "blocked", "seen-here", "published"):
+        page.open(node, "#week?figure=" + figure)
+        page.sees(figures[figure] + " entries" if figures[figure] != "1" else "one entry")
+    page.judge("week-behind")
+
+
 def german(page, node):
     page.driver.execute_script("localStorage.setItem('language', 'de')")
     page.open(node, "#inbox")
@@ -279,6 +301,9 @@ def german(page, node):
     page.click("APT1: Exposing")
     page.sees("zugeschrieben")
     page.judge("report-de")
+    page.go("Die Woche")
+    page.sees("Wer uns half")
+    page.judge("week-de")
 
 
 @story
@@ -300,6 +325,7 @@ def reading(place):
         hostile(page, place, node)
         case(page, node)
         readme(page, node, police)
+        week(page, node)
         german(page, node)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:

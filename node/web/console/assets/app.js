@@ -1,10 +1,10 @@
 // app: the frame around the pages, and the way from one to the next. An address ("#search?value=evil.example") shows the same page
 // to whoever opens it.
-import { ask, asker, events, self } from "./ask.js";
+import { ask, asker, events, matters, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
-import { el, empty, foreign, head, problem, put, tlp } from "./show.js";
+import { el, empty, foreign, head, icon, problem, put, tlp } from "./show.js";
 import { search_address } from "./terms.js";
-import { choose, language, languages, t, words } from "./words.js";
+import { choose, language, languages, number, t, words } from "./words.js";
 
 /**
  * What a page's function `show` gets.
@@ -27,7 +27,7 @@ import { choose, language, languages, t, words } from "./words.js";
 
 for (const [name, { title }] of Object.entries(pages)) words({ ["page." + name]: title });
 const load = (name) => import("./" + name + ".js");
-const offered = (name) => Object.keys(pages).includes(name) && (pages[name].may?.(user) ?? true);
+const offered = (name) => Object.keys(pages).includes(name) && !pages[name].heading && (pages[name].may?.(user) ?? true);
 /** @returns {HTMLInputElement} */
 const finder = () => document.querySelector(".find input");
 
@@ -94,21 +94,57 @@ function account() {
   );
 }
 
-async function leave(number) {
-  await ask("logout", { number }).catch(() => {});
+async function leave(session) {
+  await ask("logout", { number: session }).catch(() => {});
   forget();
 }
 
-function links(section) {
-  const names = Object.keys(pages).filter((name) => pages[name].section === section && offered(name));
-  if (names.length === 0) return null;
-  return el(
-    "div",
-    {},
-    section === "read" ? null : el("p", {}, t("section." + section)),
-    names.map((name) => el("a", { href: "#" + name, "data-page": name }, t("page." + name))),
+function entry(name) {
+  const beside = Object.keys(pages).filter((each) => pages[each].under === name && pages[each].beside && offered(each)),
+    first = pages[name].heading ? beside[0] : offered(name) && name;
+  const link = (page, target, ...more) => el("a", { href: "#" + target, "data-page": page }, more[0], t("page." + page), more[1]);
+  const count = pages[name].counts && el("b", { class: "count" });
+  return (
+    first &&
+    el(
+      "div",
+      { "data-family": name },
+      link(name, first, icon(name), count),
+      beside.map((each) => link(each, each)),
+    )
   );
 }
+
+function links(section) {
+  const entries = Object.keys(pages)
+    .filter((name) => pages[name].section === section)
+    .map(entry)
+    .filter(Boolean);
+  return entries.length > 0 && el("div", {}, section === "read" ? null : el("p", {}, t("section." + section)), entries);
+}
+
+function navigation_mark(name) {
+  const family = pages[name]?.under ?? name,
+    current = pages[name]?.beside ? name : family;
+  for (const link of document.querySelectorAll("nav.pages a"))
+    if (link.getAttribute("data-page") === current) link.setAttribute("aria-current", "page");
+    else link.removeAttribute("aria-current");
+  for (const each of document.querySelectorAll("nav.pages [data-family]"))
+    each.classList.toggle("open", each.getAttribute("data-family") === family);
+}
+
+// Every answer about matters has their counts.
+events.addEventListener("counted", (/** @type {any} */ { detail }) => {
+  for (const node of document.querySelectorAll("nav.pages .count")) {
+    const { counts } = pages[node.parentElement.dataset.page],
+      kinds = counts.length > 0 ? counts : Object.keys(detail.matters_kinds);
+    // The inbox has one matter for the whole quarantine.
+    const of = (kind) => Math.min(detail.matters_kinds[kind] ?? 0, counts.length === 0 && kind === "held" ? 1 : Infinity);
+    const sum = kinds.reduce((all, kind) => all + of(kind), 0);
+    node.textContent = sum > 0 ? number(sum) : "";
+    node.classList.toggle("urgent", counts.length === 0 && detail.matters_urgent > 0);
+  }
+});
 
 function frame() {
   const find = el("input", {
@@ -233,9 +269,8 @@ async function show(in_place = false) {
     visit = kept ?? { name, address: location.hash, main, life: new AbortController() },
     { signal } = visit.life;
   shown = visit;
-  for (const link of document.querySelectorAll("nav.pages a"))
-    if (link.getAttribute("data-page") === (pages[name]?.under ?? name)) link.setAttribute("aria-current", "page");
-    else link.removeAttribute("aria-current");
+  navigation_mark(name);
+  if (name !== home) matters(signal, { limit: 0 }).catch(() => {}); // for the counts
   document.querySelector("button.menu").setAttribute("aria-expanded", "false");
   document.querySelector(".news")?.remove();
   if (kept) {

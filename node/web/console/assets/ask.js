@@ -9,7 +9,7 @@ export class Refused extends Error {
 }
 
 export const asker = { role: "reader", user: null }; // who asks
-export const events = new EventTarget(); // "ended": nobody is logged in any more
+export const events = new EventTarget(); // "ended": nobody is logged in any more; "counted": the numbers of matters
 
 /** @param {string} name @param {Record<string, any>} fields @param {AbortSignal} [signal] @returns {Promise<any>} */
 export async function ask(name, fields = {}, signal = undefined) {
@@ -48,7 +48,9 @@ async function once(name, fields, signal) {
 // What waits for somebody: rows, the most pressing first, and counts of all.
 export async function matters(signal, fields = {}) {
   const rows = await ask("matters", fields, signal);
-  return { counts: rows.pop(), rows };
+  const counts = rows.pop();
+  events.dispatchEvent(new CustomEvent("counted", { detail: counts }));
+  return { counts, rows };
 }
 
 // Whose session is it? The first time this is asked as soon as this file is there, while the others come.

@@ -162,13 +162,7 @@ function relationships({ parts, relationships: all }) {
     { head: t("statement"), cell: words },
     { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
   ];
-  return (
-    rows.length > 0 &&
-    section(
-      [t("section.relationship"), el("small", {}, number(all.length))],
-      long_table(t("section.relationship"), columns, rows, 12),
-    )
-  );
+  return rows.length > 0 && section(t("section.relationship"), long_table(t("section.relationship"), columns, rows, 12));
 }
 
 function remarks(parts) {

@@ -3,13 +3,13 @@
 import "./inbox.words.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
-import { address, badge, date, el, empty, foreign, head, line, picture, put, section, svg, table, tlp, when } from "./show.js";
+import { address, badge, date, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
 import { subject_list, subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
-import { locale, number, sentence, t } from "./words.js";
+import { number, sentence, t } from "./words.js";
 
 const RISING_LEAST = 10; // objects in a period, below which nothing is called rising
-const MATTERS_SHOWN = 8;
+const MATTERS_SHOWN = 3; // of one group
 
 // The visit before this one. Reloading the page within an hour is the same visit.
 function last_visit(user) {
@@ -35,8 +35,28 @@ function unlinked({ peers, links }) {
     .map((each) => ({ id: "link-" + each.node, kind: "link", said: said(each), tlp: "none", link: link() }));
 }
 
+// The node sends the matters in the order of their urgency. Each goes into the first group that takes it.
+const ABOUT_NODE = ["trust", "certificate", "clock", "agreement", "delivery", "problem", "link"];
+/** @type {Record<string, (matter: any) => boolean>} */
+const groups = {
+  urgent: (each) => each.urgent,
+  partners: (each) => ["request", "permission", "alert", "signature"].includes(each.kind),
+  node: (each) => ABOUT_NODE.includes(each.kind),
+  ours: () => true,
+};
+
+// The quarantine has a page for deciding on many entries, so they are one matter here.
+function held_joined(rows, counts) {
+  const held = rows.filter((each) => each.kind === "held"),
+    said = t("waiting.held", { count: counts.matters_kinds.held });
+  const link = el("a", { href: "#quarantine" }, t("settle.open.held"));
+  const one = { id: "held", kind: "held", said, tlp: "none", since: held[0]?.since, link };
+  return held.length < 2 ? rows : rows.map((each) => (each === held[0] ? one : each)).filter((each) => !held.includes(each));
+}
+
 function waiting({ rows, counts }, mesh, page) {
-  const open = [...rows.filter((each) => !each.acknowledged_by), ...(mesh ? unlinked(mesh) : [])],
+  const unseen = rows.filter((each) => !each.acknowledged_by),
+    open = [...held_joined(unseen, counts), ...(mesh ? unlinked(mesh) : [])],
     seen = rows.filter((each) => each.acknowledged_by);
   const list = (some) =>
     el(
@@ -46,13 +66,17 @@ function waiting({ rows, counts }, mesh, page) {
     );
   const folded = (key, some) =>
     some.length > 0 && el("details", { class: "rest" }, el("summary", {}, t(key, { count: some.length })), list(some));
-  return section(
-    [t("waiting"), open.length > 0 && el("small", {}, number(open.length))],
-    open.length > 0 ? list(open.slice(0, MATTERS_SHOWN)) : empty(t("waiting.none")),
-    folded("waiting.more", open.slice(MATTERS_SHOWN)),
+  const group = (name) => {
+    const some = open.filter((each) => Object.keys(groups).find((key) => groups[key](each)) === name),
+      most = name === "urgent" ? some.length : MATTERS_SHOWN;
+    const title = [t("waiting." + name), el("small", {}, number(some.length))];
+    return some.length > 0 && section(title, list(some.slice(0, most)), folded("waiting.more", some.slice(most)));
+  };
+  return [
+    open.length > 0 ? ["urgent", "partners", "ours", "node"].map(group) : section(t("waiting"), empty(t("waiting.none"))),
     folded("waiting.seen", seen),
     counts.matters_open > rows.length && empty(t("waiting.cut", { count: counts.matters_open - rows.length })),
-  );
+  ];
 }
 
 // --- what concerns this agency: objects that name something of it, or whose value its logs had shown ---
@@ -81,7 +105,9 @@ const concern = (row) =>
 const concerns = (today) =>
   section(
     t("concerns"),
-    today.concerns.length === 0 ? empty(t("concerns.none")) : el("ul", { class: "plain concerns" }, today.concerns.map(concern)),
+    today.concerns.length === 0
+      ? empty(t(today.counting ? "counting" : "concerns.none"))
+      : el("ul", { class: "plain concerns" }, today.concerns.map(concern)),
     today.concerns_more > 0 && el("p", { class: "quiet" }, t("and.more", { count: today.concerns_more })),
   );
 
@@ -95,7 +121,7 @@ function agencies(today) {
     found.set(each.agency, row);
     row.now += each.now;
     row.before += each.before;
-    if (each.now > 0) row.kinds.push(each);
+    if (each.now > 0 && each.kind !== "relationship") row.kinds.push(each);
   }
   const rows = [...found.values()].filter((row) => row.now > 0).sort((a, b) => b.now - a.now);
   const kinds = (row) =>
@@ -120,44 +146,6 @@ function agencies(today) {
       el("strong", {}, number(row.now)),
     );
   return rows.length > 0 && section(t("new.by"), el("ul", { class: "plain subjects bare" }, rows.slice(0, 12).map(item)));
-}
-
-// Both periods as bars; the earlier one is pale.
-function chart(today) {
-  const step = (2 * today.hours * 3600e3) / today.received.length,
-    first = Date.parse(today.until) - today.received.length * step,
-    rows = today.received.map((count, at) => ({ count, at: first + at * step }));
-  const most = Math.max(...today.received),
-    unit = 10 ** Math.floor(Math.log10(most)),
-    scale = Math.ceil(most / unit) * unit;
-  if (most === 0) return null;
-  const bar = ({ count, at }, place) => {
-    const high = count === 0 ? 0 : Math.max(1.5, (72 * count) / scale);
-    const props = { class: place < rows.length / 2 ? "before" : "now", x: place * 6 + 1, y: 88 - high, width: 4.5, height: high };
-    return svg("rect", props, svg("title", {}, new Date(at).toLocaleString(locale) + ": " + number(count)));
-  };
-  const drawing = svg(
-    "svg",
-    { class: "chart", viewBox: "0 0 290 106", role: "img", "aria-label": t("chart", { count: today.now, before: today.before }) },
-    svg("text", { x: 0, y: 11 }, t("chart.scale." + today.hours, { count: scale })),
-    svg("path", { d: "M0 16H290M0 88.5H290M144.5 88V93" }),
-    rows.map(bar),
-    svg("text", { x: 0, y: 103 }, t("period.before")),
-    svg("text", { x: 290, y: 103, "text-anchor": "end" }, t("period.last." + today.hours)),
-  );
-  const columns = [
-    { head: t("time"), cell: (row) => when(row.at) },
-    { head: t("objects"), cell: (row) => number(row.count), class: "number" },
-  ];
-  return picture(
-    t("new.when"),
-    drawing,
-    table(
-      t("new.when"),
-      columns,
-      rows.filter((row) => row.count > 0),
-    ),
-  );
 }
 
 // --- the page ---
@@ -188,7 +176,7 @@ function draw([today, open, arrived, mesh], hours, since, page) {
         waiting(open, mesh, page),
         section(t("arrived"), arrived.subjects.length > 0 ? subject_list(arrived, { hours, limit: 20 }, page.signal, since) : none),
       ),
-      el("div", { class: "column" }, concerns(today), agencies(today), chart(today)),
+      el("div", { class: "column" }, concerns(today), agencies(today)),
     ),
   ];
 }

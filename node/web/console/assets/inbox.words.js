@@ -9,9 +9,6 @@ words({
   "period": ["Period", "Zeitraum"],
   "hours.24": ["24 hours", "24 Stunden"],
   "hours.168": ["7 days", "7 Tage"],
-  "period.before": ["the period before", "der Zeitraum davor"],
-  "period.last.24": ["last 24 hours", "letzte 24 Stunden"],
-  "period.last.168": ["last 7 days", "letzte 7 Tage"],
   "counting": [
     "Still counting objects that arrived before the node started …",
     "Was vor dem Start des Knotens kam, wird noch gezählt …",
@@ -46,14 +43,15 @@ words({
   "concerns.none": ["Nothing names us or was seen here.", "Nichts nennt uns oder wurde hier gesehen."],
   "this.node": ["our name", "unser Name"],
   "seen.here": ["seen here on {when}", "hier gesehen am {when}"],
-  "new.when": ["Arrivals", "Eingänge"],
   "new.by": ["All objects, by source", "Alle Objekte nach Quelle"],
   "rising": ["rising, from {before}", "steigend, zuvor {before}"],
   "others": ["others", "andere"],
-  "chart": [
-    ["One object in this period, {before} in the one before", "{count} objects in this period, {before} in the one before"],
-    ["Ein Objekt in diesem Zeitraum, {before} in dem davor", "{count} Objekte in diesem Zeitraum, {before} in dem davor"],
+  "waiting.urgent": ["Urgent", "Dringend"],
+  "waiting.partners": ["Others wait for us", "Andere warten auf uns"],
+  "waiting.ours": ["To check and decide", "Zu prüfen und zu entscheiden"],
+  "waiting.node": ["About this node", "Zu diesem Knoten"],
+  "waiting.held": [
+    "{count} entries of the quarantine wait for a decision",
+    "{count} Einträge der Quarantäne warten auf eine Entscheidung",
   ],
-  "chart.scale.24": ["{count} an hour", "{count} je Stunde"],
-  "chart.scale.168": ["{count} in 7 hours", "{count} in 7 Stunden"],
 });

@@ -137,7 +137,12 @@ function sieve(fields, partners) {
   const node = el(
     "form",
     { class: "sieve" },
-    choice(t("kind"), "kind", [any, ...kinds.map((each) => [each, t("ledger.kind." + each)])], fields.kind),
+    choice(
+      t("kind"),
+      "kind",
+      [["", t("ledger.no.looks")], ["all", any[1]], ...kinds.map((each) => [each, t("ledger.kind." + each)])],
+      fields.kind,
+    ),
     choice(t("ledger.partner"), "partner", [any, ...names.map((each) => [each, each])], fields.partner),
     field(t("ledger.person"), { name: "by", value: fields.by ?? "", autocomplete: "off", spellcheck: "false" }),
     field(t("ledger.from"), { name: "from", type: "date", value: fields.from ?? "" }),
@@ -169,7 +174,7 @@ export async function show({ main, fields, signal }) {
     try {
       do {
         const answer = await ask("ledger", { before, ...filter }, bar.signal);
-        rows.push(...answer.rows);
+        rows.push(...answer.rows.filter((row) => fields.kind || row.kind !== "look"));
         before = answer.before;
       } while (before > 0 && rows.length < wanted);
     } finally {

@@ -234,4 +234,6 @@ words({
   "ledger.key.shown": ["Shown", "Gezeigt"],
   "ledger.key.to": ["To", "Empfänger"],
   "ledger.key.uid": ["System user", "Systembenutzer"],
+  "ledger.look.week": ["{who} looked at the figures of a week.", "{who} sah die Zahlen einer Woche an."],
+  "ledger.no.looks": ["all but looks", "alles außer Einsichten"],
 });

@@ -5,7 +5,7 @@ import { csv, download } from "./files.js";
 import { button, progress } from "./forms.js";
 import { address, badge, el, empty, head, put } from "./show.js";
 import { slots } from "./slots.js";
-import { cut, joined, kind_name, link_to, long_table, sources, verdict_badge } from "./terms.js";
+import { cut, joined, kind_name, link_to, long_table, patiently, sources, verdict_badge } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 const PIECE = 500; // values in one request
@@ -13,17 +13,7 @@ const PIECE_LETTERS = 32000;
 const GROUPS = ["known", "never", "open", "unknown", "other"];
 const INSIDE_MOST = 1000; // objects that are counted inside one network
 
-// A long list may ask faster than the node allows.
-async function patiently(name, fields, signal) {
-  for (;;) {
-    try {
-      return await ask(name, fields, signal);
-    } catch (error) {
-      if (error.status !== 429) throw error;
-      await new Promise((resume) => setTimeout(resume, 300));
-    }
-  }
-}
+const asked = (name, fields, signal) => patiently(() => ask(name, fields, signal));
 
 /**
  * Notes in `lists` which never-block list has each value; "" if none. Values that it already has are not asked for again.
@@ -32,7 +22,7 @@ async function patiently(name, fields, signal) {
 export async function never_block_note(values, lists, signal) {
   const open = [...new Set(values)].filter((value) => !lists.has(value) && !value.includes("\n"));
   for (let at = 0; at < open.length; at += PIECE)
-    for (const row of await patiently("values", { values: open.slice(at, at + PIECE).join("\n") }, signal))
+    for (const row of await asked("values", { values: open.slice(at, at + PIECE).join("\n") }, signal))
       lists.set(row.value, row.never_block);
 }
 
@@ -40,7 +30,7 @@ export async function never_block_note(values, lists, signal) {
 async function inside(row, signal) {
   let before = 0;
   do {
-    const answer = await patiently("newest", { within: row.value, before, limit: 200 }, signal);
+    const answer = await asked("newest", { within: row.value, before, limit: 200 }, signal);
     before = answer.before;
     row.inside = (row.inside || 0) + answer.objects.length;
     row.authors.push(...answer.objects.map((each) => ({ agency: each.author })));
@@ -64,14 +54,14 @@ function pieces_of(texts) {
 
 // Two requests are under way at a time, so that the node does not wait for the browser.
 async function look(values, rows, bar) {
-  const asked = pieces_of(values),
+  const parts = pieces_of(values),
     pieces = [];
   let next = 0,
     done = 0;
   const work = async () => {
-    while (next < asked.length) {
+    while (next < parts.length) {
       const at = next++;
-      pieces[at] = await patiently("values", { values: asked[at].join("\n") }, bar.signal);
+      pieces[at] = await asked("values", { values: parts[at].join("\n") }, bar.signal);
       done += pieces[at].length;
       bar.step(done, values.length, t("pasted.going", { count: done, all: values.length }));
     }

@@ -2,7 +2,7 @@
 import "./inbox.words.js";
 import { cause } from "./causes.js";
 import { markdown } from "./markdown.js";
-import { badge, distance, el, foreign, person, tlp, when } from "./show.js";
+import { badge, distance, el, foreign, icon, person, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
@@ -27,7 +27,12 @@ export function matter(each, page) {
       class: "matter" + (seen ? " seen" : each.urgent ? " urgent" : each.due ? " due" : ""),
       "data-key": each.id + (seen ? "!" : ""),
     },
-    el("p", { class: each.cause?.length > LONG ? null : "cause" }, each.said ?? cause(each)),
+    el(
+      "p",
+      { class: each.cause?.length > LONG ? null : "cause" },
+      each.urgent && !seen && icon("alerts"),
+      each.said ?? cause(each),
+    ),
     each.text && el("blockquote", {}, each.text.length > 400 ? foreign(each.text, 400) : markdown(each.text)),
     el(
       "p",

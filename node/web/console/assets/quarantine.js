@@ -1,11 +1,12 @@
-// Quarantine: what waits for a decision before it may block, with every value. The field `entry` opens one entry's values.
+// Quarantine: one table of what waits for a decision before it may block. The field `entry` puts one entry first.
 import "./quarantine.words.js";
 import { may, request, told } from "./act.js";
-import { button, dialog, progress, toast } from "./forms.js";
-import { address, badge, card, el, empty, foreign, head, line, problem, put, style, when } from "./show.js";
-import { has, sentence, t, t_or } from "./words.js";
+import { button, check, choice, dialog, field, progress, toast } from "./forms.js";
+import { address, badge, el, empty, foreign, head, line, plain, problem, put, style, when } from "./show.js";
+import { cut, joined, long_table, patiently } from "./terms.js";
+import { sentence, t, t_or } from "./words.js";
 
-await style("act.css");
+await Promise.all([style("act.css"), style("agency.css")]);
 
 const VALUES_SHOWN = 1000;
 
@@ -59,44 +60,114 @@ async function values_load(entry, place, signal) {
   }
 }
 
-function entry_card(entry, open, page) {
+const why = (entry) =>
+  entry.list ? sentence("held.by.list", { list: foreign(entry.list, 64) }) : t_or("held.why." + entry.reason, entry.reason);
+
+// An entry has one flagged value, or else all that a partner sent in some time.
+function content(entry, opened, signal) {
+  if (entry.value) return el("a", { class: "value", href: address("search", { value: entry.value }) }, cut(entry.value, 120));
   const place = el("div", { class: "fields" }),
-    key = "held.why." + entry.reason;
-  const title = () =>
-    has(key) ? sentence(key, { agency: foreign(entry.from, 80), list: foreign(entry.list, 64) }) : foreign(entry.from);
-  const count = t(entry.counted ? "found" : "found.least", { count: entry.objects });
-  const decides = (verb, kind = undefined) => {
-    const note = () => [el("p", {}, title(), " (", count, ")."), el("p", {}, t(`held.${verb}.note`))];
-    const press = async () => {
-      if (!(await dialog(t("held." + verb), note(), t("held." + verb), () => request("held " + verb, { number: entry.entry }))))
-        return;
-      toast(t("held.done"));
-      await page.reload();
-    };
-    return button(t("held." + verb), press, kind);
+    count = t(entry.counted ? "found" : "found.least", { count: entry.objects }),
+    node = el("details", { open: opened }, el("summary", {}, count), place);
+  node.addEventListener("toggle", () => values_load(entry, place, signal), { once: true });
+  return node;
+}
+
+// Each entry is a decision of its own in the ledger. Those that the node refuses stay, and are counted.
+async function decide(verb, entries, page) {
+  const objects = entries.reduce((sum, entry) => sum + entry.objects, 0),
+    place = el("div", {}),
+    refusals = [];
+  const submit = async () => {
+    const bar = progress(t("held.deciding"), page.signal);
+    put(place, bar.node);
+    for (const [at, entry] of entries.entries()) {
+      if (bar.signal.aborted || !place.isConnected) break;
+      await patiently(() => request("held " + verb, { number: entry.entry })).catch((error) => refusals.push(error));
+      bar.step(at + 1, entries.length);
+    }
   };
-  if (open) values_load(entry, place, page.signal);
-  else
-    put(
-      place,
-      el(
-        "p",
-        {},
-        button(t("held.show"), () => values_load(entry, place, page.signal), "link"),
-      ),
-    );
-  return card(
-    el(
-      "div",
-      { class: "about" },
-      el("h2", {}, title()),
-      badge(t_or("held.state." + entry.state, entry.state), entry.state === "waits" ? "warn" : ""),
-      el("span", { class: "quiet" }, count, " · ", when(entry.since)),
-    ),
+  const names = entries.slice(0, 5).map((entry) => foreign(entry.value || entry.from, 80));
+  const fields = [
+    el("p", {}, el("strong", {}, t("found", { count: objects })), ": ", joined(names), entries.length > 5 && " …"),
+    el("p", {}, t(`held.${verb}.note`)),
     place,
-    may("decide") &&
-      el("div", { class: "buttons" }, entry.state === "waits" ? [decides("release", "main"), decides("refuse")] : decides("undo")),
+  ];
+  await dialog(t("held." + verb), fields, t("held." + verb), submit);
+  if (!place.hasChildNodes()) return;
+  if (refusals.length > 0) toast(new Error(t("held.refused", { count: refusals.length }) + " " + refusals[0].message));
+  else toast(t("held.done"));
+  await page.reload();
+}
+
+function sieve(entries, fields, changed) {
+  const any = ["", t("held.any")],
+    among = (key) => [...new Set(entries.map((entry) => entry[key]).filter(Boolean))].sort();
+  const states = among("state").map((state) => [state, t_or("held.state." + state, state)]),
+    first = entries.find((entry) => String(entry.entry) === fields.entry)?.state ?? "waits";
+  const node = el(
+    "form",
+    { class: "sieve", oninput: changed, onsubmit: (event) => event.preventDefault() },
+    field(t("held.contains"), { name: "part", type: "search", autocomplete: "off", spellcheck: "false" }),
+    choice(t("source"), "from", [any, ...among("from").map((name) => [name, plain(name, 60)])]),
+    choice(t("held.list"), "list", [any, ...among("list").map((name) => [name, plain(name, 60)])]),
+    choice(t("state"), "state", [any, ...states], first),
   );
+  const fits = () => {
+    const { part, ...exact } = Object.fromEntries(new FormData(node)),
+      wanted = String(part).trim().toLowerCase();
+    return entries.filter(
+      (entry) =>
+        entry.value.toLowerCase().includes(wanted) && Object.entries(exact).every(([key, value]) => !value || entry[key] === value),
+    );
+  };
+  return { node, fits };
+}
+
+function listing(entries, page) {
+  const place = el("div", { class: "held" }),
+    buttons = el("div", { class: "buttons" }),
+    chosen = new Set(),
+    filter = sieve(entries, page.fields, () => draw());
+  const waiting = entries.filter((entry) => entry.state === "waits"),
+    opened = (entry) => String(entry.entry) === page.fields.entry || (waiting.length === 1 && entry === waiting[0]);
+  // The buttons decide on what is ticked, or else on all that the filter shows.
+  const offer = () => {
+    const shown = filter.fits(),
+      ticked = shown.filter((entry) => chosen.has(entry));
+    const one = (verb, kind) => {
+      const some = (ticked.length > 0 ? ticked : shown).filter((entry) => (entry.state === "waits") !== (verb === "undo")),
+        which = t(ticked.length > 0 ? "held.ticked" : "held.shown", { count: some.length });
+      return some.length > 0 && button([t("held." + verb), " ", which], () => decide(verb, some, page), kind);
+    };
+    put(buttons, may("decide") && [one("release", ticked.length > 0 ? "main" : ""), one("refuse"), one("undo")]);
+  };
+  const box = (entry) =>
+    check(el("span", { class: "unseen" }, t("held.tick"), " ", foreign(entry.value || entry.from, 60)), {
+      checked: chosen.has(entry),
+      onchange: (event) => {
+        chosen[event.target.checked ? "add" : "delete"](entry);
+        offer();
+      },
+    });
+  const state = (entry) => badge(t_or("held.state." + entry.state, entry.state), entry.state === "waits" ? "warn" : "");
+  const columns = [
+    {
+      head: t("held.what"),
+      cell: (entry) => el("div", { class: "chosen" }, may("decide") && box(entry), content(entry, opened(entry), page.signal)),
+    },
+    { head: t("source"), cell: (entry) => foreign(entry.from, 80), class: "party" },
+    { head: t("act.reason"), cell: why, class: "party" },
+    { head: t("state"), cell: state, class: "tight" },
+    { head: t("time"), cell: (entry) => when(entry.since), class: "tight" },
+  ];
+  const draw = () => {
+    const shown = filter.fits();
+    put(place, shown.length > 0 ? long_table(t("page.quarantine"), columns, shown, 100) : empty(t("held.no.match")));
+    offer();
+  };
+  draw();
+  return [el("p", { class: "quiet" }, t("held.note")), filter.node, buttons, place];
 }
 
 /** @param {import("./app.js").Page} page */
@@ -110,10 +181,9 @@ export async function show(page) {
   const chosen = (entry) => String(entry.entry) === page.fields.entry;
   const rank = (entry) => (chosen(entry) ? 0 : entry.state === "waits" ? 1 : 2);
   entries.sort((one, other) => rank(one) - rank(other) || other.entry - one.entry);
-  const cards = entries.map((entry, at) => entry_card(entry, at === 0 && rank(entry) < 2, page));
   put(
     page.main,
     head(t("page.quarantine")),
-    entries.length === 0 ? empty(t("held.none"), t("held.none.next")) : [el("p", { class: "quiet" }, t("held.note")), cards],
+    entries.length === 0 ? empty(t("held.none"), t("held.none.next")) : listing(entries, page),
   );
 }

@@ -161,7 +161,7 @@ const has_steps = (row) => !["author", "unknown"].includes(style_of(row.state)[3
 
 function row_node(row) {
   const [tone, , done] = style_of(row.state);
-  const refusal = row.may === false && row.rule ? why(row) + " [" + row.rule + "]" : "";
+  const refusal = row.may === false && row.rule ? why(row) : "";
   const detail =
     row.state === "refused"
       ? refusal
@@ -233,14 +233,15 @@ export function reach_picture(title, rows, object = undefined) {
   return picture(title, drawing(sorted), listing(title, sorted, object));
 }
 
-/** Replaces a picture, and keeps the user's choice of picture or table. @param {Element} place @param {...any} parts */
+/** Replaces a picture, and keeps its table open or shut. @param {Element} place @param {...any} parts */
 export function redraw(place, ...parts) {
-  const switches = () => /** @type {HTMLElement[]} */ ([...place.querySelectorAll(".picture .switch button")]);
-  const chosen = switches().findIndex((each) => each.getAttribute("aria-pressed") === "true"),
-    focused = switches().findIndex((each) => each === document.activeElement);
+  /** @type {() => HTMLDetailsElement} */
+  const folded = () => place.querySelector(".as-table"),
+    open = folded()?.open,
+    focused = folded()?.contains(document.activeElement);
   put(place, parts);
-  switches()[chosen]?.click();
-  switches()[focused]?.focus({ preventScroll: true });
+  if (open && folded()) folded().open = true;
+  if (focused) folded()?.querySelector("summary").focus({ preventScroll: true });
 }
 
 const recall_line = (answer) =>
@@ -289,8 +290,14 @@ export function reach_of(object, signal, title = t("reach")) {
   return place;
 }
 
-/** A page may show several agencies' objects, so the title names a foreign author. @type {import("./slots.js").Slots["reach"]} */
+/**
+ * This node does not know who else has a partner's object. So that gets one line, which opens to whom the policy would let it go.
+ * @type {import("./slots.js").Slots["reach"]}
+ */
 export function object_reach(object, page) {
-  const title = object.author === page.user.agency ? t("reach.own") : t("reach.of", { agency: plain(object.author, 60) });
-  return page.user.role !== "reader" && reach_of(object, page.signal, title);
+  if (page.user.role === "reader") return null;
+  if (object.author === page.user.agency) return reach_of(object, page.signal, t("reach.own"));
+  const node = el("details", { class: "rest" }, el("summary", {}, t("reach.of", { agency: plain(object.author, 60) })));
+  node.addEventListener("toggle", () => node.append(reach_of(object, page.signal)), { once: true });
+  return node;
 }

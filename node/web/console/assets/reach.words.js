@@ -3,7 +3,10 @@ import { words } from "./words.js";
 
 words({
   "reach": ["Who has this", "Wer hat das"],
-  "reach.of": ["Who has what {agency} wrote", "Wer hat, was {agency} schrieb"],
+  "reach.of": [
+    "Only {agency} knows who else has this. Who may have it from us?",
+    "Wer das sonst hat, weiß nur {agency}. Wer darf es von uns bekommen?",
+  ],
   "reach.own": ["Who has what we wrote", "Wer hat, was wir schrieben"],
   "reach.nobody": ["No other agency is concerned.", "Keine andere Behörde ist betroffen."],
   "reach.refused": ["refused", "abgelehnt"],

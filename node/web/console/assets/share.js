@@ -6,7 +6,7 @@ import { never_block_note } from "./lookup.js";
 import { reach_of, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
-import { searched } from "./terms.js";
+import { searched, type_name } from "./terms.js";
 import { t } from "./words.js";
 
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
@@ -62,7 +62,7 @@ function source(first, changed) {
 
 // --- the review ---
 
-const name_of = (row) => row.value || row.type || t("share.line", { line: row.line });
+const name_of = (row) => row.value || (row.type && type_name(row.type)) || t("share.line", { line: row.line });
 
 // `toggle` leaves an object out or takes it back in; without it the list is final.
 function review(rows, toggle = null, most = ROWS_SHOWN) {
@@ -76,14 +76,14 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
     ordered = [...refusals.values(), others].flat();
   const refusal = (row) => {
     const same = refusals.get(row.reason),
-      text = [foreign(why(row)), row.rule === "input" ? "" : ` [${row.rule}]`];
+      text = foreign(why(row));
     return same[0] === row && el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
   };
   const name = (row) => {
     const text = [
       row.values > 0 ? el("span", { class: "value" }, foreign(row.value, 120)) : foreign(name_of(row), 120),
       row.values > 1 ? el("span", { class: "quiet" }, " ", t("share.values", { count: row.values - 1 })) : null,
-      row.value && row.type !== "indicator" ? el("span", { class: "quiet" }, " · ", foreign(row.type, 40)) : null,
+      row.value && row.type !== "indicator" ? el("span", { class: "quiet" }, " · ", type_name(row.type)) : null,
     ];
     const onchange = (event) => toggle(row.number, event.target.checked);
     return [

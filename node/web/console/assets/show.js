@@ -27,9 +27,12 @@ export function el(tag, props, ...children) {
 /** Replaces what is in `parent`. @param {Element} parent @param {...Content} children */
 export const put = (parent, ...children) => parent.replaceChildren(...nodes(children));
 
+const sheets = {};
 /** Loads a page's style sheet. @param {string} href */
 export const style = (href) =>
-  new Promise((onload) => document.head.append(el("link", { rel: "stylesheet", href, onload, onerror: onload })));
+  (sheets[href] ??= new Promise((onload) =>
+    document.head.append(el("link", { rel: "stylesheet", href, onload, onerror: onload })),
+  ));
 
 /** The address of a page; empty fields are left out. @param {string} name @param {Record<string, any>} fields */
 export function address(name, fields = {}) {
@@ -53,6 +56,27 @@ export function svg(tag, props, ...children) {
   node.append(...nodes(children));
   return node;
 }
+
+// Strokes on a grid of 20 by 20.
+const icons = {
+  inbox: "M3 11l2-7h10l2 7v5H3zM3 11h4l1 2h4l1-2h4",
+  week: "M3 17h14M5.5 14V9M10 14V4M14.5 14V7",
+  search: "M13 13l4 4M14.5 9a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0",
+  dossiers: "M5 3h7l3 3v11H5zM8 9h4M8 13h4",
+  cases: "M3 7h14v9H3zM7 7V4h6v3M3 11h14",
+  share: "M10 12V3M6.5 6.5L10 3l3.5 3.5M4 11v6h12v-6",
+  sent: "M17 3L3 9l6 2 2 6zM17 3l-8 8",
+  requests: "M3 4h14v9H9l-4 4v-4H3z",
+  alerts: "M10 3l8 14H2zM10 8.5v4M10 14.8v.1",
+  quarantine: "M10 2.5l6 2V10c0 3.5-2.5 6-6 7.5C6.5 16 4 13.5 4 10V4.5zM8.5 8v4M11.5 8v4",
+  partners:
+    "M12 4.5a2 2 0 1 1-4 0 2 2 0 0 1 4 0M6.5 15a2 2 0 1 1-4 0 2 2 0 0 1 4 0M17.5 15a2 2 0 1 1-4 0 2 2 0 0 1 4 0" +
+    "M9 6.5L5.5 13M11 6.5l3.5 6.5M7 15h6",
+  manage: "M3 6h14M3 14h14M7 3.5v5M13 11.5v5",
+};
+/** @param {string} name */
+export const icon = (name) =>
+  svg("svg", { class: "icon", viewBox: "0 0 20 20", "aria-hidden": "true" }, svg("path", { d: icons[name] }));
 
 // --- foreign text ---
 
@@ -232,17 +256,12 @@ export function table(caption, columns, rows, props = {}) {
   return el("table", props, top, el("tbody", {}, body));
 }
 
-/** A section with a picture, and a switch to the table that says the same. @param {string} title @param {...Element} views */
-export function picture(title, ...views) {
-  const drawing = el("div", { class: "drawing", tabindex: "0", role: "region", "aria-label": title }, views[0]),
-    panes = [drawing, el("div", {}, views[1])];
-  const buttons = ["as.picture", "as.table"].map((key, at) => el("button", { type: "button", onclick: () => choose(at) }, t(key)));
-  const choose = (chosen) =>
-    panes.forEach((pane, at) => {
-      pane.hidden = at !== chosen;
-      buttons[at].setAttribute("aria-pressed", String(at === chosen));
-    });
-  choose(0);
-  const both = el("div", { class: "switch", role: "group", "aria-label": title }, buttons);
-  return el("section", { class: "picture" }, el("div", { class: "bar" }, el("h2", {}, title), both), panes);
-}
+/** A section with a picture. The table that says the same is folded below it. @param {string} title @param {...Element} views */
+export const picture = (title, ...views) =>
+  el(
+    "section",
+    { class: "picture" },
+    el("h2", {}, title),
+    el("div", { class: "drawing", tabindex: "0", role: "region", "aria-label": title }, views[0]),
+    el("details", { class: "as-table" }, el("summary", {}, t("as.table")), views[1]),
+  );

@@ -92,3 +92,15 @@ export function text_address(page, text, most) {
 export const search_address = (text) => text_address("search", text, 2000);
 /** The text of such an address; empty if it is gone. @param {Record<string, string>} fields */
 export const searched = (fields) => (fields.value || lists[Number(fields.list) - 1] || "").trim();
+
+/** A long series of requests may be faster than the node allows. @template Result @param {() => Promise<Result>} work */
+export async function patiently(work) {
+  for (;;) {
+    try {
+      return await work();
+    } catch (error) {
+      if (error.status !== 429) throw error;
+      await new Promise((resume) => setTimeout(resume, 300));
+    }
+  }
+}

@@ -112,7 +112,7 @@ export function timeline(value) {
   const timed = (row) => ({ ...row, at: Date.parse(row.at) || 0, until: Date.parse(row.until) || 0 });
   const events = value.events.map(timed).sort((a, b) => a.at - b.at),
     scores = value.scores.map(timed);
-  if (events.length === 0 || scores.length === 0) return null;
+  if (events.length < 2 || scores.length === 0) return null;
   const end = scores.at(-1).at,
     now = end - AHEAD,
     place = el("div", { class: "fitted" });

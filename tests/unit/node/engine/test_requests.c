@@ -57,7 +57,7 @@ static int teardown(void **state) {
 #define FOR_READERS                                                                                                                \
     ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct "        \
     "show,person status,"                                                                                                          \
-    "own passphrase,dossier gather,dossier list,dossier values,dossier value,publication list,publication show,"
+    "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,"
