@@ -120,6 +120,7 @@ class Browser:
         if webdriver is None or not shutil.which("chromedriver"):
             skip("python3-selenium and chromium-driver are not here: `make check-all` gets them")
         self.profile = tempfile.mkdtemp()
+        self.serious = []  # what axe-core has found
         options = webdriver.ChromeOptions()
         for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
                      "--user-data-dir=" + self.profile,
@@ -137,6 +138,8 @@ class Browser:
     def close(self):
         self.driver.quit()
         shutil.rmtree(self.profile, ignore_errors=True)
+        if AXE:
+            check_equal(self.serious, [], "axe-core has found nothing serious")
 
     def size(self, width, height=860):
         self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
@@ -206,7 +209,7 @@ class Browser:
             check_equal(self.faults(), [], "%s has no faults at %d pixels, %s" % (name, width, "dark" if dark else "light"))
             check_equal(self.driver.execute_script("return document.documentElement.scrollWidth > %d" % width), False, "and fits")
             if AXE:
-                check_equal(self.axe(), [], "and axe-core finds nothing serious")
+                self.serious += [(name, width, *each) for each in self.axe()]
             if PICTURES:
                 self.size(width, min(2400, max(860, self.driver.execute_script("return document.documentElement.scrollHeight"))))
                 self.picture("%s-%d" % (name, width))

@@ -2,7 +2,8 @@
    publish`.
 
    Fields: text; step ("read": only list the objects, "check": a dry run, "send"); tlp; to (a set expression); prose (take the
-   indicators out of a running text); leave (numbers of objects to leave out, with commas between); own_source; marks (encoded, in
+   indicators out of a running text); leave (numbers of objects to leave out, with commas between); title, summary and source
+   (of a report, which is the last row); own_source; marks (encoded, in
    hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value, values,
    tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format, accepted,
    known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not taken],
@@ -15,6 +16,7 @@
 #include "node/control/fetch_wire.h"
 #include "node/control/items_body.h"
 #include "node/control/requests_publish.h"
+#include "node/formats/cover.h"
 #include "node/formats/derived.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/jsontree.h"
@@ -66,6 +68,8 @@ struct sharing {
     struct left_out left_out;
     struct buf notes; /* the readers' remarks, each ended by a zero */
     struct derived derived;
+    struct cover_words words;
+    struct cover cover;
     struct report report; /* of a running text */
     struct jsontree tree;
     struct arena arena;
@@ -117,7 +121,10 @@ static bool form_take(struct sharing *sharing) {
             return refuse(sharing, ERR_RANGE, "leave: give numbers of objects");
         sharing->left[number / 8] |= (uint8_t)(1u << number % 8);
     }
-    return marks_take(sharing);
+    sharing->words = (struct cover_words){console_text(sharing->ask, "title"), console_text(sharing->ask, "summary"),
+                                          console_text(sharing->ask, "source")};
+    const char *fault = cover_words_fault(&sharing->words);
+    return fault ? refuse(sharing, ERR_RANGE, fault) : marks_take(sharing);
 }
 
 /* The text to publish. Of a running text only the values are taken: its sentences may say more than the user wants to share. */
@@ -272,6 +279,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
         row->state = "left";
     } else {
         kind_count(sharing, item, row);
+        if (sharing->words.title.size > 0) cover_add(&sharing->cover, item);
         if (sharing->submits) item_submit(sharing, item, place, row);
     }
     buf_clear(&sharing->markings.used);
@@ -329,11 +337,26 @@ static bool input_look(struct sharing *sharing, struct bytes input) {
     return (err != ERR_MEMORY && !derived->full) || refuse(sharing, ERR_TOO_BIG, "the input is too large to be checked");
 }
 
+/* The report comes last, so that it names only what the node has taken. */
+static enum err cover_read(struct sharing *sharing) {
+    if (!frame_send(sharing)) return OK;
+    for (const struct row *row = sharing->rows; row < sharing->rows + sharing->count; row++)
+        if (row->type.size > 0 && strcmp(row->state, "refused") == 0) cover_drop(&sharing->cover, row->id);
+    struct cover parts = sharing->cover;
+    sharing->cover = (struct cover){0};
+    const enum err err = cover_deliver(&parts, &sharing->options, &sharing->words);
+    cover_free(&parts);
+    return err;
+}
+
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
     enum intake_format format = INTAKE_AUTO;
     sharing->left_out.count = 0;
     buf_clear(&sharing->notes);
-    const enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
+    enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
+    if (err != ERR_MEMORY && sharing->words.title.size > 0) err = cover_read(sharing);
+    cover_free(&sharing->cover);
+    sharing->cover = (struct cover){0};
     if (err == ERR_MEMORY) refuse(sharing, err, err_text(err));
     return format;
 }

@@ -69,12 +69,15 @@ def share(page, node, police, energy, press):
     shows(page, {police.name: "planned", press.name: "unchosen", energy.name: "unchosen"}, "the preview follows the choice")
     send(page)
     page.sees("5 objects were sent")
-    shows(page, {police.name: "sent", press.name: "unsent", energy.name: "unsent"}, "the picture has the recipient")
+    shows(page, {police.name: "sent"}, "the picture has the recipient")
     page.judge("share-sent")
     check(all(police.finds(value) for value in VALUES), "the recipient has all five")
     check(not stored(police, "wiki.ours.example") and not police.finds("left.evil.example") and not energy.finds(VALUES[0]),
           "but not those left out, and nobody else has any")
     check_equal(sent_to(node, stored(node, VALUES[0])[0]["object"]["id"], (police, energy, press)), {police.name}, "`why` agrees")
+    page.click("Open the publication")
+    page.click(VALUES[0], "main tbody")
+    shows(page, {police.name: "sent", press.name: "unsent", energy.name: "unsent"}, "one part's picture has the others too")
     page.click("Table", ".picture")
     rows = {cells[0]: (cells[1], cells[3]) for cells in page.driver.execute_script(
         "return [...document.querySelectorAll('.picture tbody tr')].map((row) => [...row.cells].map((cell) => cell.innerText))")}
@@ -84,7 +87,7 @@ def share(page, node, police, energy, press):
 
 
 def share_prose_and_file(page, place, police):
-    page.click("Share more")
+    page.go("Share")
     page.fill("Values", "The actor phished staff last week.\nIts server was prose[.]evil[.]com at first.\nWe are still looking.")
     page.sees("running text", "prose.evil.com")
     events = sorted(glob.glob(os.path.join(EVENTS, "*", "*.json")), key=os.path.getsize)
@@ -200,7 +203,7 @@ def permit_and_recall(page, node, police, energy, press):
     page.click("Recall")
     must(lambda: states(page).get(police.name) == "not reached", 20, "an agency that is away has not erased it", page.text)
     page.go("Sent")
-    page.sees("one receipt missing", MARKUP, VALUES[0])
+    page.sees("one receipt missing", MARKUP, "to police.example")
     page.judge("sent")
     page.open(node, "#sent?id=" + made)
     police.start()
@@ -209,6 +212,40 @@ def permit_and_recall(page, node, police, energy, press):
     receipts = node("recall", "status", made, "--json").value["receipts"]
     check_equal({each["agency"]: each["state"] for each in receipts if each["agency"] != node.name}, states(page),
                 "as `recall status` says")
+
+
+def publication(page, node, police):
+    """Values with a title become a report. Sent has one row for it, and a recall from its dossier takes its parts too."""
+    values = ["wave-%d.evil.example" % number for number in range(4)]
+    page.go("Share")
+    page.fill("Values", "\n".join(values + ["unsent.evil.example"]))
+    page.fill("Title", "Heron wave " + MARKUP)
+    page.fill("Summary", "Four hosts of one **campaign**.")
+    page.fill("Source", "https://vendor.example/heron")
+    page.click("unsent.evil.example", ".review")
+    page.click(police.name, ".recipients")
+    page.sees("5 objects will be sent")
+    page.judge("share-titled")
+    send(page)
+    must(lambda: police("show", "heron", "wave").code == 0, 20, "the partner gets a report", page.text)
+    told = police("show", "heron", "wave", "--json").value
+    check_equal((sorted(each["title"] for each in told["parts"] if each["section"] == "value"), told["missing"]), (values, 0),
+                "which names what was sent, and nothing else")
+    page.open(node, "#sent?words=wave-2.evil")
+    page.sees("4 indicators", "to " + police.name)
+    check_equal(len(page.all(".subjects > li")), 1, "Sent has one row for it")
+    page.click("Heron wave", ".subjects")
+    shows(page, {police.name: "sent"}, "with its readers")
+    page.judge("publication")
+    page.click("Read the report")
+    page.sees("Four hosts of one campaign", "Indicators")
+    page.click("Recall", "main")
+    page.sees("All its 5 objects are recalled")
+    page.fill("Reason", "the wrong agency")
+    page.click("Recall")
+    shows(page, {police.name: "erased"}, "the recipient erases it")
+    check(not any(stored(police, value) for value in values), "with all its parts")
+    page.judge("publication-recalled")
 
 
 def evidence(page, place, node):
@@ -414,7 +451,7 @@ def flagged(place):
         page.fill("Value contains", "mirror")
         page.click("Refuse all 9")
         page.click("Refuse")
-        page.sees("Release all 9")
+        page.sees("probe-0.example")
         page.all(".held input")[0].click()
         ticked = page.texts(".held a.value")[0]
         page.click("Release the ticked one")
@@ -448,6 +485,7 @@ def day(place):
         correct(page, node, police, energy)
         stale_correction(page, node, police)
         drafts(page, node, police)
+        publication(page, node, police)
         evidence(page, place, node)
         requests(page, node, police)
         alerts(page, node, police, energy, press)
@@ -465,50 +503,6 @@ def day(place):
     check({"publish", "recall", "permission grant", "request send", "request tell", "alert seen", "held release",
            "evidence export"} <= acts,
           "the ledger has each action under the analyst's name", acts)
-
-
-@story
-def hit(place):
-    """Open, type, Ask: one partner knows the value. The hit leads to a request."""
-    nodes = node, police = place.mesh("cert.example", "police.example", start=False)
-    web.enable(node)
-    web.configure(node, "web.second_factor", "optional")
-    for one, other in (nodes, nodes[::-1]):
-        with open(os.path.join(one.dir, "policy.yaml"), "w") as file:
-            file.write("version: 1\nagencies: {%s: {hit_no_hit: yes}}\nexits: {console: {own_records: yes}}\n" % other.name)
-    place.start(*nodes)
-    terms = b"""agreement: Police
-parties: [self, police.example]
-clauses: [{from: any, to: any, label_max: TLP:RED}]
-hit_no_hit: {kinds: [domain]}
-"""
-    agreement = node("agreement", "propose", place.path("agreement.yaml", terms), "--json").value["id"]
-    must(lambda: police("agreement", "sign", agreement).code == 0, 20, "both agree to answer")
-    for each in nodes:
-        each("case", "open", "lark", "--tlp", "amber", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
-    police("case", "add", "lark", "--value", "listed.example")
-    check_equal(police("hit", "offer", "lark", "--to", node.name).code, 0, "the partner lists its case")
-    must(lambda: web.listens(node) and node("hit", "ask", "lark", "other.example").code == 1, 30, "and answers", node.log_tail)
-    page = Browser()
-    try:
-        page.enter(node, "anna", "analyst", "--may", "requests,records")
-        page.go("Hits")
-        page.fill("Values or persons", "listed.example\n" + HOSTILE)
-        page.click("Ask", "main")
-        page.sees("value 2 cannot be asked")
-        page.wrong()  # the refusal is in the browser's log
-        page.fill("Values or persons", "listed.example")
-        page.click("Ask", "main")
-        page.sees("same value")
-        page.judge("hit")
-        check_equal([each["agency"] for each in node("hit", "found", "--json").value["hits"]], [police.name], "`hit found` agrees")
-        page.click("Ask for more")
-        page.click("Send")
-        must(lambda: [each["about"] for each in police("request", "list", "--json").value["requests"]] == ["listed.example"], 20,
-             "the drafted request arrives", page.text)
-        check_equal(page.wrong(), [], "the browser has nothing to complain about")
-    finally:
-        page.close()
 
 
 @story

@@ -119,7 +119,14 @@ def morning(page, node):
               "Operation Ghost", "1 concerns us")
     check_equal([each.get_attribute("data-key") for each in page.all("li.matter")],
                 [each["id"] for each in node("matter", "--json").value["matters"]], "the command line has the same matters")
+    page.sees("120 indicators", "and 119 more")
     page.judge("inbox")
+    page.all("main form.filter input")[0].send_keys("known-77.example", Keys.ENTER)
+    must(lambda: page.texts("main:not([aria-busy]) h1") == ["All that arrived"], 20, "the search answers", page.text)
+    check_equal(len(page.all(".subjects > li")), 1, "a list without a report is one row, found by any of its values")
+    page.click("about known-", ".subjects")
+    page.sees("Its parts", "known-77.example")
+    page.go("Inbox")
 
 
 def campaign(page, node):
@@ -130,6 +137,11 @@ def campaign(page, node):
     check_equal(len(page.all("#part-value tbody tr")), len(values), "the page has the indicators that `comity show` has")
     check(0 < len(page.all("svg.graph .box")) <= 50, "the graph has at most 50 boxes")
     page.judge("report")
+    check_equal(len(page.all(".graph .line .tip")), len(page.all(".graph .line")), "each line has an arrow")
+    check("uses" in [each.text for each in page.all(".graph .line text")], "and verbs stand beside them")
+    boxes = len(page.all("svg.graph .box"))
+    page.all(".box.bundle")[0].send_keys(Keys.ENTER)
+    check(len(page.all("svg.graph .box")) > boxes, "a bundle opens")
     page.click("Table", ".picture:has(.graph)")
     check(page.all(".picture:has(.graph) tbody tr")[0].is_displayed(), "and a table")
 
@@ -261,12 +273,12 @@ def readme(page, node, police):
     node.publish_good([report] + parts, "TLP:AMBER", [police])
     must(lambda: police.finds("login-8.example"), 30, "a partner has the report")
     page.open(node, "#dossier?id=" + report["id"])
-    page.sees("Since Monday", "ministry.example")
+    page.sees("Since Monday", "Who has this publication", "police.example")
     page.judge("own-report")
     if os.environ.get("COMITY_README_PICTURE"):
         page.size(1200, 960)
         page.driver.refresh()
-        page.sees("ministry.example")
+        page.sees("Who has this publication")
         with open(os.path.join(ROOT, "deploy", "manual", "console.png"), "wb") as file:
             file.write(png.small(page.driver.get_screenshot_as_png()))
 

@@ -19,7 +19,6 @@ words({
     ["one more character", "{count} more characters"],
     ["ein weiteres Zeichen", "{count} weitere Zeichen"],
   ],
-  "more.all": ["Show all of it", "Alles zeigen"],
   "error.other": ["This did not work. Try again.", "Das hat nicht geklappt. Versuchen Sie es noch einmal."],
   "error.OFFLINE": [
     "The node cannot be reached. This page resumes as soon as it answers.",

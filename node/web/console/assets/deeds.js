@@ -3,7 +3,7 @@ import "./deeds.words.js";
 import { may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
-import { object_rows, reach_picture } from "./reach.js";
+import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
 import { address, el, foreign, plain, put, table } from "./show.js";
 import { text_address } from "./terms.js";
 import { t, t_or } from "./words.js";
@@ -13,7 +13,6 @@ import { t, t_or } from "./words.js";
 
 const RECALL_BY_AUTHOR = 1; // enum recall_cause
 const SIGHTINGS = ["seen", "false_positive", "expired"]; // in the order of enum sighting_kind
-const CONTAINERS = ["report", "grouping"];
 const ONE_VALUE = /^(\[[a-z0-9-]+:[A-Za-z0-9_.'-]+ = ')((?:[^'\\]|\\.)*)('\])$/;
 
 const unescaped = (text) => text.replace(/\\(.)/g, "$1");
@@ -25,20 +24,36 @@ function go(page, place) {
   location.hash = place;
 }
 
-/** @param {Shown[]} objects @param {Page} page */
-export async function recall(objects, page) {
-  const single = objects.length === 1;
+const reason_field = () =>
+  field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note"));
+
+/** Recalls this object alone. @param {Shown} object @param {Page} page */
+export async function recall(object, page) {
   const fields = [
-    single && el("p", {}, el("strong", {}, foreign(objects[0].title, 160))),
+    el("p", {}, el("strong", {}, foreign(object.title, 160))),
     el("p", {}, t("recall.note")),
-    objects.some((object) => CONTAINERS.includes(object.type)) && el("p", { class: "problem" }, t("recall.parts")),
-    single ? reach_picture(t("reach"), holders(await reach_told(objects[0], page))) : null,
-    field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note")),
+    CONTAINERS.includes(object.type) && el("p", { class: "problem" }, t("recall.parts")),
+    reach_picture(t("reach"), holders(await reach_told(object, page))),
+    reason_field(),
   ];
-  const ids = objects.map((object) => object.id),
-    submit = (values) => request("recall", { cause: RECALL_BY_AUTHOR, reason: values.reason, ids });
-  if (await dialog(t("recall.title", { count: objects.length }), fields, t("deed.recall"), submit, { kind: "danger" }))
-    await go(page, address("sent", single ? { id: ids[0] } : {}));
+  const submit = (values) => request("recall", { cause: RECALL_BY_AUTHOR, reason: values.reason, ids: [object.id] });
+  if (await dialog(t("recall.title"), fields, t("deed.recall"), submit, { kind: "danger" }))
+    await go(page, address("sent", { id: object.id }));
+}
+
+/** Recalls a publication with all its parts. @param {any} whole an answer of "publication show" @param {Page} page */
+export async function whole_recall(whole, page) {
+  const { parts, kept } = await told("publication recall", { id: whole.id, dry_run: true }, page.signal);
+  const fields = [
+    el("p", {}, el("strong", {}, foreign(whole.title, 160))),
+    el("p", {}, t("publication.recall.parts", { count: parts }), " ", t("recall.note")),
+    kept > 0 && el("p", { class: "notice" }, t("publication.recall.kept", { count: kept })),
+    reach_picture(t("reach"), reader_rows(whole)),
+    reason_field(),
+  ];
+  const submit = (values) => told("publication recall", { id: whole.id, reason: values.reason });
+  const done = await dialog(t("publication.recall.title"), fields, t("deed.recall"), submit, { kind: "danger" });
+  if (done) await go(page, address("sent", { id: done.id }));
 }
 
 // --- corrections ---
@@ -169,16 +184,23 @@ export async function evidence(object) {
 
 // --- buttons ---
 
-/** @param {Shown} object @param {Page} page */
-export const object_buttons = (object, page) => [
-  may("share") &&
-    object.own && [
-      button(t("deed.correct"), () => correct(object, page)),
-      button(t("deed.recall"), () => recall([object], page), "danger"),
-    ],
-  may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
-  may("evidence") && button(t("deed.evidence"), () => evidence(object)),
-];
+/** A report or a MISP event stands for its whole publication. @param {Shown} object @param {Page} page */
+export function object_buttons(object, page) {
+  const covers = CONTAINERS.includes(object.type),
+    stored = object.type !== "x-misp-event"; // an event is no object: its id here is that of an attribute
+  const take_back = async () =>
+    covers ? whole_recall(await told("publication show", { id: object.id, limit: 1 }, page.signal), page) : recall(object, page);
+  return [
+    may("share") &&
+      object.own && [
+        stored && button(t("deed.correct"), () => correct(object, page)),
+        button(t("deed.recall"), take_back, "danger"),
+      ],
+    may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
+    may("evidence") && stored && button(t("deed.evidence"), () => evidence(object)),
+    el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
+  ];
+}
 
 const leads = (text, name, fields) => button(text, () => (location.hash = address(name, fields)));
 

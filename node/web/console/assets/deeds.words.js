@@ -13,10 +13,7 @@ words({
     ["Share the unknown one", "Share the {count} unknown ones"],
     ["Den unbekannten Wert teilen", "Die {count} unbekannten Werte teilen"],
   ],
-  "recall.title": [
-    ["Recall this object", "Recall {count} objects"],
-    ["Dieses Objekt zurückrufen", "{count} Objekte zurückrufen"],
-  ],
+  "recall.title": ["Recall one object", "Ein Objekt zurückrufen"],
   "recall.note": [
     "Every recipient's node erases all versions and confirms it. This cannot be undone.",
     "Der Knoten jedes Empfängers löscht alle Fassungen und bestätigt es. Das lässt sich nicht rückgängig machen.",
@@ -70,9 +67,6 @@ words({
 
   "sent.none": ["This agency has sent nothing that you may see.", "Diese Behörde hat nichts gesendet, was Sie sehen dürfen."],
   "sent.none.next": ["Share something", "Etwas teilen"],
-  "sent.choose": ["Choose", "Wählen"],
-  "sent.choose.first": ["First tick the objects to recall.", "Haken Sie zuerst die Objekte an, die zurückgerufen werden sollen."],
-  "sent.recall.chosen": ["Recall the chosen ones", "Gewählte zurückrufen"],
   "sent.recalls": ["Recalls", "Rückrufe"],
   "sent.erased": ["Who has erased it", "Wer es gelöscht hat"],
   "sent.gone": ["No longer stored here", "Hier nicht mehr gespeichert"],
@@ -92,4 +86,35 @@ words({
   "correct.of.description": ["Description", "Beschreibung"],
   "correct.of.confidence": ["Confidence", "Sicherheit"],
   "correct.of.x_comity_correction": ["Reason", "Grund"],
+  "publication.objects": [
+    ["1 object", "{count} objects"],
+    ["1 Objekt", "{count} Objekte"],
+  ],
+  "publication.to": ["to", "an"],
+  "publication.to.all": ["to all partners", "an alle Partner"],
+  "publication.recalled": ["recalled", "zurückgerufen"],
+  "publication.find": ["Title, value or agency", "Titel, Wert oder Behörde"],
+  "publication.search": ["Search", "Suchen"],
+  "publication.unfound": ["No publication has these words.", "Keine Veröffentlichung enthält diese Wörter."],
+  "publication.none": ["Nothing has arrived yet.", "Bisher ist nichts eingegangen."],
+  "publication.parts": ["Its parts", "Ihre Teile"],
+  "publication.part": ["Value or name", "Wert oder Name"],
+  "publication.read": ["Read the report", "Bericht lesen"],
+  "publication.open": ["All that came with it", "Alles, was dazugehört"],
+  "publication.recall": ["Recall all of it", "Ganz zurückrufen"],
+  "publication.recall.title": ["Recall a publication", "Eine Veröffentlichung zurückrufen"],
+  "publication.recall.parts": [
+    ["Its one object is recalled.", "All its {count} objects are recalled."],
+    ["Ihr einziges Objekt wird zurückgerufen.", "Alle ihre {count} Objekte werden zurückgerufen."],
+  ],
+  "publication.recall.kept": [
+    [
+      "One of them is also in another publication, and stays with its readers.",
+      "{count} of them are also in other publications, and stay with their readers.",
+    ],
+    [
+      "Eines davon gehört auch zu einer anderen Veröffentlichung und bleibt bei deren Empfängern.",
+      "{count} davon gehören auch zu anderen Veröffentlichungen und bleiben bei deren Empfängern.",
+    ],
+  ],
 });

@@ -37,6 +37,7 @@ function folded(source) {
 }
 
 const is_event = (each) => each.type === "x-misp-event";
+const acted_on = (each) => ({ ...each, id: each.stored.object.id, title: title_of(each) });
 
 function statement(each, dossier, page) {
   const line = [
@@ -54,7 +55,7 @@ function statement(each, dossier, page) {
     ),
     each.text && folded(each.text),
     stored_facts(each.stored, is_event(each)),
-    !is_event(each) && el("div", { class: "buttons" }, slots.object?.({ ...each, title: title_of(each) }, page)),
+    el("div", { class: "buttons" }, slots.object?.(acted_on(each), page)),
   );
 }
 
@@ -240,7 +241,7 @@ export async function show(page) {
     top(dossier),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
     beside.length > 0 ? el("div", { class: "columns" }, statements, el("div", { class: "column" }, beside)) : statements,
-    !is_event(first) && slots.reach?.({ ...first, title: title_of(first) }, page),
+    slots.reach?.(acted_on(first), page),
     graph(dossier, main.clientWidth - 84),
     attack(of(dossier, "technique")),
     values("value", of(dossier, "value")),

@@ -163,4 +163,5 @@ words({
     ["{from} is replaced by {to}", "{from} are replaced by {to}"],
     ["{from} ist durch {to} ersetzt", "{from} sind durch {to} ersetzt"],
   ],
+  "graph.fold": ["Bundle them again", "Wieder bündeln"],
 });

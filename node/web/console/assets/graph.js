@@ -1,15 +1,21 @@
-// graph: a dossier's relationships in fixed columns. Indicators are bundled by kind, and what does not fit a column by count.
+// graph: a dossier's relationships in fixed columns. Indicators are bundled by kind, and what does not fit a column by count. A
+// click takes some boxes out of a bundle.
 import "./dossier.words.js";
-import { address, picture, plain, svg, svg_text } from "./show.js";
+import { button } from "./forms.js";
+import { address, el, picture, plain, put, svg, svg_text } from "./show.js";
 import { cut, kind_name, link_to, long_table, sources, title_of, type_name } from "./terms.js";
 import { has, number, t } from "./words.js";
 
 const COLUMNS = ["actor", "campaign", "malware", "value", "other"];
-const COLUMN_MOST = 10; // boxes, so that the picture has at most 50
+const COLUMN_MOST = 10; // boxes, so that the picture begins with at most 50
+const OPENED = 12; // boxes that one click takes out of a bundle
 const HIGH = 38,
   GAP = 10,
   PASSAGE = 2, // the height of a place where lines cross a column
   TOP = 28,
+  LINE = 14, // of a name
+  VERB = 92, // room between columns
+  WIDE_LEAST = 124,
   ARC = 30; // room at the left for lines within the first column
 
 const classes = {
@@ -25,7 +31,7 @@ function column_of(part) {
 }
 
 // The columns' boxes, and the box of each part that has a relationship. Those with the most relationships get a box of their own.
-function boxes_make({ parts, relationships }) {
+function boxes_make({ parts, relationships }, opened) {
   const degree = new Map(),
     box_of = new Map(),
     columns = new Map(COLUMNS.map((name) => [name, new Map()]));
@@ -42,7 +48,9 @@ function boxes_make({ parts, relationships }) {
           : part.section === "technique"
             ? "technique"
             : "#" + at;
-    if (!boxes.has(key) && boxes.size >= COLUMN_MOST - 1) key = "rest";
+    if (opened.has(part)) key = "#" + at;
+    else if (!boxes.has(key) && [...boxes.values()].filter((box) => !opened.has(box.parts[0])).length >= COLUMN_MOST - 1)
+      key = "rest";
     if (!boxes.has(key)) boxes.set(key, { key, column: name, parts: [], lines: [] });
     boxes.get(key).parts.push(part);
     box_of.set(at, boxes.get(key));
@@ -78,7 +86,9 @@ function lines_make({ relationships }, box_of) {
 // A line that ran behind a box would seem to end there. So each gets a passage through the columns on its way, which it shares
 // with the other lines of its left box. Its `way` is its stops from left to right.
 function ways_make(columns, lines) {
-  columns.forEach((boxes, at) => boxes.forEach((box) => Object.assign(box, { at, high: HIGH, passages: [], beside: [] })));
+  columns.forEach((boxes, at) =>
+    boxes.forEach((box) => Object.assign(box, { at, high: HIGH + LINE * (box.name.length - 1), passages: [], beside: [] })),
+  );
   for (const line of lines) {
     const [left, right] = line.from.at <= line.to.at ? [line.from, line.to] : [line.to, line.from];
     for (let at = left.at + left.passages.length + 1; at < right.at; at++) {
@@ -140,51 +150,89 @@ function path(line, wide) {
   return `M${first.x + wide} ${first.y}` + stops.map(step).join("");
 }
 
-function box_draw(box, wide, subject) {
-  const [title, below] = label(box),
-    [part] = box.parts,
-    letters = Math.floor((wide - 18) / 7.7),
-    top = box.y - HIGH / 2;
+// A name in lines of so many letters. A long word breaks behind a punctuation mark if it has one.
+function wrapped(text, letters) {
+  const lines = [""];
+  for (const piece of plain(text, 8 * letters).match(new RegExp(`[^\\s./-]{1,${letters - 1}}[\\s./-]?|.`, "gsu")) ?? []) {
+    if ((lines.at(-1) + piece).trimEnd().length > letters) lines.push("");
+    lines[lines.length - 1] += piece;
+  }
+  return lines;
+}
+
+function box_draw(box, wide, subject, open) {
+  const [part] = box.parts,
+    bundle = box.parts.length > 1,
+    top = box.y - box.high / 2;
   const shape = [
-    svg("rect", { x: box.x, y: top, width: wide, height: HIGH, rx: 6 }),
-    svg("rect", { class: "mark", x: box.x + 1, y: top + 7, width: 3, height: HIGH - 14, rx: 1.5 }),
-    svg_text({ x: box.x + 12, y: top + 16, class: "name" }, title, letters),
-    svg_text({ x: box.x + 12, y: top + 30, class: "below" }, below, letters),
+    svg("rect", { x: box.x, y: top, width: wide, height: box.high, rx: 6 }),
+    svg("rect", { class: "mark", x: box.x + 1, y: top + 7, width: 3, height: box.high - 14, rx: 1.5 }),
+    box.name.map((text, at) => svg("text", { x: box.x + 12, y: top + 16 + LINE * at, class: "name" }, text)),
+    svg_text({ x: box.x + 12, y: top + box.high - 8, class: "below" }, label(box)[1], Math.floor((wide - 30) / 6)),
+    bundle && svg("path", { class: "plus", d: `M${box.x + wide - 17} ${top + box.high - 12}h10m-5 -5v10` }),
   ];
-  const props = { class: ["box", box.column, part === subject ? "subject" : "", box.parts.length > 1 ? "bundle" : ""].join(" ") };
+  const props = { class: ["box", box.column, part === subject ? "subject" : "", bundle ? "bundle" : ""].join(" ") };
   const href = part.value ? address("search", { value: part.value }) : address("dossier", { id: part.id });
-  const node = box.parts.length > 1 || part === subject ? svg("g", props, shape) : svg("a", { ...props, href }, shape);
+  const onkeydown = (event) => {
+    if (event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    open(box);
+  };
+  const node = bundle
+    ? svg("g", { ...props, role: "button", tabindex: "0", "aria-expanded": "false", onclick: () => open(box), onkeydown }, shape)
+    : svg(part === subject ? "g" : "a", { ...props, href: part !== subject && href }, shape);
   for (const type of ["pointerenter", "pointerleave", "focusin", "focusout"])
     node.addEventListener(type, () => box.lines.forEach((line) => line.node?.classList.toggle("lit", /enter|in$/.test(type))));
   return node;
 }
 
-/** @param {any} dossier @param {number} room pixels that the picture may fill; it scrolls if it needs more */
-export function graph(dossier, room) {
-  if (dossier.relationships.length < 2) return null;
-  const { box_of, columns } = boxes_make(dossier),
+// The verb stands beside the end that has fewer lines, unless another one stands there already.
+function line_draw(line, wide, taken) {
+  const [left, right] = [line.way[0], line.way.at(-1)],
+    level = left.at === right.at,
+    verbs = [...line.verbs].join(", ");
+  const tip = (box) => {
+    const [x, back] = box === left && !level ? [box.x + wide, 8] : [box.x, -8];
+    return `M${x} ${box.y}l${back} -4v8z`;
+  };
+  const places = [
+    { x: right.x - 10, y: right.y - 6, "text-anchor": "end" },
+    { x: left.x + wide + 10, y: left.y - 6, "text-anchor": "start" },
+  ];
+  const key = (place) => Math.round(place.x / (wide + VERB / 2)) + " " + Math.round(place.y / 12) + " " + place["text-anchor"];
+  const place = (left.lines.length < right.lines.length ? places.reverse() : places).find((each) => !taken.has(key(each)));
+  if (place && !level) taken.add(key(place));
+  return svg(
+    "g",
+    { class: "line" },
+    svg("title", {}, plain([label(line.from)[0], verbs, label(line.to)[0]].join(" · "))),
+    svg("path", { d: path(line, wide), "stroke-width": 1.2 + Math.min(2, Math.log2(line.count) / 2) }),
+    svg("path", { class: "tip", d: tip(line.to) }),
+    place && !level && svg("text", place, plain(verbs, 17)),
+  );
+}
+
+function drawn(dossier, room, opened, open) {
+  const { box_of, columns } = boxes_make(dossier, opened),
     lines = lines_make(dossier, box_of);
   const boxes = columns.flat(),
-    width = Math.min(Math.max(room, 176 * columns.length), 340 * columns.length),
-    wide = Math.min(210, ((width - ARC) / columns.length) * 0.78),
+    gaps = columns.length - 1,
+    wide = Math.min(230, Math.max(WIDE_LEAST, (room - ARC - 2 - VERB * gaps) / columns.length)),
+    between = Math.min(180, Math.max(VERB, (room - ARC - 2 - wide * columns.length) / Math.max(1, gaps))),
+    width = ARC + 2 + wide * columns.length + between * gaps,
     names = columns.map(([box]) => t("graph." + box.column));
+  for (const box of boxes) box.name = wrapped(label(box)[0], Math.floor((wide - 18) / 7.7));
   ways_make(columns, lines);
-  const height = arrange(columns);
-  for (const stop of columns.flat()) stop.x = ARC + (stop.at * (width - ARC - wide - 2)) / Math.max(1, columns.length - 1);
-  for (const line of lines.filter((each) => each.from !== each.to)) {
-    const said = [label(line.from)[0], [...line.verbs].join(", "), label(line.to)[0]].join(" · ");
-    line.node = svg(
-      "path",
-      { d: path(line, wide), "stroke-width": 1.2 + Math.min(4, Math.log2(line.count) / 1.5) },
-      svg("title", {}, plain(said)),
-    );
-  }
+  const height = arrange(columns),
+    taken = new Set();
+  for (const stop of columns.flat()) stop.x = ARC + stop.at * (wide + between);
+  for (const line of lines.filter((each) => each.from !== each.to)) line.node = line_draw(line, wide, taken);
   const drawing = svg(
     "svg",
     { class: "graph", width, height, viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": t("graph") },
     columns.map(([stop], at) => svg("text", { x: stop.x, y: 12, class: "heading" }, names[at])),
     lines.map((line) => line.node),
-    boxes.map((box) => box_draw(box, wide, dossier.parts[0])),
+    boxes.map((box) => box_draw(box, wide, dossier.parts[0], open)),
   );
   const end = (box) => (box.parts.length === 1 ? link_to(box.parts[0], 60) : cut(label(box).join(": "), 80));
   const table = [
@@ -195,4 +243,27 @@ export function graph(dossier, room) {
     { head: t("source"), cell: (line) => sources([...line.sources]), class: "name" },
   ];
   return picture(t("graph"), drawing, long_table(t("graph"), table, lines));
+}
+
+/** @param {any} dossier @param {number} room pixels that the picture may fill; it scrolls if it needs more */
+export function graph(dossier, room) {
+  if (dossier.relationships.length < 2) return null;
+  const node = el("div", { class: "long" }),
+    opened = new Set();
+  const change = (parts) => {
+    const { scrollLeft } = node.querySelector(".drawing");
+    if (parts.length === 0) opened.clear();
+    for (const part of parts) opened.add(part);
+    draw();
+    Object.assign(node.querySelector(".drawing"), { scrollLeft });
+    /** @type {HTMLElement} */ (node.querySelector(".drawing")).focus({ preventScroll: true });
+  };
+  const draw = () =>
+    put(
+      node,
+      drawn(dossier, room, opened, (box) => change(box.parts.slice(0, OPENED))),
+      opened.size > 0 && button(t("graph.fold"), () => change([])),
+    );
+  draw();
+  return node;
 }

@@ -3,12 +3,14 @@
 import "./inbox.words.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
+import { publication_list, publication_search, publications } from "./publications.js";
 import { address, badge, date, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
-import { subject_list, subjects } from "./subjects.js";
+import { subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
 import { number, sentence, t } from "./words.js";
 
 const RISING_LEAST = 10; // objects in a period, below which nothing is called rising
+const ARRIVED_SHOWN = 12;
 const MATTERS_SHOWN = 3; // of one group
 
 // The visit before this one. Reloading the page within an hour is the same visit.
@@ -148,15 +150,23 @@ function agencies(today) {
   return rows.length > 0 && section(t("new.by"), el("ul", { class: "plain subjects bare" }, rows.slice(0, 12).map(item)));
 }
 
+function arrivals([{ publications: rows, cursor }, { subjects: reports }], today, since) {
+  const recent = rows.filter((row) => Date.parse(row.time) >= Date.parse(today.until) - today.hours * 3600e3),
+    concerned = new Map(reports.map((each) => [each.id, each.concerns]));
+  return el(
+    "section",
+    {},
+    el("div", { class: "bar" }, el("h2", {}, t("arrived")), publication_search("publications")),
+    recent.length > 0 ? publication_list(recent, since, concerned) : empty(t("nothing.new")),
+    (cursor !== 0 || recent.length < rows.length) && el("p", {}, el("a", { href: "#publications" }, t("page.publications"))),
+  );
+}
+
 // --- the page ---
 
 function draw([today, open, arrived, mesh], hours, since, page) {
   const period = (each) =>
     el("a", { href: address("inbox", { hours: each }), "aria-current": each === hours && "true" }, t("hours." + each));
-  const none =
-    today.now > 0
-      ? empty(t("arrived.loose", { count: today.now }), el("a", { href: "#feed" }, t("arrived.feed")))
-      : empty(t("nothing.new"), el("a", { href: "#dossiers" }, t("arrived.earlier")));
   return [
     head(
       t("page.inbox"),
@@ -170,12 +180,7 @@ function draw([today, open, arrived, mesh], hours, since, page) {
     el(
       "div",
       { class: "columns inbox" },
-      el(
-        "div",
-        { class: "column" },
-        waiting(open, mesh, page),
-        section(t("arrived"), arrived.subjects.length > 0 ? subject_list(arrived, { hours, limit: 20 }, page.signal, since) : none),
-      ),
+      el("div", { class: "column" }, waiting(open, mesh, page), arrivals(arrived, today, since)),
       el("div", { class: "column" }, concerns(today), agencies(today)),
     ),
   ];
@@ -186,13 +191,21 @@ export async function show(page) {
   const { main, fields, signal, user, fresh } = page,
     since = last_visit(user),
     hours = Number(fields.hours || (Date.now() - since > 24 * 3600e3 ? 168 : 24)) === 168 ? 168 : 24;
-  const load = () =>
-    Promise.all([
+  let arrived = null;
+  /** @type {() => Promise<any>} */
+  const load = async () => {
+    const [today, open, mesh] = await Promise.all([
       ask("today", { hours }, signal),
       matters(signal, { limit: 500 }),
-      subjects({ hours, limit: 20 }, signal),
       user.role !== "reader" && ask("mesh", {}, signal),
     ]);
+    // Sorting objects into publications reads them, so it is repeated only when their number has changed.
+    if (arrived?.count !== today.now) {
+      const lists = [publications({ side: "received", limit: ARRIVED_SHOWN }, signal), subjects({ hours, limit: 20 }, signal)];
+      arrived = { count: today.now, lists: await Promise.all(lists) };
+    }
+    return [today, open, arrived.lists, mesh];
+  };
   put(main, draw(await load(), hours, since, page));
   fresh(load, (answers) => draw(answers, hours, since, page));
 }

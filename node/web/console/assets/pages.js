@@ -19,6 +19,7 @@ const holds = (right) => (user) => user.rights.includes(right);
 /** @type {Record<string, Entry>} */
 export const pages = {
   inbox: { section: "read", counts: [], title: ["Inbox", "Eingang"] },
+  publications: { under: "inbox", title: ["All that arrived", "Alles Eingegangene"] },
   week: { section: "read", title: ["The week", "Die Woche"] },
   search: { section: "read", title: ["Look up", "Nachschlagen"] },
   feed: { under: "search", beside: true, title: ["Feed", "Feed"] },

@@ -40,11 +40,15 @@ const STATES = {
   unknown: ["", "none", 0, "unknown"],
   unchosen: ["", "none", 0, "no"],
   unsent: ["", "none", 0, "no"],
+  "nothing recalled": ["warn", "solid", 1, "yes"],
 };
 const ORDER = Object.keys(STATES),
   STEPS = ["sent", "received", "seen", "erased"],
   ROWS_MAX = 24,
   QUIET_MAX = 4; // agencies that have nothing to do with the object; more of them become one row
+
+/** The types that stand for a whole publication. */
+export const CONTAINERS = ["report", "grouping", "x-misp-event"];
 
 const PAUSE_MS_MAX = 600000;
 
@@ -118,6 +122,10 @@ export function object_rows(answer) {
   }
   return [...rows.values()];
 }
+
+/** @param {any} whole an answer of "publication show" @returns {Row[]} */
+export const reader_rows = (whole) =>
+  whole.readers.map((each) => ({ ...each, detail: each.linked || each.state === "erased" ? "" : t("reach.no.link") }));
 
 // --- the picture ---
 
@@ -263,24 +271,17 @@ const recall_line = (answer) =>
     ),
   );
 
-/**
- * The reach of an object, kept up to date while a delivery or a recall is under way. Each look is a row of the ledger, so the
- * pauses grow, and end after half an hour.
- * @param {{id: string, author?: string}} object
- * @param {AbortSignal} signal
- * @param {string} title
- */
-export function reach_of(object, signal, title = t("reach")) {
+// Keeps a picture up to date while a delivery or a recall is under way. Each look is a row of the ledger, so the pauses grow, and
+// end after half an hour. `draw` returns the parts, and whether they may still change.
+function followed(load, draw, signal) {
   const place = el("div", { class: "reach-of" }, el("p", { class: "quiet" }, t("wait")));
   let shown = "";
   const look = async (pause) => {
     try {
-      const answer = await told("reach object", { name: object.id, note: object.author }, signal),
-        rows = object_rows(answer);
-      if (JSON.stringify(answer) !== shown)
-        redraw(place, reach_picture(title, rows, object), answer.recalled ? recall_line(answer) : null);
+      const answer = await load(),
+        [parts, moving] = draw(answer);
+      if (JSON.stringify(answer) !== shown) redraw(place, parts);
       shown = JSON.stringify(answer);
-      const moving = answer.waiting > 0 || rows.some((row) => row.state === "waits" || (row.state === "sent" && answer.own));
       if (moving && pause < PAUSE_MS_MAX) setTimeout(() => place.isConnected && !signal.aborted && look(1.5 * pause), pause);
     } catch (error) {
       if (!signal.aborted) put(place, problem(error));
@@ -290,12 +291,31 @@ export function reach_of(object, signal, title = t("reach")) {
   return place;
 }
 
+/** @param {{id: string, author?: string}} object @param {AbortSignal} signal @param {string} title */
+export function reach_of(object, signal, title = t("reach")) {
+  const draw = (answer) => {
+    const rows = object_rows(answer),
+      moving = answer.waiting > 0 || rows.some((row) => row.state === "waits" || (row.state === "sent" && answer.own));
+    return [[reach_picture(title, rows, object), answer.recalled && recall_line(answer)], moving];
+  };
+  return followed(() => told("reach object", { name: object.id, note: object.author }, signal), draw, signal);
+}
+
+/** The readers of all parts of an own publication. @param {string} id its own, or a part's @param {AbortSignal} signal */
+export function publication_reach(id, signal) {
+  const settled = (row) => ["sent", "erased", "nothing recalled"].includes(row.state);
+  const draw = (whole) => [reach_picture(t("reach.whole"), reader_rows(whole)), !whole.readers.every(settled)];
+  return followed(() => told("publication show", { id, limit: 1 }, signal), draw, signal);
+}
+
 /**
  * This node does not know who else has a partner's object. So that gets one line, which opens to whom the policy would let it go.
  * @type {import("./slots.js").Slots["reach"]}
  */
 export function object_reach(object, page) {
   if (page.user.role === "reader") return null;
+  if (object.author === page.user.agency && CONTAINERS.includes(object.type)) return publication_reach(object.id, page.signal);
+  if (object.type === "x-misp-event") return null;
   if (object.author === page.user.agency) return reach_of(object, page.signal, t("reach.own"));
   const node = el("details", { class: "rest" }, el("summary", {}, t("reach.of", { agency: plain(object.author, 60) })));
   node.addEventListener("toggle", () => node.append(reach_of(object, page.signal)), { once: true });

@@ -90,4 +90,7 @@ words({
   "rule.retain": ["its retention limit is missing, past or too long", "die Speicherfrist fehlt, ist abgelaufen oder zu lang"],
   "rule.tlp": ["its TLP label does not allow this", "seine TLP-Kennzeichnung erlaubt das nicht"],
   "rule.user": ["it is outside your label and groups", "es liegt außerhalb Ihrer Kennzeichnung und Gruppen"],
+  "reach.whole": ["Who has this publication", "Wer diese Veröffentlichung hat"],
+  "reach.no.link": ["no link at present", "zurzeit keine Verbindung"],
+  "reach.nothing recalled": ["nothing recalled from it", "dort nichts zurückgerufen"],
 });

@@ -1,9 +1,9 @@
 // Share: paste or drop something, review what was read, choose label and recipients, see who gets it, and send. With the field
 // `answer`, the objects answer that request for information.
 import { lacking, may, request, told } from "./act.js";
-import { area, button, check, toast } from "./forms.js";
+import { area, button, check, field, toast } from "./forms.js";
 import { never_block_note } from "./lookup.js";
-import { reach_of, why } from "./reach.js";
+import { publication_reach, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
 import { searched, type_name } from "./terms.js";
@@ -58,6 +58,17 @@ function source(first, changed) {
     take(event.dataTransfer.files[0]).catch(toast);
   });
   return { node, text: () => content ?? pasted.querySelector("textarea").value };
+}
+
+// With a title, the node adds a report that names all the objects.
+function about(changed) {
+  const fields = [
+    field(t("share.title"), { name: "title", autocomplete: "off" }, t("share.title.note")),
+    area(t("share.summary"), { name: "summary", rows: 3 }),
+    field(t("share.source"), { name: "source", autocomplete: "off", placeholder: t("share.source.hint") }),
+  ];
+  const node = el("form", { class: "card fields", oninput: changed, onsubmit: (event) => event.preventDefault() }, fields);
+  return { node, words: () => Object.fromEntries([...new FormData(node)].map(([key, text]) => [key, String(text).trim()])) };
 }
 
 // --- the review ---
@@ -149,17 +160,16 @@ async function answer_tell(id, asker, answer) {
 }
 
 function result(page, answer, note) {
-  const first = answer.rows.find((row) => row.state === "goes") ?? answer.rows.find((row) => row.state === "known");
+  const first = answer.rows.filter((row) => row.state === "goes").pop() ?? answer.rows.find((row) => row.state === "known");
   const next = [
     button(t("share.again"), () => (page.fields.answer ? (location.hash = "#share") : page.reload())),
-    el("a", { href: address("sent") }, t("share.see")),
+    first && el("a", { href: address("publications", { id: first.id }) }, t("share.open")),
   ];
-  const title = first && t("share.reach", { name: plain(name_of(first), 60) });
   put(
     page.main,
     head(counts(answer, "sending.done"), el("div", { class: "buttons" }, next)),
     note ? el("p", {}, note) : null,
-    first ? reach_of({ id: first.id, author: page.user.agency }, page.signal, title) : null,
+    first ? publication_reach(first.id, page.signal) : null,
     section(t("share.review"), review(answer.rows.filter((row) => row.state !== "left"))),
   );
   page.main.querySelector("h1").focus();
@@ -179,6 +189,8 @@ export async function show(page) {
     prose = null;
     form.changed();
   });
+
+  const cover = about(() => form.changed());
 
   const toggle = (number, taken) => {
     left[taken ? "delete" : "add"](number);
@@ -211,7 +223,7 @@ export async function show(page) {
   };
   const content = () =>
     input.text().trim()
-      ? { text: input.text(), prose: prose ? "yes" : "", leave: [...left].join(","), marks: asked?.marks ?? "" }
+      ? { text: input.text(), ...cover.words(), prose: prose ? "yes" : "", leave: [...left].join(","), marks: asked?.marks ?? "" }
       : null;
   const sent = async (answer) => {
     page.draft(null);
@@ -232,9 +244,9 @@ export async function show(page) {
     el(
       "div",
       { class: "columns even" },
-      el("div", { class: "column" }, section(t("share.what"), input.node), reviewed),
+      el("div", { class: "column" }, section(t("share.what"), input.node, cover.node), reviewed),
       el("div", { class: "column" }, section(t("share.whom"), form.node)),
     ),
   );
-  page.draft({ begun: () => input.text().trim() !== "", resumed: form.changed });
+  page.draft({ begun: () => [input.text().trim(), ...Object.values(cover.words())].some(Boolean), resumed: form.changed });
 }

@@ -118,11 +118,7 @@ export function foreign(text, most = 300) {
   text = String(text ?? "");
   const letters = text.length > most ? Array.from(text) : null;
   if (!letters || letters.length <= most) return el("bdi", { class: "foreign" }, pieces(text));
-  const rest = el(
-    "button",
-    { type: "button", class: "more", "aria-label": t("more.all") },
-    t("more", { count: letters.length - most }),
-  );
+  const rest = el("button", { type: "button", class: "more" }, t("more", { count: letters.length - most }));
   const node = el("bdi", { class: "foreign" }, pieces(letters.slice(0, most).join("")), "… ", rest);
   rest.addEventListener("click", (event) => {
     event.preventDefault();
