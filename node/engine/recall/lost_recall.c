@@ -247,6 +247,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return false;
     bool done = !due || withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
+    if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
     if (!done) {
         /* Can this node read the recalled block, now or later? If the block's lost author node belongs to this agency, this node
            may still receive the epoch's secret later (ingest/lost_epochs.h). */

@@ -212,6 +212,9 @@ bool withdraw_waits(const struct engine *engine);
    items. No other node is told. */
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *marked);
+/* Repeats the receipt for a recall in a lost node's place. Two nodes may have made the same one, and the later waits anew. */
+void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                         uint64_t block);
 #define RECALL_DAMAGE_MS 1000 /* between attempts to read a recalled block */
 /* Can the pages be read from which the recall removes items? */
 bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall);

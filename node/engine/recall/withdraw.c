@@ -219,6 +219,14 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     return true;
 }
 
+void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                         uint64_t block) {
+    struct recall_row row;
+    if (recall_row_get(engine, node_id, block, &row) != OK || !recall_for_lost(engine, node_id, &row)) return;
+    const bool kept = row.state == RECALL_ERASED && holds_have(engine, node_id, block);
+    recall_receipt_say(engine, batch, node_id, &row, kept ? RECALL_KEPT : row.state);
+}
+
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block) {
     struct recall_row row = {.reader = OURS_YES, .recall.block = block};

@@ -98,9 +98,9 @@ static void start_all(struct run *run, unsigned slots) {
 
 /* A sibling does not renew the certificate of a node that seems dead, so its operator does. True: it was necessary. */
 static bool renewed(struct run *run, unsigned slot) {
-    if (run->world->now_ms < 60 * DAY || !HAS(mesh_running(run), slot) || mesh_links(run, slot)) return false;
+    if (run->world->now_ms < 60 * DAY || !HAS(mesh_running(run), slot)) return false;
     (void)mesh_look(run, slot, "matter list --json");
-    if (!mesh_said(run, "comity node renew")) return false;
+    if (!mesh_said(run, "the node certificate ended")) return false;
     mesh_must(run, slot, "node renew --key %s/%c.root.key", run->world->dir, slot_names[slot][0]);
     return true;
 }

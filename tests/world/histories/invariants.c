@@ -112,7 +112,10 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
             run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
         return;
     }
+    /* The answer does not wait for a reader that is not pinned, but lists it. */
+    bool unpinned_listed = mesh_said(run, "not pinned: may still have it");
     for (unsigned reader = 0; reader < SLOTS; reader++) {
+        if (unpinned_listed && model_belief(&run->model, slot, TOPIC_PIN(object->author, agency_of(reader))) != SURELY_ON) continue;
         const struct place *place = &run->places[reader];
         if (!HAS(run->model.living & ~slots_of(object->author), reader) || !place->shown.versions[number]) continue;
         bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
