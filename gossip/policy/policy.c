@@ -19,6 +19,7 @@ const struct policy_rule policy_rules[] = {
     {"exit.metrics", rule_exit_metrics, LOOK_EXIT, ANY},
     {"marking.unknown", rule_marking_unknown, LOOK_UNKNOWN, MARKED},
     {"exit.closed", rule_exit_closed, LOOK_EXIT, ANY},
+    {"kept.self", rule_kept, LOOK_AUTHOR | LOOK_EXIT, MARKED},
     {"publish.foreign", rule_author_own, LOOK_AUTHOR | LOOK_EXIT, ANY},
     {"reshare.own", rule_author_foreign, LOOK_AUTHOR | LOOK_EXIT, ANY},
     {"recipients.none", rule_recipients_none, LOOK_RECIPIENTS, ANY},

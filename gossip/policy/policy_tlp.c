@@ -71,6 +71,11 @@ bool rule_reader_preshared(struct policy_question *question) {
                        policy_reader_name(question), keyless ? keyless : "a node");
 }
 
+bool rule_kept(struct policy_question *question) {
+    return policy_to_agency(question) && question->marks->kept.size > 0 &&
+           policy_deny(question, "it is kept for this agency alone (--to self): publish its file or value to send it to others");
+}
+
 bool rule_author_own(struct policy_question *question) {
     return question->reader->exit == POLICY_PUBLISH && question->object->foreign &&
            policy_deny(question, "another agency is its author: it can be re-shared, not published");

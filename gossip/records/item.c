@@ -9,7 +9,7 @@
 
 #define ITEM_VERSION             1 /* without marks */
 #define ITEM_FIELDS              9
-#define ITEM_VERSION_LAST        3 /* 2 and 3: the same and, at the end, marks (marks_item_version) */
+#define ITEM_VERSION_LAST        4 /* 2 to 4: the same and, at the end, marks (marks_item_version) */
 #define ITEM_FIELDS_MARKED       10
 #define REFERENCE_BYTES_MIN      6           /* shorter ones are not worth a place */
 #define REFERENCE_TEXT_BYTES_MAX (16 * 1024) /* bounds the search for each value */

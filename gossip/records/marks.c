@@ -1,6 +1,7 @@
 #include "gossip/records/marks.h"
 
 #include "gossip/codec/schema_table.h"
+#include "gossip/records/list_id.h"
 
 #include <string.h>
 
@@ -53,11 +54,11 @@ SCHEMA_MAPPED(marks, NULL, UINT(pap, 0, PAP_RED), RECORD(iep, marks_iep), RECORD
               UINT(handling, 0, 15), LINE(handling_text, A_TEXT), RECORD_ROWS(grades, grade_count, marks_grade), NAMES_IN(purposes),
               LINE(legal_basis, A_NAME), LINE(case_ref, A_NAME), UINT(retain_until_ms), BITS(personal, police),
               BIN(group, MARKS_GROUP_BYTES, MARKS_GROUP_BYTES), LINE(unknown, A_TEXT), LINE(selector, A_TEXT),
-              UINT(sightings, 0, SIGHTINGS_TO_AUDIENCE));
+              UINT(sightings, 0, SIGHTINGS_TO_AUDIENCE), BIN(kept, LIST_ID_BYTES, LIST_ID_BYTES));
 
 bool marks_empty(const struct marks *marks) { return schema_empty(marks_schema(), marks); }
 
-unsigned marks_item_version(const struct marks *marks) { return marks->sightings != 0 ? 3 : 2; }
+unsigned marks_item_version(const struct marks *marks) { return marks->kept.size > 0 ? 4 : marks->sightings != 0 ? 3 : 2; }
 
 enum err marks_write(struct buf *out, const struct marks *marks) {
     size_t start = out->size;

@@ -89,6 +89,7 @@ struct marks {
     struct bytes unknown;     /* a marking that its author's node did not understand: such an object goes nowhere */
     struct bytes selector;    /* granular markings: the part that is the most restrictive, and rules for all of it */
     enum sightings_to sightings;
+    struct bytes kept; /* id of the list (list_id.h) in which its agency keeps it for its own nodes alone, or empty */
 };
 
 /* Puts a name where it belongs; what is there already stays. ERR_LIMIT, ERR_RANGE (empty, too long, control characters). */
@@ -101,7 +102,7 @@ bool marks_empty(const struct marks *marks);
 /* Appends the map, whose keys are the places in the table of marks.c. ERR_RANGE on a field beyond its limit; ERR_TOO_BIG. */
 enum err marks_write(struct buf *out, const struct marks *marks) MUST_USE;
 
-/* The version of an item that carries these marks: 2, or 3 where a key above 14 is said. */
+/* The version of an item that carries these marks: 2; 3 with `sightings`; 4 with `kept`. */
 unsigned marks_item_version(const struct marks *marks);
 
 /* Reads the next map of foreign bytes: canonical, not empty, every field in range. ERR_FORMAT, ERR_RANGE, ERR_TOO_BIG. */

@@ -21,6 +21,11 @@ REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN | BY_ANALYSTS, 
 /* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
 REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
         publish_commit)
+/* Makes the open publication, which names a list, that list's next edition. Send it before the items. ERR_DENIED: the edition looks
+   broken, and is not taken. */
+REQUEST(166, ASK_EDITION, "edition", TABLE(ask_edition), BY_LOGIN, OWN_ROW, edition_ask)
+/* After ASK_COMMIT: ends the objects of the list that the edition does not have. Reply: a document, once they are shown nowhere. */
+REQUEST(167, ASK_EDITION_END, "edition end", TABLE(ask_nothing), BY_LOGIN, OWN_ROW | CORRECTS, edition_end_ask)
 /* Queues for the named pinned agency the objects that were published for everybody, as far as it lacks them and may have them.
    Reply: [number of objects], once the queue is on disk. */
 REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, DISCLOSES | OWN_ROW, owed_ask)
@@ -54,8 +59,22 @@ struct ask_publish {
     unsigned labels;
     struct bytes who;
     struct scope scope;
+    /* The name of the list to which the objects belong; empty: none. A list is kept for this agency alone if the only recipient is
+       LIST_SELF. */
+    struct bytes list;
+    uint64_t valid_for_ms; /* the client has given indicators an end so far ahead; 0: it has not */
 };
 SCHEMA_FOR(ask_publish);
+
+/* What a first reading of an edition has found. */
+struct ask_edition {
+    uint64_t count;      /* objects with different ids */
+    uint64_t retracted;  /* rows that say themselves that they are no indicator any more */
+    uint64_t unreadable; /* other entries that are refused */
+    bool cut;            /* the input, or a file of it, could not be read to its end */
+    bool certain;        /* the user wants it taken however small it is */
+};
+SCHEMA_FOR(ask_edition);
 
 /* The outcome of publishing one item; `err` is an enum err. */
 struct told_item {
@@ -74,6 +93,7 @@ struct ask_recall {
     bool dry_run;
     struct schema_list ids;
     struct schema_list cursors;
+    struct bytes kept; /* with CONTROL_RECALL_BY_SOURCE: the id of the kept list whose objects are meant; empty: the agency's own */
 };
 SCHEMA_FOR(ask_recall);
 

@@ -1,4 +1,5 @@
 #include "node/engine/engine.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
@@ -55,6 +56,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     const struct draft *draft = publisher_store_entries(engine, action, &batch);
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
     if (draft->type == ENTRY_BLOCK) address_keep(engine, batch, draft);
+    if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, draft->seq, draft->list);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);
 }

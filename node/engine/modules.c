@@ -2,12 +2,14 @@
 
 #include "gossip/statements/alert.h"
 #include "gossip/statements/group_reply.h"
+#include "gossip/statements/left.h"
 #include "node/engine/admin/allowances.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/admin/root_keys.h"
 #include "node/engine/admin/scrub.h"
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/meetings.h"
+#include "node/engine/editions/edition.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/asking.h"
@@ -18,6 +20,8 @@
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/sharing/lapses.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/recall/left.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -117,6 +121,8 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_AUDIENCE, makeup_learned},
     {FACT_ADDRESS, makeup_addressed},
     {FACT_SOURCE_ENDED, traces_learned},
+    {FACT_LIST, list_facts_learned},
+    {FACT_LIST_BLOCK, list_facts_learned},
     {FACT_PUBLICATION, register_learned},
     {FACT_PUBLICATION_PARTS, register_learned},
     {FACT_PUBLICATION_RECALLED, register_learned},
@@ -143,6 +149,8 @@ static const struct module list[] = {
      .load = memory_sync_load,
      .work = memory_sync_work,
      .matters = memory_sync_matters},
+    {.name = "lists", STATE(list_rows), .load = list_facts_load, .free = list_facts_free},
+    {.name = "blocks of lists", STATE(list_blocks)},
     {.name = "withdraw",
      STATE(recalls),
      .load = recall_due_load,
@@ -160,6 +168,7 @@ static const struct module list[] = {
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
+    {.name = "objects that have left lists", STATE(left), .work = left_work, .free = left_free},
     {.name = "recalls of other nodes",
      STATE(awaited),
      .load = awaited_load,
@@ -344,6 +353,12 @@ static const struct module list[] = {
      .busy = publication_asking_busy,
      CLIENT(publication_asking),
      .left = publication_asking_end},
+    {.name = "editions",
+     STATE(editions_open),
+     .free = editions_free,
+     .matters = edition_matters,
+     CLIENT(edition),
+     .left = edition_left},
     {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
     {.name = "consistency", CLIENT(verifying), .left = consistency_end},
     {.name = "queries", CLIENT(query_client), .left = query_left},
@@ -447,6 +462,7 @@ static const struct message_type messages[] = {
     {SHARE_TYPE, reshare_take, false},
     {SIGHTING_TYPE, topic_hear, false},
     {SIGHTING_TOLD_TYPE, topic_hear, false},
+    {LEFT_TYPE, left_take, false},
     {RENEWAL_TYPE, renewal_take, false},
     {INQUIRY_TYPE, topic_hear, false},
     {INQUIRY_STATE_TYPE, topic_hear, true},

@@ -1,5 +1,8 @@
 /* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
 #include "node/control/items_body.h"
+#include "node/engine/editions/edition.h"
+#include "node/engine/policy/kept.h"
+#include "node/engine/publish/listing.h"
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/publications/parts.h"
@@ -51,7 +54,9 @@ static enum err audience_named(struct engine *engine, struct client *client, con
     for (uint32_t i = 0; i < count; i++) expressions[i] = pack_read_str(&reader);
     const char *why = principal_sends(engine, client, publication->everybody, expressions, count, publication->tlp);
     if (why) return server_refuse(client, ERR_DENIED, "%s; nothing was published", why);
-    enum err err = count > 0 ? recipients_resolve(engine, publication, expressions, count, rows, problem) : OK;
+    enum err err = count > 0 && !list_kept(publication->list)
+                       ? recipients_resolve(engine, publication, expressions, count, rows, problem)
+                       : OK;
     return err == OK ? OK : server_refuse(client, err, "%s", problem);
 }
 
@@ -76,7 +81,7 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
         return server_refuse(client, ERR_DENIED, "no recipient was named; nothing was published");
     /* this node's own agency has index 0, so a count of 1 selects only that agency */
     const size_t count = ask->to_all ? gossip_agency_count(engine->gossip) : 1;
-    enum err err = OK;
+    enum err err = listing_take(engine, client, ask);
     for (size_t i = 0; err == OK && i < count; i++) err = audience_agency(engine, client, i, rows);
     return err == OK ? audience_named(engine, client, &ask->recipients, rows) : err;
 }
@@ -86,6 +91,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
     struct buf rows = {0}, body = {0};
     parts_close(engine, client);
     publisher_drop(engine, publication);
+    edition_left(engine, client);
     publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
     if (err == OK) {
@@ -95,6 +101,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
         route_open(engine, client);
+        listing_open(engine, publication, frame->record);
         pack_write_array(&body, (uint32_t)publication->rows);
         buf_put(&body, bytes_of_buf(&rows));
         server_answer(client, FRAME_ANSWER_AUDIENCE, frame->tag, bytes_of_buf(&body));
@@ -269,7 +276,9 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         }
         publication->references = row.references;
         publication->answers = row.answers;
-        const struct bytes encoded = groups_mark(engine, group_id, row.encoded, &groups_of(engine)->marked);
+        struct buf *marked = &groups_of(engine)->marked;
+        const struct bytes encoded = list_kept(publication->list) ? kept_mark(publication->list, row.encoded, marked)
+                                                                  : groups_mark(engine, group_id, row.encoded, marked);
         if (row.flags & CONTROL_ITEM_FIRST) parts_close(engine, client);
         bool barred = item_barred(engine, client, encoded, &verdict);
         enum err err = barred ? OK : part_take(engine, client, encoded, row.flags, &verdict);
@@ -284,6 +293,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         }
         if (verdict.repeats && !publishing->route.queued) renewals_note(engine, publication);
         item_counted(engine, client, &verdict);
+        edition_note(client, encoded, &verdict);
         items_source(engine, client);
         if (verdict.err == OK) marking_answers_boxed(engine, client);
         if (verdict.err == OK) publishing->frame_accepted++;

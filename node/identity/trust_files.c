@@ -1,6 +1,7 @@
 #include "node/identity/trust_files.h"
 
 #include "crypto/agency_choice.h"
+#include "gossip/records/list_id.h"
 #include "node/base/dir.h"
 #include "node/identity/trust_admission.h"
 
@@ -214,7 +215,7 @@ enum err trust_name_for(const char *dir, const struct agency *agency, const char
     }
     name_derive(base, agency->name);
     snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%s", base);
-    for (unsigned number = 2; trust_name_known(dir, name) && number < TRUST_FILES_MAX; number++)
+    for (unsigned number = 2; (trust_name_known(dir, name) || strcmp(name, LIST_SELF) == 0) && number < TRUST_FILES_MAX; number++)
         snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%.59s-%u", base, number);
     return OK;
 }

@@ -28,6 +28,8 @@ static const struct example examples[] = {
      "publish bundle.json --tlp amber --to police.example,court.example"},
     {"Publish values, one per line, to a group except one of its members",
      "publish - --tlp green --to 'group:nightfall - court.example' < values.txt"},
+    {"Keep a public list for this agency's own tools, and end what has left it",
+     "publish values.txt --tlp clear --to self --edition drop"},
     {"Publish values as a report", "publish values.txt --tlp green --to-all --title 'Parcel phishing' --source 'our mail gateway'"},
     {"Publish each line of a stream as it comes, and print up to which line all is on disk",
      "publish - --follow --tlp green --to-all < values.txt"},

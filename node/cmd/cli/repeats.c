@@ -8,11 +8,11 @@ static const char *const limiting[] = {
     /* labels and handling */
     "tlp", "tlp-max", "pap", "level", "caveat", "handling", "handling-text", "purpose", "legal-basis",
     /* recipients */
-    "to", "again-to", "copy", "for", "publish-to", "releasable-to", "introduce", "sightings",
+    "to", "edition", "again-to", "copy", "for", "publish-to", "releasable-to", "introduce", "sightings",
     /* what somebody may see or do */
     "collections", "groups", "subscription", "filter", "exit", "history", "role", "admins", "threshold", "certificate",
     /* for how long */
-    "starts", "until", "retain-until"};
+    "starts", "until", "valid-for", "retain-until"};
 
 static bool limits(const struct command_option *option) {
     if (strcmp(option->argument, "TOOL") == 0) return false; /* `token add --for` only chooses what is printed */

@@ -33,6 +33,11 @@ enum outcome audience_options(const struct invocation *invocation, struct audien
 
 static enum outcome unknown_name(const struct invocation *invocation, struct bytes name) {
     struct buf known = {0};
+    if (bytes_equal_text(name, LIST_SELF))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "--to: '" LIST_SELF
+                            "' stands alone, and is for `comity publish`; this agency's nodes also get all that "
+                            "partners get. Nothing was published");
     trust_names(invocation->dir, &known);
     enum outcome outcome = command_fail(
         invocation, OUTCOME_REFUSED, "--to: no agency is pinned as '%.*s'; pinned agencies: %.*s\nNothing was published",
@@ -88,11 +93,14 @@ static void left_out_tell(const struct invocation *invocation, struct buf *audie
 
 enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) {
     struct buf names = {0};
-    enum outcome outcome = request->to ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
+    enum outcome outcome = request->to && !request->kept ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
+    if (request->kept) pack_write_str(&names, bytes_of_text(LIST_SELF));
     const struct ask_publish ask = {.tlp = request->tlp,
                                     .to_all = request->to_all,
                                     .recipients = {request->to != NULL, bytes_of_buf(&names)},
-                                    .own_source = asked_text(request->own_source)};
+                                    .own_source = asked_text(request->own_source),
+                                    .list = asked_text(request->list[0] ? request->list : NULL),
+                                    .valid_for_ms = request->valid_for_ms};
     const struct link_question question = {
         .type = request->lint ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH, .schema = ask_publish_schema(), .record = &ask};
     if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(client, &question, audience_take, audience, NULL);
@@ -143,6 +151,7 @@ void audience_text(struct buf *out, struct bytes audience, const struct audience
     struct audience_row row;
     char safe[256];
     buf_put_text(out, request->to_all ? "To all agencies that are pinned now:" : "To:");
+    if (request->kept) buf_put_format(out, " this agency's own nodes alone, as the list %s", request->list);
     while (audience_rows_next(&rows, &row)) {
         log_escape(safe, sizeof safe, row.name);
         buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, row.nodes, row.nodes == 1 ? "" : "s", rows.left > 0 ? "," : "");

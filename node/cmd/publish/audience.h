@@ -3,6 +3,7 @@
 #define NODE_AUDIENCE_H
 
 #include "gossip/records/label.h"
+#include "gossip/records/list_id.h"
 #include "node/cmd/cli/client.h"
 #include "node/formats/json/json_out.h"
 
@@ -15,6 +16,11 @@ struct audience_request {
     bool lint;              /* nothing is to be published */
     const char *to;         /* an expression (gossip/policy/setexpr.h), or null */
     const char *own_source; /* whence values come that the node holds under a stricter label; null: not said */
+    /* Of `comity publish` (edition_options): */
+    char list[LIST_NAME_BYTES_MAX + 1]; /* the list to which the objects belong; "": none */
+    bool kept;                          /* it is for this agency alone, and `to` is LIST_SELF */
+    bool edition;                       /* the input is all that the list has now */
+    uint64_t valid_for_ms;              /* indicators without an end get one so far ahead; 0: they do not */
 };
 
 /* Reads the three options; says what is wrong with them and returns the exit code. */

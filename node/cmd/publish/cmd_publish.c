@@ -22,6 +22,7 @@
 #include "node/cmd/publish/publish_validate.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/still_recalled.h"
+#include "node/formats/values/stixid.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -33,6 +34,7 @@
 #include <unistd.h>
 
 #define CHUNK_BYTES        (256 * 1024)
+#define UNSENT_MAX         20000              /* refused entries of which it is asked whether they are still published */
 #define LISTED_MAX         20                 /* refusals on text output without --verbose */
 #define REFUSALS_BYTES_MAX (64 * 1024 * 1024) /* of JSON that waits for the end; further ones are counted only */
 
@@ -121,9 +123,30 @@ static void refusal_text(struct work *work, const struct intake_place *place, st
     command_print_buf(out);
 }
 
+/* The first reading told of all but the objects that are taken now. */
+static bool told_before(const struct work *work) { return work->task->talk && work->task->talk->again; }
+
+/* Is this run an edition? One that only adds the objects whose markings were asked about is not. */
+static bool is_edition(const struct work *work) { return work->task->request->edition && !told_before(work); }
+
+/* Notes the id of a refused entry, which may have been published in an earlier form. An edition ends it by itself. */
+static void unsent_note(struct work *work, struct bytes id) {
+    char text[ITEM_ID_BYTES_MAX + 1];
+    if (work->invocation->command != &cmd_publish || work->task->part || work->task->request->edition) return;
+    if (stixid_type(id).size == 0 || id.size >= sizeof text || !pack_utf8_valid(id)) return;
+    snprintf(text, sizeof text, "%.*s", (int)id.size, (const char *)id.data);
+    work->unsent_cut = work->unsent.id_count == UNSENT_MAX;
+    if (!work->unsent_cut) misp_side_withdraw(&work->unsent, text);
+}
+
+static void on_unsent(void *context, const char *id) {
+    if (!told_before(context)) unsent_note(context, bytes_of_text(id));
+}
+
 static void on_engine_refused(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                               struct bytes reason) {
     struct work *work = context;
+    unsent_note(work, id);
     work->sourceless += bytes_equal_text(rule, DERIVED_HELD);
     if (work->ids) id_remove(work->ids, id);
     cover_drop(&work->cover, id);
@@ -153,13 +176,14 @@ static void on_engine_allowed(void *context, const struct intake_place *place, s
     (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, true);
 }
 
-/* The first reading told of all but the objects that are taken now. */
-static bool told_before(const struct work *work) { return work->task->talk && work->task->talk->again; }
-
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct work *work = context;
     struct intake_place here = place_here(work, place);
     if (told_before(work)) return;
+    if (place->retracted && is_edition(work)) {
+        left_out_add(&work->left, "rows that are marked as no indicator, or whose time is over", 1);
+        return;
+    }
     work->refused_here++;
     on_engine_refused(context, &here, id ? bytes_of_text(id) : bytes_of(NULL, 0), bytes_of(NULL, 0), bytes_of_text(reason));
 }
@@ -202,7 +226,7 @@ static void on_leave_out(void *context, const struct intake_place *place, const 
 static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
     struct work *work = context;
     (void)place;
-    if (!work->lint && !told_before(work)) misp_side_withdraw(&work->misp, id);
+    if (!work->lint && !told_before(work) && !is_edition(work)) misp_side_withdraw(&work->misp, id);
 }
 
 static bool on_containers(void *context) { return derived_containers(&((const struct work *)context)->derived); }
@@ -220,6 +244,16 @@ static bool on_misp_repeated(void *context) { return ((const struct work *)conte
 
 static void on_misp_gone(void *context, const char *id) { misp_side_withdraw(&((struct work *)context)->misp, id); }
 
+/* A value of a list has its end from the start. The text of any other indicator stays as its author wrote it. */
+static enum err item_send(struct work *work, const struct item *item, const struct intake_place *place) {
+    const uint64_t valid_for_ms = work->options.valid_for_ms;
+    if (valid_for_ms == 0 || item->valid_until_ms != 0 || item->revoked || !bytes_equal_text(item->type, "indicator"))
+        return publication_add(work->publication, item, place);
+    struct item ending = *item;
+    ending.valid_until_ms = work->options.now_ms + valid_for_ms;
+    return publication_add(work->publication, &ending, place);
+}
+
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct work *work = context;
     struct intake_place here = place_here(work, place);
@@ -235,7 +269,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     if (work->task->cover.title.size > 0 && !work->covering) cover_add(&work->cover, item);
     neverblock_warning_item(work->neverblock_warning, item);
     if (talk) publication_answers(work->publication, bytes_of_buf(&talk->used));
-    enum err err = publication_add(work->publication, item, &here);
+    enum err err = item_send(work, item, &here);
     if (talk) marking_talk_next(talk);
     if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
     work->refused_here++;
@@ -282,6 +316,8 @@ static enum outcome input_read(struct work *work, int fd) {
     if (err != OK) return command_fail(work->invocation, command_outcome(err), "%s: %s", path, source.reason);
     enum outcome outcome =
         preview(&work->derived, work->task->part ? NULL : &work->survey, work->invocation, &work->options, &source, path, true);
+    if (outcome == OUTCOME_SUCCESS && is_edition(work) && !work->folder)
+        outcome = edition_begin_file(&work->edition, work->client, &work->options, &source);
     publication_input_begin(work->publication, &work->derived, &source);
     if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);
     publication_input_end(work->publication);
@@ -291,7 +327,8 @@ static enum outcome input_read(struct work *work, int fd) {
 
 /* The events of a feed that changed, each a file of its own; a bad one costs itself only. */
 static enum outcome folder_read(struct work *work) {
-    enum outcome outcome = OUTCOME_SUCCESS;
+    enum outcome outcome =
+        is_edition(work) ? edition_begin_folder(&work->edition, work->client, &work->options, work->folder) : OUTCOME_SUCCESS;
     bool complete = true;
     const char *path;
     while (outcome == OUTCOME_SUCCESS && (path = misp_folder_next(work->folder))) {
@@ -313,6 +350,9 @@ static enum outcome folder_read(struct work *work) {
 
 /* --- all of it --- */
 
+/* May the unchanged events of a feed be passed over? Not if the engine needs all of a list, or may have to renew them. */
+static bool remembers(const struct work *work) { return !list_set(work->options.list) && work->options.valid_for_ms == 0; }
+
 /* The steps after the sync: withdraws objects that the events no longer contain, and records the finished work. */
 static enum outcome settle(struct work *work) {
     struct misp_losses *losses = &work->losses;
@@ -327,11 +367,14 @@ static enum outcome settle(struct work *work) {
                      "note: %s/misp-events cannot be written (%s): attributes deleted from these events before they are published "
                      "again will not be recalled",
                      work->invocation->dir, err_text(err));
-    if (work->task->recall_missing && work->format != INTAKE_MISP)
+    if (work->task->recall_missing && !work->task->request->edition &&
+        (work->format != INTAKE_MISP || list_set(work->options.list)))
         command_fail(work->invocation, OUTCOME_SUCCESS,
-                     "note: --recall-missing works for MISP events and feeds only. What has left this input stays published: "
-                     "`comity recall VALUE` ends it");
-    if (outcome == OUTCOME_SUCCESS && work->folder && !work->lint && work->counts.refused == 0) misp_folder_remember(work->folder);
+                     "note: --recall-missing does nothing here, and what has left this input stays published. Publish it with "
+                     "--edition NAME from now on: then what leaves it ends. `comity recall VALUE` ends a value of today");
+    if (outcome == OUTCOME_SUCCESS && work->folder && remembers(work) && !work->lint && work->counts.refused == 0)
+        misp_folder_remember(work->folder);
+    if (outcome == OUTCOME_SUCCESS && work->edition.begun && work->complete) outcome = edition_end(&work->edition, work->client);
     return outcome;
 }
 
@@ -367,7 +410,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         outcome = client_exchange(
             client, QUESTION(PUBLICATION, ask_named, asked_text("continue"), asked_text(work->task->continues)), NULL, NULL, NULL);
     if (work->lint) client_policy_note(work->invocation);
-    if (outcome == OUTCOME_SUCCESS && work->folder &&
+    if (outcome == OUTCOME_SUCCESS && work->folder && remembers(work) &&
         misp_folder_begin(work->folder, work->options.agency_id, bytes_of_buf(&audience), request->tlp, work->options.marks) != OK)
         outcome = command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (outcome == OUTCOME_SUCCESS) {
@@ -380,6 +423,8 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         progress_end(&work->progress);
         if (outcome == OUTCOME_SUCCESS) outcome = commit;
         if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
+        if (commit != OUTCOME_SUCCESS || misp_side_sift(&work->unsent, work->invocation) != OUTCOME_SUCCESS)
+            work->unsent.id_count = 0;
         publish_report(work, bytes_of_buf(&audience), outcome, commit == OUTCOME_SUCCESS);
         neverblock_warning_end(work->neverblock_warning, work->invocation);
         work->neverblock_warning = NULL;
@@ -427,6 +472,15 @@ static enum outcome work_open(struct work *work, int *fd) {
     return outcome == OUTCOME_SUCCESS ? input_open(work, work->task->path, fd) : outcome;
 }
 
+static void list_take(struct work *work, struct client *client) {
+    const struct audience_request *request = work->task->request;
+    work->client = client;
+    work->options.valid_for_ms = request->valid_for_ms;
+    work->edition.found.certain = work->task->recall_missing;
+    if (request->list[0]) work->options.list = list_id_of(work->options.agency_id, bytes_of_text(request->list), request->kept);
+    if (request->kept) work->misp.kept = work->unsent.kept = work->options.list;
+}
+
 enum outcome publish_run(const struct invocation *invocation, const struct publish_task *task) {
     struct work *work = calloc(1, sizeof *work);
     struct client client = {.link.channel.fd = -1};
@@ -444,6 +498,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
                                             .layout = publish_report_layout,
                                             .leave_out = on_leave_out,
                                             .withdraw = on_withdraw,
+                                            .unsent = on_unsent,
                                             .misp_judge = on_misp_judge,
                                             .misp_repeated = on_misp_repeated};
     enum outcome outcome =
@@ -460,11 +515,13 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
         }
         work->options.marks = task->marks && !marks_empty(task->marks) ? task->marks : NULL;
         memcpy(work->options.agency_id, own.card.agency.id, sizeof work->options.agency_id);
-        work->losses = (struct misp_losses){.source = work->folder ? misp_losses_source(task->path) : 0,
-                                            .certain = task->recall_missing,
-                                            .gone = on_misp_gone,
-                                            .context = work,
-                                            .memory = work->lint ? NULL : misp_memory_new(invocation->dir)};
+        list_take(work, &client);
+        work->losses =
+            (struct misp_losses){.source = work->folder ? misp_losses_source(task->path) : 0,
+                                 .certain = task->recall_missing,
+                                 .gone = on_misp_gone,
+                                 .context = work,
+                                 .memory = work->lint || list_set(work->options.list) ? NULL : misp_memory_new(invocation->dir)};
         work->publication = publication_new(&client, on_engine_refused, work);
         if (work->publication && work->lint) publication_tell_allowed(work->publication, on_engine_allowed);
         if (work->publication) publication_tell_recalled(work->publication, on_engine_recalled);
@@ -481,6 +538,8 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     buf_free(&work->layout);
     still_recalled_free(&work->recalled);
     misp_side_free(&work->misp);
+    misp_side_free(&work->unsent);
+    edition_run_free(&work->edition);
     misp_memory_free(work->losses.memory);
     buf_free(&work->losses.missed);
     stixcheck_free(work->sound.check);

@@ -1,6 +1,7 @@
 /* comity recall: take back what this agency published, and see who complied. */
 #include "gossip/statements/inquiry.h"
 #include "gossip/policy/policy_facts.h"
+#include "gossip/records/list_id.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/control/requests_publish.h"
@@ -55,7 +56,7 @@ static bool takes(struct recalling *recalling, const struct answer *answer) {
 /* Own objects among the answers that the filter takes. */
 static enum err answer_take(void *context, const struct answer *answer) {
     struct recalling *recalling = context;
-    bool own = memcmp(answer->agency_id.data, recalling->agency_id, AGENCY_ID_BYTES) == 0;
+    bool own = memcmp(answer->agency_id.data, recalling->agency_id, AGENCY_ID_BYTES) == 0 || list_is_author(answer->agency_id.data);
     if (own && takes(recalling, answer)) id_add(recalling, answer->item.id);
     return OK;
 }
@@ -179,7 +180,7 @@ static void rest_tell(const struct rest *rest) {
     if (rest->parts > 0)
         buf_put_format(&out,
                        "%" PRIu64 " other part%s of its publication remain%s with the readers: `comity publication recall %s "
-                                  "--reason TEXT` takes %s too.\n",
+                       "--reason TEXT` takes %s too.\n",
                        rest->parts, rest->parts == 1 ? "" : "s", rest->parts == 1 ? "s" : "", rest->publication,
                        rest->parts == 1 ? "it" : "them");
     command_print_buf(&out);

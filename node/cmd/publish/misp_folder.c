@@ -170,6 +170,8 @@ const char *misp_folder_next(struct misp_folder *folder) {
     return misp_folder_path(folder, (uint32_t)folder->current);
 }
 
+void misp_folder_rewind(struct misp_folder *folder) { folder->next = 0; }
+
 uint32_t misp_folder_index(const struct misp_folder *folder) { return (uint32_t)folder->current; }
 
 bool misp_folder_judge(const struct misp_folder *folder, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]) {

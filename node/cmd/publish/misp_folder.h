@@ -20,6 +20,8 @@ enum err misp_folder_begin(struct misp_folder *folder, const uint8_t agency_id[s
 
 /* The path of the next event that changed; null: there is none. */
 const char *misp_folder_next(struct misp_folder *folder);
+/* Makes misp_folder_next begin again. */
+void misp_folder_rewind(struct misp_folder *folder);
 /* The number of the event under way, and any event's path; valid until the next call. */
 uint32_t misp_folder_index(const struct misp_folder *folder);
 const char *misp_folder_path(struct misp_folder *folder, uint32_t index);

@@ -20,13 +20,16 @@ void misp_side_withdraw(struct misp_side *side, const char *id) {
 
 #define ASKED_MAX 128 /* questions that are on their way together: an event has many attributes */
 
-static struct ask_recall recall_of(struct bytes ids, uint32_t count, bool dry) {
-    return (struct ask_recall){
-        .cause = RECALL_BY_AUTHOR | CONTROL_RECALL_BY_SOURCE, .reason = bytes_of_text(REASON), .dry_run = dry, .ids = {count, ids}};
+static struct ask_recall recall_of(const struct misp_side *side, struct bytes ids, uint32_t count, bool dry) {
+    return (struct ask_recall){.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_BY_SOURCE,
+                               .reason = bytes_of_text(REASON),
+                               .dry_run = dry,
+                               .ids = {count, ids},
+                               .kept = list_set(side->kept) ? bytes_of(side->kept.bytes, LIST_ID_BYTES) : bytes_of(NULL, 0)};
 }
 
 static enum outcome recall(struct misp_side *side, struct client *client, struct buf *held, uint32_t *count) {
-    const struct ask_recall all = recall_of(bytes_of_buf(held), *count, false);
+    const struct ask_recall all = recall_of(side, bytes_of_buf(held), *count, false);
     struct link_end end;
     if (*count == 0) return OUTCOME_SUCCESS;
     enum err err = link_ask(&client->link, QUESTION_OF(RECALL, ask_recall, &all, .part = link_document), &end);
@@ -45,13 +48,14 @@ static struct bytes id_next(struct pack_reader *ids) {
 }
 
 /* Appends those of the next `asked` ids to `held` that the node has, and that are its own. */
-static enum outcome held_find(struct client *client, struct pack_reader *ids, uint32_t asked, struct buf *held, uint32_t *count) {
+static enum outcome held_find(const struct misp_side *side, struct client *client, struct pack_reader *ids, uint32_t asked,
+                              struct buf *held, uint32_t *count) {
     const struct link_question answer = {.part = link_document};
     struct pack_reader again = *ids;
     enum err err = OK;
     enum outcome outcome = OUTCOME_SUCCESS;
     for (uint32_t i = 0; i < asked && err == OK; i++) {
-        const struct ask_recall dry = recall_of(id_next(ids), 1, true);
+        const struct ask_recall dry = recall_of(side, id_next(ids), 1, true);
         err = link_send(&client->link, QUESTION_OF(RECALL, ask_recall, &dry));
     }
     for (uint32_t i = 0; i < asked && outcome == OUTCOME_SUCCESS; i++) {
@@ -76,13 +80,31 @@ enum outcome misp_side_settle(struct misp_side *side, const struct invocation *i
     enum outcome outcome = side->ids.failed ? OUTCOME_INTERNAL : client_open(&client, invocation);
     for (uint32_t left = side->id_count, asked; left > 0 && outcome == OUTCOME_SUCCESS; left -= asked) {
         asked = left < ASKED_MAX ? left : ASKED_MAX;
-        outcome = held_find(&client, &ids, asked, &held, &count);
+        outcome = held_find(side, &client, &ids, asked, &held, &count);
         if (outcome == OUTCOME_SUCCESS && count + ASKED_MAX > RECALL_IDS_MAX) outcome = recall(side, &client, &held, &count);
     }
     if (outcome == OUTCOME_SUCCESS) outcome = recall(side, &client, &held, &count);
     buf_free(&held);
     buf_clear(&side->ids);
     side->id_count = 0;
+    client_close(&client);
+    return outcome;
+}
+
+enum outcome misp_side_sift(struct misp_side *side, const struct invocation *invocation) {
+    struct client client = {.link.channel.fd = -1};
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&side->ids));
+    struct buf held = {0};
+    uint32_t count = 0;
+    if (side->id_count == 0) return OUTCOME_SUCCESS;
+    enum outcome outcome = side->ids.failed ? OUTCOME_INTERNAL : client_open(&client, invocation);
+    for (uint32_t left = side->id_count, asked; left > 0 && outcome == OUTCOME_SUCCESS; left -= asked) {
+        asked = left < ASKED_MAX ? left : ASKED_MAX;
+        outcome = held_find(side, &client, &ids, asked, &held, &count);
+    }
+    buf_free(&side->ids);
+    side->ids = held;
+    side->id_count = held.failed ? 0 : count;
     client_close(&client);
     return outcome;
 }

@@ -5,6 +5,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/history.h"
+#include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/follow.h"
 #include "node/cmd/publish/forked_again.h"
 #include "node/cmd/publish/lint_alone.h"
@@ -54,6 +55,7 @@ static enum outcome run(const struct invocation *invocation) {
     bool policy = command_has(invocation, "policy");
     if (invocation->command == &cmd_lint && !policy && lint_alone_asked(invocation)) return lint_alone(invocation);
     enum outcome outcome = audience_options(invocation, &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = edition_options(invocation, invocation->arguments[0], &request);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     marks.personal = outcome == OUTCOME_SUCCESS && (marks.personal || command_has(invocation, "about"));
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
@@ -103,8 +105,9 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options_known[] = {
     {"tlp", "LABEL", "TLP:CLEAR, GREEN, AMBER, AMBER+STRICT or RED; an object's own label applies if it is stricter"},
-    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( )"},
+    {"to", "EXPRESSION", "the recipients: NAME,NAME of pinned agencies, group:NAME, all, + - & and ( ); or self: no partner"},
     {"to-all", NULL, "all agencies that are pinned now"},
+    EDITION_OPTIONS,
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
@@ -117,7 +120,7 @@ static const struct command_option options_known[] = {
     TABLE_OPTIONS,
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
-    {"recall-missing", NULL, "recall everything that is now missing from MISP events or a feed, even if little or nothing is left"},
+    {"recall-missing", NULL, "end all that is now missing from an edition, MISP events or a feed, even if little is left"},
     {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
     MARKING_OPTIONS,
     EXCEPTION_OPTION,
@@ -133,7 +136,8 @@ static const struct command_option options_known[] = {
 
 const struct command cmd_publish = {
     .name = "publish",
-    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|--to-all [--format stix|misp|list|csv|auto] [--follow] "
+    .synopsis = "FILE|- [--tlp LABEL] --to NAME[,NAME...]|EXPRESSION|self|--to-all [--edition NAME] [--format "
+                "stix|misp|list|csv|auto] [--follow] "
                 "| --again-to NAME | --again-forked",
     .summary = "publish the objects of a file; returns when they are on disk",
     .details =
@@ -144,6 +148,9 @@ const struct command cmd_publish = {
         "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
         "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"
         "counts the objects that stay recalled. Exit 3 when anything was refused.\n"
+        "With --to self the objects stay with this agency's nodes, and count as reports of their list, not of the agency.\n"
+        "With --edition the file replaces the list's last edition. A value that has left it ends for this list only, and may\n"
+        "return. An edition that is empty, broken or less than half the last changes nothing, and opens a matter.\n"
         "If an agency was offline for so long that nothing can be sealed to it, the command names it. That agency receives the\n"
         "objects when it is back.",
     .arguments_min = 0,

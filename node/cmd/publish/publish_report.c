@@ -1,4 +1,6 @@
 #include "node/cmd/publish/publish_report.h"
+#include "gossip/codec/pack.h"
+#include "node/base/log.h"
 #include "node/formats/json/document_map.h"
 
 #include "node/cmd/publish/input_format.h"
@@ -15,6 +17,32 @@ void publish_part_text(struct buf *out, uint64_t durable_line, uint64_t resume_l
     buf_put_format(out, " On disk up to line %" PRIu64, durable_line);
     if (resume_line <= durable_line) buf_put_format(out, "; a heading applies, so resume only from line %" PRIu64, resume_line);
     buf_put_text(out, ".\n");
+}
+
+#define STILL_LISTED_MAX 20
+
+static void still_published_json(const struct work *work, struct json_out *json) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&work->unsent.ids));
+    if (work->unsent.id_count == 0) return;
+    json_out_key(json, "still_published");
+    json_out_array(json);
+    for (uint32_t i = 0; i < work->unsent.id_count; i++) json_out_string(json, pack_read_str(&ids));
+    json_out_array_end(json);
+}
+
+static void still_published_text(const struct work *work, struct buf *out) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&work->unsent.ids));
+    const uint32_t count = work->unsent.id_count;
+    char safe[2 * ITEM_ID_BYTES_MAX];
+    for (uint32_t i = 0; i < count && i < STILL_LISTED_MAX; i++) {
+        log_escape(safe, sizeof safe, pack_read_str(&ids));
+        buf_put_format(out, "still published: %s\n", safe);
+    }
+    if (count == 0) return;
+    buf_put_format(out,
+                   "%s%u of the refused %s still published from before: `comity recall ID` ends one. With --edition, what a "
+                   "list no longer has ends by itself.\n",
+                   work->unsent_cut ? "At least " : "", (unsigned)count, count == 1 ? "is" : "are");
 }
 
 static void report_json(const struct work *work, struct bytes audience, bool committed) {
@@ -47,6 +75,8 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     if (work->folder) {
         json_out_keys(&json, KEY("unchanged_events", misp_folder_unchanged(work->folder)));
     }
+    edition_json(&work->edition, work->task->request, &json);
+    still_published_json(work, &json);
     json_out_keys(&json, KEY("invalid", work->sound.invalid));
     json_out_key(&json, "audience");
     audience_json(&json, audience);
@@ -105,6 +135,8 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     left_out_text(&out, &work->left);
     misp_side_text(&work->misp, &out);
     losses_text(&work->losses, &out);
+    still_published_text(work, &out);
+    edition_text(&work->edition, work->task->request, &out);
     if (work->sound.invalid > 0)
         buf_put_format(
             &out, "note: %" PRIu64 " objects are not valid STIX and are published unchanged, such as %s. --strict refuses them.\n",
@@ -159,6 +191,7 @@ void publish_report(const struct work *work, struct bytes audience, enum outcome
         part->durable = outcome == OUTCOME_SUCCESS && !part->cut_short;
         if (!part->durable) return;
     }
+    if (work->edition.refused && !work->invocation->json) return; /* the engine has said all */
     (work->invocation->json ? report_json : report_text)(work, audience, committed);
 }
 

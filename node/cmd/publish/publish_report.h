@@ -3,6 +3,7 @@
 #define NODE_PUBLISH_REPORT_H
 
 #include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/neverblock_warning.h"
 #include "node/cmd/publish/misp_folder.h"
 #include "node/cmd/publish/misp_losses.h"
@@ -38,6 +39,10 @@ struct work {
     struct survey survey;
     struct left_out left;
     struct misp_side misp;
+    struct misp_side unsent; /* ids of refused entries; in the end, of those that are still published */
+    bool unsent_cut;         /* there were too many to ask for all */
+    struct client *client;
+    struct edition_run edition;
     struct misp_losses losses; /* finds attributes that vanished from MISP events; its `memory` is null if nothing is published */
     struct {
         struct stixcheck *check;                                  /* the STIX validator; null until it is first needed */

@@ -4,6 +4,9 @@
    the value. */
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/policy/kept.h"
+#include "node/engine/recall/relatives.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/formats/stix/file_object.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -130,7 +133,9 @@ static void found_each(struct erasing *erasing, found_visit *visit) {
         const uint64_t cursor = get_be64(found->data + at);
         if (at > 0 && cursor == get_be64(found->data + at - width)) continue;
         erasing->err = store_item(erasing->engine->store, cursor, &head, &item, &encoded);
-        if (erasing->err == OK) visit(erasing, &head, cursor, &item);
+        if (erasing->err != OK) break;
+        kept_head(erasing->engine, &head, &item);
+        visit(erasing, &head, cursor, &item);
     }
 }
 
@@ -162,7 +167,7 @@ static void item_end(struct erasing *erasing, const struct page_head *head, uint
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && object_view_at(engine, &view, cursor) == OK;
     const struct item *object = passed_on ? &view.item : item;
     const struct object_name name = {passed_on ? view.author : head->agency_id, object->id};
-    const bool ours = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    const bool ours = author_is_ours(engine, name.author);
     /* The messages about one request share an id, and are no versions of each other. A share that is not shown may be forged. */
     if (statement_is(object->type) && !bytes_equal_text(object->type, INQUIRY_TYPE)) {
         ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason_told());
@@ -197,13 +202,14 @@ static void objects_end(struct erasing *erasing) {
         const struct object_name name = {list[i].name.author, bytes_of(list[i].name.id, list[i].id_bytes)};
         struct end end = ending_upto(erasing->engine, name, END_ERASED, list[i].modified_ms);
         end.said = list[i].said;
+        relatives_bar(erasing->engine, erasing->batch, name, &end);
         ending_put(erasing->engine, erasing->batch, name, &end, reason_told());
     }
     buf_free(&erasing->ended);
 }
 
-static bool waiting_erase(void *context, const struct item *item, struct bytes agencies) {
-    (void)agencies;
+static bool waiting_erase(void *context, const struct item *item, const struct outbox_record *record) {
+    (void)record;
     struct erasing *erasing = context;
     bool tells = false;
     for (size_t i = 0; i < erasing->candidate_count && !tells; i++) tells = ledger_asked_tells(item, erasing->candidates[i]);

@@ -1,4 +1,5 @@
 #include "node/engine/ingest/grants.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
@@ -72,7 +73,9 @@ static uint64_t frame_terms(struct engine *engine, struct store_batch *batch, co
         versions_ahead(engine, item.id); /* only a prefetch */
         store_batch_terms(batch, page->cursor + i, &item);
         labelmap_note(&engine->labels, page->cursor + i, item.tlp);
-        modules_arrived(engine, batch, &(struct arrived){page, page->cursor + i, &item});
+        struct page_head head = *page;
+        kept_head(engine, &head, &item);
+        modules_arrived(engine, batch, &(struct arrived){&head, page->cursor + i, &item});
         uint64_t end_ms = lifetime_end_here_ms(engine, page, &item);
         if (end_ms != 0 && (first_ms == 0 || end_ms < first_ms)) first_ms = end_ms;
     }

@@ -2,6 +2,8 @@
 
 #include "crypto/hash.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/policy/kept.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/keys.h"
@@ -17,7 +19,7 @@
 #define MARK_BYTES   8
 #define NO_MEMORY    "out of memory for the ends of objects"
 
-LAYOUT(end, U8(kind, END_RECALLED, END_ALONE), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said));
+LAYOUT(end, U8(kind, END_RECALLED, END_LEFT), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said));
 
 /* --- the table --- */
 
@@ -31,19 +33,6 @@ static struct end_row *place_free(const struct end_table *table, const uint8_t *
     return &table->rows[at];
 }
 
-static bool table_grow(struct end_table *table) {
-    struct end_row *before = table->rows;
-    const size_t count = table->capacity, capacity = count ? 2 * count : CAPACITY_MIN;
-    struct end_row *rows = calloc(capacity, sizeof *rows);
-    if (!rows) return false;
-    table->rows = rows;
-    table->capacity = capacity;
-    for (size_t i = 0; i < count; i++)
-        if (before[i].used) *place_free(table, before[i].hash) = before[i];
-    free(before);
-    return true;
-}
-
 static void row_name(const struct engine *engine, char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *hash,
                      const struct end *end) {
     char hex[2 * END_HASH_BYTES + 1];
@@ -54,12 +43,43 @@ static void row_name(const struct engine *engine, char out[static STORE_META_KEY
     buf_free(&value);
 }
 
+/* The time at which the end is forgotten; 0: never. */
+static uint64_t until_of(const struct end *end) { return end->kind == END_LEFT ? end->at_ms + END_LEFT_KEPT_MS : 0; }
+
+/* Makes room. With a batch, the ends whose time is over are dropped, and their rows deleted. */
+static bool table_grow(struct engine *engine, struct store_batch *batch) {
+    struct end_table *table = end_table_of(engine);
+    struct end_row *const before = table->rows;
+    const size_t slots = table->capacity;
+    const uint64_t now_ms = batch ? engine_wall_ms(engine) : 0;
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    size_t count = 0, capacity = CAPACITY_MIN;
+    for (size_t i = 0; i < slots; i++) {
+        if (until_of(&before[i].end) != 0 && until_of(&before[i].end) < now_ms) {
+            row_name(engine, name, before[i].hash, &before[i].end);
+            store_batch_meta_delete(batch, name);
+            before[i].end.kind = 0;
+        }
+        count += before[i].end.kind != 0;
+    }
+    while (capacity < 3 * count) capacity *= 2;
+    struct end_row *rows = calloc(capacity, sizeof *rows);
+    if (!rows) return false;
+    table->rows = rows;
+    table->capacity = capacity;
+    table->count = count;
+    for (size_t i = 0; i < slots; i++)
+        if (before[i].end.kind != 0) *place_free(table, before[i].hash) = before[i];
+    free(before);
+    return true;
+}
+
 /* False: a known end includes it. The rows of those that it includes are deleted with `batch`, which may be null. */
 static bool table_put(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {
     struct end_table *table = end_table_of(engine);
     struct end_row *place = NULL;
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    if (2 * (table->count + 1) > table->capacity && !table_grow(table)) {
+    if (2 * (table->count + 1) > table->capacity && !table_grow(engine, batch)) {
         engine_fail(engine, NO_MEMORY);
         return false;
     }
@@ -190,14 +210,20 @@ static bool says_the_same(struct engine *engine, const struct end *end, const st
     return store_id_mark(engine->store, bytes_of(content, sizeof content)) == end->said;
 }
 
-bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
-    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, item->id});
-    const struct version version = {.modified_ms = item->modified_ms, .written_ms = END_ALL};
-    if (ends.count == 0) return false;
-    if (standing_removal(ends, &version, true)) return true;
+bool ends_bar_content(struct engine *engine, struct object_name name, const struct item *item, bool generated) {
+    const struct ends ends = ends_of(engine, name);
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         if (end->said != 0 && standing_in_force(ends, end) && (generated || says_the_same(engine, end, item))) return true;
     return false;
+}
+
+bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
+    uint8_t author[AGENCY_ID_BYTES];
+    kept_author(author, engine, item);
+    const struct object_name name = {author, item->id};
+    const struct ends ends = ends_of(engine, name);
+    const struct version version = {.modified_ms = item->modified_ms, .written_ms = END_ALL};
+    return ends.count > 0 && (standing_removal(ends, &version, true) || ends_bar_content(engine, name, item, generated));
 }
 
 /* --- adding --- */
@@ -225,13 +251,14 @@ static bool erasing_takes_two(const struct engine *engine) {
 
 void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct bytes hint) {
-    const bool of_one = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) != 0 && !erasing_takes_two(engine);
+    const bool of_one = !author_is_ours(engine, name.author) && !erasing_takes_two(engine);
     uint8_t hash[END_HASH_BYTES];
     struct buf value = {0};
     ends_hash(engine, ends_key(engine, batch), name, hash);
     (of_one ? row_keep : table_put)(engine, batch, hash, end);
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
-    const struct memory_fact fact = {.kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .hint = hint};
+    const struct memory_fact fact = {
+        .kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .until_ms = until_of(end), .hint = hint};
     fact_put(engine, batch, fact, bytes_of(hash, sizeof hash));
     buf_free(&value);
 }
@@ -246,7 +273,7 @@ bool ends_learn(struct engine *engine, struct store_batch *batch, const struct m
     }
     if (fact->key.size < END_HASH_BYTES || !end_read(&end, fact->value)) return false;
     if (fact->kind == MEMORY_END_OF_ONE) return !erasing_takes_two(engine) && row_keep(engine, batch, fact->key.data, &end);
-    return table_put(engine, NULL, fact->key.data, &end) && end.kind != END_AGAIN;
+    return table_put(engine, batch, fact->key.data, &end) && end.kind != END_AGAIN;
 }
 
 /* A time after all that is known of the object, whatever the clocks of other nodes said. */
@@ -258,14 +285,13 @@ static uint64_t after_all(struct engine *engine, struct ends ends) {
 }
 
 struct end ends_now(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms) {
-    const bool own = memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    const bool own = author_is_ours(engine, name.author);
     /* A partner cannot undo an erasure by sending the same version again. */
     const uint64_t at_ms = kind == END_ERASED && !own ? END_ALL : after_all(engine, ends_of(engine, name));
     return (struct end){.kind = kind, .modified_ms = modified_ms, .written_ms = END_ALL, .at_ms = at_ms};
 }
 
-void ends_lift(struct engine *engine, struct store_batch *batch, struct bytes id) {
-    const struct object_name name = {engine->agency_id, id};
+void ends_lift(struct engine *engine, struct store_batch *batch, struct object_name name) {
     const uint64_t at_ms = after_all(engine, ends_of(engine, name));
     const struct end again = {.kind = END_AGAIN, .written_ms = engine_wall_ms(engine), .at_ms = at_ms};
     ends_share(engine, batch, name, &again, bytes_of(NULL, 0));

@@ -71,8 +71,10 @@ uint64_t ends_said(struct engine *engine, struct store_batch *batch, const struc
 /* Must this agency not publish the item, because it has ended? A file that is published every hour still has what was recalled.
    `generated`: it was made from a list or table, so its date is only that of the reading. */
 bool ends_bar(struct engine *engine, const struct item *item, bool generated);
+/* Does an end of the object with this name, which need not be the item's, bar what the item says? */
+bool ends_bar_content(struct engine *engine, struct object_name name, const struct item *item, bool generated);
 /* Lets this agency publish the ended object again, because a user asked for exactly that. */
-void ends_lift(struct engine *engine, struct store_batch *batch, struct bytes id);
+void ends_lift(struct engine *engine, struct store_batch *batch, struct object_name name);
 
 /* The hash of an object under key number `key`, which is below key_count. ends_key gives the number of the key for new hashes. */
 void ends_hash(const struct engine *engine, size_t key, struct object_name name, uint8_t out[static END_HASH_BYTES]);

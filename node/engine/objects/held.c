@@ -4,6 +4,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/read_failures.h"
 
@@ -48,6 +49,7 @@ static enum err version_read(struct engine *engine, struct held_version *out, st
         return ERR_NOT_FOUND;
     const struct item *object = passed_on ? &inside : &item;
     if (!bytes_equal(object->id, id)) return ERR_NOT_FOUND;
+    kept_head(engine, &head, &item);
     *out = (struct held_version){.cursor = cursor, .seq = head.seq};
     memcpy(out->node_id, head.node_id, NODE_ID_BYTES);
     memcpy(out->author, passed_on ? facts.object.entry.agency_id : head.agency_id, AGENCY_ID_BYTES);

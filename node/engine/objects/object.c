@@ -1,5 +1,6 @@
 #include "node/engine/objects/object_shown.h"
 
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/objects/recall_rows.h"
@@ -64,11 +65,17 @@ struct version object_version(struct engine *engine, const struct page_head *hea
     return version;
 }
 
-static bool has_ended(struct engine *engine, const struct object_view *view) {
-    const struct ends ends = ends_of(engine, (struct object_name){view->author, view->item.id});
+static bool has_ended(struct engine *engine, const uint8_t *author, const struct arrived *object, const struct share_facts *share) {
+    const struct ends ends = ends_of(engine, (struct object_name){author, object->item->id});
     if (ends.count == 0) return false;
-    const struct version version = object_version(engine, &view->head, view->cursor, &view->item, view->via ? &view->facts : NULL);
+    const struct version version = object_version(engine, object->head, object->cursor, object->item, share);
     return standing_ended(ends, &version);
+}
+
+bool object_ended(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item) {
+    struct page_head own = *head;
+    kept_head(engine, &own, item);
+    return has_ended(engine, own.agency_id, &(struct arrived){head, cursor, item}, NULL);
 }
 
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,
@@ -83,8 +90,11 @@ enum err object_view_of(struct engine *engine, struct object_view *out, const st
     if (revocation_hides(engine, head->node_id, head->seq)) return ERR_REVOKED;
     if (owed_is_copy(engine, cursor)) return ERR_EXISTS;
     enum err err = item_decode(&out->item, encoded);
+    if (err == OK) kept_head(engine, &out->head, &out->item);
     if (err == OK && bytes_equal_text(out->item.type, SHARE_TYPE)) err = unwrap(engine, out, why);
-    if (err != OK || !has_ended(engine, out)) return err;
+    if (err != OK) return err;
+    if (!has_ended(engine, out->author, &(struct arrived){&out->head, cursor, &out->item}, out->via ? &out->facts : NULL))
+        return OK;
     *why = "it has ended";
     return ERR_REVOKED;
 }

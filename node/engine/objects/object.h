@@ -13,7 +13,7 @@ struct engine;
 
 /* A stored object with its author. The pointers refer to the cached store page, and are valid until the next page is read. */
 struct object_view {
-    struct page_head head; /* header of the store page that contains the object */
+    struct page_head head; /* header of the store page that contains the object, after kept_head (policy/kept.h) */
     uint64_t cursor;
     const uint8_t *author; /* agency id of the object's author */
     /* id of the agency that passed the object on to this one in a share; null: the object came from its author */
@@ -45,6 +45,9 @@ struct secrecy object_secrecy(struct engine *engine, const struct object_view *v
 /* Returns the combined access restrictions of all stored versions of this author's object; zeroed if none is stored. Reads
    pages. */
 struct secrecy object_secrecy_of_id(struct engine *engine, struct bytes id, const uint8_t author[static AGENCY_ID_BYTES]);
+
+/* Has the stored version ended, which came from its author? Reads no page. */
+bool object_ended(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item);
 
 /* The date of an entry by its author's clock, or `unknown_ms` if the entry cannot be read. */
 uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t unknown_ms);

@@ -11,6 +11,8 @@
 #define RECALL_REASON_BYTES_MAX 1024
 /* The reason with which every release recalls single versions, so that an older one may count again. */
 #define RECALL_REASON_ALONE "deleted over TAXII"
+/* The reason for items that have left their list. Their object's other versions stay, and nobody waits for receipts. */
+#define RECALL_REASON_LEFT "it has left its list"
 
 enum recall_cause { RECALL_BY_AUTHOR = 1, RECALL_BY_EXPIRY = 2, RECALL_BY_ERASURE = 3 };
 

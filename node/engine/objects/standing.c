@@ -20,11 +20,12 @@ static bool reaches(const struct end *end, uint64_t modified_ms, uint64_t writte
     return modified_ms < end->modified_ms || (modified_ms == end->modified_ms && written_ms <= end->written_ms);
 }
 
+static bool bars(const struct end *end) { return end->kind != END_DROPPED && end->kind != END_IMPLIED && end->kind != END_LEFT; }
+
 static bool covers(struct ends ends, const struct end *end, const struct version *version, bool by_author) {
     if (is_lift(end) || !reaches(end, version->modified_ms, version->written_ms)) return false;
     if (end->at_ms == END_UNDATED && version->written_ms != END_ALL) return false;
-    if (standing_in_force(ends, end))
-        return version->written_ms < end->at_ms || (by_author && end->kind != END_DROPPED && end->kind != END_IMPLIED);
+    if (standing_in_force(ends, end)) return version->written_ms < end->at_ms || (by_author && bars(end));
     if (end->kind == END_IMPLIED) return false;
     /* What was written before the end stays ended. The clock of the node that lifted it may be behind. */
     for (size_t i = 0; i < ends.count; i++)

@@ -27,10 +27,13 @@ enum end_kind {
     /* A later version was removed. These stay stored but hidden, until their author recalls them too. */
     END_IMPLIED = 5,
     END_AGAIN = 6, /* no end: the author published on purpose what had ended */
-    END_ALONE = 7  /* no end: the author removed the later version alone */
+    END_ALONE = 7, /* no end: the author removed the later version alone */
+    END_LEFT = 8   /* they have left their list, and may return. Readers are told without a recall (recall/left.h) */
 };
 
-#define END_ALL          UINT64_MAX
+#define END_ALL UINT64_MAX
+/* An END_LEFT is forgotten after this time. By then its versions are recalled, and their payloads have expired. */
+#define END_LEFT_KEPT_MS (80ull * 24 * 3600 * 1000)
 #define END_UNDATED      0 /* as `at_ms`: ends nothing that is written, and only bars publishing */
 #define END_SAID_NOTHING 1 /* as `said`: bars the value of a list, and no content */
 

@@ -1,6 +1,7 @@
 #include "node/engine/objects/walk.h"
 
 #include "node/engine/objects/versions.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -239,7 +240,9 @@ static bool item_view(struct walk *walk, uint64_t cursor, struct object_view *ou
     out->via = NULL;
     out->encoded = encoded;
     out->verdict = (struct object_verdict){0};
-    return item_decode(&out->item, encoded) == OK && (walk->depth == WALK_STORED || walk_unwrap(out));
+    if (item_decode(&out->item, encoded) != OK) return false;
+    kept_head(walk->engine, &out->head, &out->item);
+    return walk->depth == WALK_STORED || walk_unwrap(out);
 }
 
 static bool turn_over(const struct walk *walk, bool new_page) {

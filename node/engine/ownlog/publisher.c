@@ -261,6 +261,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_clear(&builder->moved);
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->exception = publication->exception;
+            draft->list = publication->list;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
             if (draft->withheld.failed || draft->effects.failed || draft->moved.failed || draft->away.failed)
                 engine_fail(engine, "out of memory for a block");
@@ -360,7 +361,7 @@ enum err publisher_statement(struct engine *engine, struct publication *publicat
                              const struct ledger_basis *cause) {
     struct item item;
     enum err err = publisher_room(engine, 2);
-    if (err != OK || item_decode(&item, encoded) != OK || publisher_known(engine, publication, &item, 0)) return err;
+    if (err != OK || item_decode(&item, encoded) != OK || publisher_known(engine, publication, &item, 0, NULL)) return err;
     err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "statement");
     if (err == OK) ledger_basis_join(&publication->builders[carriage].cause, cause);

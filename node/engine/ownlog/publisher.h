@@ -8,6 +8,7 @@
 #include "gossip/core/audience.h"
 #include "gossip/core/author.h"
 #include "gossip/policy/policy.h"
+#include "gossip/records/list_id.h"
 #include "node/access/tokens.h"
 #include "node/control/scope.h"
 #include "node/engine/runtime/principal.h"
@@ -20,6 +21,7 @@
 
 struct engine;
 struct client;
+struct page_head;
 
 #define PUBLISHER_DRAFTS_MAX 8
 /* number of index matches for one object id that fit into a fixed array; more need a heap allocation */
@@ -51,10 +53,11 @@ struct draft {
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
        agencies. copy: it resends earlier objects to agencies that lack them. */
     bool named, everybody, copy;
-    bool exception; /* as in struct publication */
-    bool given;     /* the entry has been passed to the gossip core */
-    bool waits;     /* the entry is signed, and waits to be passed to the gossip core */
-    bool joined;    /* this new entry of the node's own log must be stored atomically with the entry that follows it */
+    bool exception;      /* as in struct publication */
+    struct list_id list; /* likewise */
+    bool given;          /* the entry has been passed to the gossip core */
+    bool waits;          /* the entry is signed, and waits to be passed to the gossip core */
+    bool joined;         /* this new entry of the node's own log must be stored atomically with the entry that follows it */
     uint64_t ticket;
 };
 
@@ -148,6 +151,8 @@ struct publication {
     bool copy;      /* the publication resends objects that were published before, to agencies that lack them */
     /* the publication's objects come from the outbox, so the client was already told that they are accepted */
     bool acknowledged;
+    struct list_id list;   /* to which its objects belong */
+    uint64_t valid_for_ms; /* the client has given its indicators an end so far ahead; 0: it has not */
     struct audience audience;
     unsigned needs;          /* the kinds of keys (ML-KEM, pre-shared) that must protect the publication's blocks */
     struct sender user;      /* the user who publishes; unset if the node itself publishes items again that were approved before */
@@ -274,8 +279,13 @@ bool publisher_accepts(const struct engine *engine, const char **why);
 /* Looks up the item's id in the index, and puts the matching store positions into publisher->hits. */
 void publisher_find(struct engine *engine, const struct item *item);
 /* Was this item published before to all recipients of this publication? If publication->parts is set, also lists the agencies that
-   lack it in publication->lacks. */
-bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags);
+   lack it in publication->lacks. Only the stored items count that `counts` accepts; null: all. It must read no page. */
+typedef bool publisher_counts(struct engine *engine, const struct publication *publication, const struct page_head *head,
+                              uint64_t cursor, const struct item *held);
+bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
+                     publisher_counts *counts);
+/* Names the publication's readers and its list: an item that is on its way under this key need not be sent again. */
+void publisher_key(uint8_t out[static HASH_BYTES], const struct publication *publication);
 /* Clears the results of the previous check whether an item was published before. Call instead of publisher_known if no stored item
    has the new item's id. */
 void publisher_known_none(struct engine *engine);

@@ -61,9 +61,26 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     return place;
 }
 
+/* What the stored items are compared with. */
+struct comparing {
+    const struct item *item;
+    unsigned flags;
+    const struct publication *publication; /* may be null, if `counts` is */
+    publisher_counts *counts;
+    size_t left; /* the index matches that are still to check */
+};
+
 /* Are the two items the same version of an object? The caller has checked that id, label and markings are equal. */
-static bool same_version(struct engine *engine, const struct item *held, const struct item *item, unsigned flags) {
-    if (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
+static bool same_version(struct engine *engine, const struct item *held, const struct comparing *comparing) {
+    const struct item *item = comparing->item;
+    const uint64_t valid_for_ms = comparing->publication ? comparing->publication->valid_for_ms : 0;
+    const bool other_end = valid_for_ms != 0 && held->valid_until_ms != item->valid_until_ms;
+    /* An end that moves with every publication makes a new version only when half the time has run. */
+    const bool serves =
+        held->valid_until_ms < item->valid_until_ms && held->valid_until_ms > engine_wall_ms(engine) + valid_for_ms / 2;
+    if (other_end && !serves) return false;
+    if (other_end && (comparing->flags & CONTROL_ITEM_GENERATED)) return restated_same_but_end(held->text, item->text);
+    if (comparing->flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
     if (held->modified_ms != item->modified_ms) return false;
     bool same = restated_same(held->text, item->text, false);
     if (!same && item->modified_ms != 0) publisher_of(engine)->unmarked_change = true;
@@ -101,24 +118,26 @@ void publisher_find(struct engine *engine, const struct item *item) {
     if (!publisher->hits) publisher->hit_count = 0;
 }
 
-/* Finds the next of this node's stored items that has the same content as `item`, going from the newest to the oldest. *left: the
-   number of index matches still to check; it starts at hit_count. */
-static bool same_next(struct engine *engine, const struct item *item, unsigned flags, size_t *left) {
+/* Finds the next of this node's stored items that has the same content as the item, going from the newest to the oldest. */
+static bool same_next(struct engine *engine, struct comparing *comparing) {
+    const struct item *item = comparing->item;
     struct item held;
     struct publisher *publisher = publisher_of(engine);
-    while (*left > 0) {
+    while (comparing->left > 0) {
         struct page_head head;
         struct bytes encoded;
-        uint64_t cursor = publisher->hits[--*left];
+        uint64_t cursor = publisher->hits[--comparing->left];
         if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
         if (held.tlp != item->tlp || !same_marks(held.marks, item->marks)) continue;
-        if (!same_version(engine, &held, item, flags)) {
+        if (comparing->counts && !comparing->counts(engine, comparing->publication, &head, cursor, &held)) continue;
+        if (!same_version(engine, &held, comparing)) {
             /* If the stored version is older and differs, the item is an update, so stop searching. An even older version may have
                the same content (when a correction is undone), but it is superseded and must not make the item a duplicate. */
-            bool newer = (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms > held.modified_ms;
+            bool newer =
+                (comparing->flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms > held.modified_ms;
             if (newer && publisher->before == 0) publisher->before = cursor;
-            if (newer) *left = 0;
+            if (newer) comparing->left = 0;
             continue;
         }
         buf_put_u64(&publisher->same, cursor);
@@ -132,8 +151,8 @@ static bool same_next(struct engine *engine, const struct item *item, unsigned f
 void publisher_same(struct engine *engine, const struct item *item) {
     buf_clear(&publisher_of(engine)->same);
     publisher_find(engine, item);
-    size_t left = publisher_of(engine)->hit_count;
-    while (same_next(engine, item, 0, &left)) {
+    struct comparing comparing = {.item = item, .left = publisher_of(engine)->hit_count};
+    while (same_next(engine, &comparing)) {
     }
 }
 
@@ -207,18 +226,24 @@ void publisher_known_none(struct engine *engine) {
     publisher_of(engine)->hit_count = 0;
 }
 
-bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags) {
+bool publisher_known(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
+                     publisher_counts *counts) {
     struct buf *same = &publisher_of(engine)->same;
     publisher_known_none(engine);
     publisher_find(engine, item);
-    size_t left = publisher_of(engine)->hit_count;
-    while (same_next(engine, item, flags, &left) && !all_have(engine, publication)) {
+    struct comparing comparing = {item, flags, publication, counts, publisher_of(engine)->hit_count};
+    while (same_next(engine, &comparing) && !all_have(engine, publication)) {
     }
     if (same->size == 0) return false;
     publication->held = get_be64(same->data + same->size - 16);
     bool known = publication->lacks.size == 0;
     if (!publication->parts) buf_clear(&publication->lacks);
     return known;
+}
+
+void publisher_key(uint8_t out[static HASH_BYTES], const struct publication *publication) {
+    memcpy(out, publication->audience.key, HASH_BYTES);
+    for (size_t i = 0; i < LIST_ID_BYTES; i++) out[i] ^= publication->list.bytes[i];
 }
 
 bool sender_replaces(const struct sender *sender, const struct item *held) {

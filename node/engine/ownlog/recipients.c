@@ -1,7 +1,9 @@
 #include "node/engine/ownlog/recipients.h"
 
 #include "gossip/policy/setexpr.h"
+#include "gossip/records/features.h"
 #include "node/control/audience_rows.h"
+#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "gossip/core/audience.h"
@@ -71,7 +73,21 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     return OK;
 }
 
+bool recipients_left_out(const struct engine *engine, struct list_id list, const uint8_t node_id[static NODE_ID_BYTES]) {
+    uint32_t features;
+    return list_kept(list) && announced_find(announced_of(engine), node_id, &features) && !(features & FEATURE_LISTS);
+}
+
+void recipients_trim(const struct engine *engine, struct audience *audience, struct list_id list) {
+    const size_t count = audience->count;
+    audience->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (!recipients_left_out(engine, list, audience->readers[i].node_id))
+            audience->readers[audience->count++] = audience->readers[i];
+}
+
 void recipients_close(struct engine *engine, struct publication *publication) {
+    recipients_trim(engine, &publication->audience, publication->list);
     slots_apart(engine, &publication->audience, &publication->away);
     if (publication->away.failed) engine_fail(engine, "out of memory for a publication");
     audience_seal(&publication->audience);

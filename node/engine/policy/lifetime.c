@@ -1,6 +1,7 @@
 #include "node/engine/policy/lifetime.h"
 
 #include "gossip/statements/share.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 
@@ -28,9 +29,7 @@ uint64_t lifetime_label_end_ms(const struct engine *engine, uint64_t arrived_ms,
 
 uint64_t lifetime_end_here_ms(const struct engine *engine, const struct page_head *head, const struct item *item) {
     uint64_t end_ms = lifetime_end_ms(item);
-    uint64_t label_ms = memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0
-                            ? lifetime_label_end_ms(engine, head->arrived_ms, item)
-                            : 0;
+    uint64_t label_ms = author_is_ours(engine, head->agency_id) ? 0 : lifetime_label_end_ms(engine, head->arrived_ms, item);
     return label_ms != 0 && (end_ms == 0 || label_ms < end_ms) ? label_ms : end_ms;
 }
 

@@ -143,7 +143,8 @@ void parts_note(struct engine *engine, struct client *client, const struct item 
     struct parts *parts = parts_of(client);
     const struct publisher *publisher = publisher_of(engine);
     const bool known = verdict->err == ERR_EXISTS && strcmp(verdict->rule, ITEMS_KNOWN.rule) == 0;
-    if (publishing_of(client)->publication.lint || verdict->ends || (verdict->err != OK && !known)) return;
+    const struct publication *publication = &publishing_of(client)->publication;
+    if (publication->lint || list_set(publication->list) || verdict->ends || (verdict->err != OK && !known)) return;
     struct note note = {.part = {recalled_mark(engine, NULL, item->id), part_version(item)}};
     if (publisher->same.size > 0 && (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)))
         note.cursor = get_be64(publisher->same.data);

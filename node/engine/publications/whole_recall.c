@@ -229,11 +229,11 @@ static enum err job_await(struct engine *engine, struct client *client) {
 }
 
 /* A part that waits in the outbox leaves it, unless it waits for the readers of another publication. */
-static bool waiting_take(void *context, const struct item *item, struct bytes agencies) {
+static bool waiting_take(void *context, const struct item *item, const struct outbox_record *record) {
     struct step *step = context;
     struct engine *engine = step->engine;
-    if (!is_part(engine, step->job->id, item->id)) return false;
-    if (!step->job->erasure && staying_awaited(engine, item->id, agencies)) return false;
+    if (list_set(record->list) || !is_part(engine, step->job->id, item->id)) return false;
+    if (!step->job->erasure && staying_awaited(engine, item->id, record->agencies)) return false;
     if (held_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
         end_put(step, item->id, item->modified_ms, END_RECALLED, ends_said(engine, step->batch, item));
     return true;

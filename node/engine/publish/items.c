@@ -1,8 +1,12 @@
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/object.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/recall/relatives.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
@@ -79,14 +83,16 @@ static void successor_judge(struct engine *engine, struct publication *publicati
 /* Taking back always passes. Is the item, which the policy refuses, a version by which this agency revokes or ends an object? */
 static bool takes_back(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
     if ((flags & CONTROL_ITEM_GENERATED) || !(item->revoked || lifetime_over(item, engine_wall_ms(engine)))) return false;
+    uint8_t author[AGENCY_ID_BYTES];
+    kept_author(author, engine, item);
     const struct held_versions held = held_versions(engine, item->id);
-    const struct held_version *current = held_current(held, engine->agency_id);
+    const struct held_version *current = held_current(held, author);
     if (held.err != OK || !current || current->version.modified_ms >= item->modified_ms + item->revoked) return false;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         struct page_head head;
         struct item stored;
         struct bytes encoded;
-        if (each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (each->version.passed_on || memcmp(each->author, author, AGENCY_ID_BYTES) != 0) continue;
         if (store_item(engine->store, each->cursor, &head, &stored, &encoded) != OK) return false;
         if (!sender_replaces(&publication->user, &stored)) return false;
         /* This revocation is out already, and only its further audience is refused. */
@@ -97,7 +103,9 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
 static void take_back(struct engine *engine, struct publication *publication, const struct item *item) {
-    const struct object_name name = {engine->agency_id, item->id};
+    uint8_t author[AGENCY_ID_BYTES];
+    kept_author(author, engine, item);
+    const struct object_name name = {author, item->id};
     const struct end end = ending_upto(engine, name, END_RECALLED, item->modified_ms);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
@@ -109,14 +117,24 @@ static void take_back(struct engine *engine, struct publication *publication, co
     outbox_commit(engine, publication, batch);
 }
 
-static void again_allow(struct engine *engine, const struct item *item) {
+static void again_allow(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
+    uint8_t author[AGENCY_ID_BYTES];
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
         engine_fail(engine, "out of memory for a publication");
         return;
     }
-    ends_lift(engine, batch, item->id);
+    kept_author(author, engine, item);
+    ends_lift(engine, batch, (struct object_name){author, item->id});
+    relatives_lift(engine, batch, publication->list, item, flags & CONTROL_ITEM_GENERATED);
     store_commit(engine->store, batch, 0);
+}
+
+/* Each list has items of its own, so that it can end them alone. What has left a list is still stored, and may return. */
+static bool is_same_list(struct engine *engine, const struct publication *publication, const struct page_head *head,
+                         uint64_t cursor, const struct item *held) {
+    if (!list_same(list_of_block(engine, head->node_id, head->seq), publication->list)) return false;
+    return !list_set(publication->list) || !object_ended(engine, head, cursor, held);
 }
 
 /* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
@@ -149,9 +167,10 @@ static void judge(struct engine *engine, struct publication *publication, struct
         *verdict = ENDS;
         return;
     }
-    const bool ended = ends_bar(engine, item, flags & CONTROL_ITEM_GENERATED);
+    const bool generated = flags & CONTROL_ITEM_GENERATED;
+    const bool ended = ends_bar(engine, item, generated) || relatives_barred(engine, publication->list, item, generated);
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
-    bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags);
+    bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
     if (is_new) publisher_known_none(engine);
     *carriage = decision->carriage;
     verdict->rule = decision->rule;
@@ -182,7 +201,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
-    if (verdict->err == OK && ended) again_allow(engine, item);
+    if (verdict->err == OK && ended) again_allow(engine, publication, item, flags);
 }
 
 enum err items_undecided(const struct item_verdict *verdict) {
@@ -218,7 +237,9 @@ void items_judge(struct engine *engine, struct publication *publication, struct 
 static enum err item_put(struct engine *engine, struct publication *publication, const struct item *item, struct bytes encoded,
                          unsigned flags, enum carriage carriage, struct item_verdict *verdict) {
     struct builder *builder = &publication->builders[carriage];
-    uint64_t mark = inflight_mark(&publisher_of(engine)->inflight, item, flags, publication->audience.key);
+    uint8_t key[HASH_BYTES];
+    publisher_key(key, publication);
+    uint64_t mark = inflight_mark(&publisher_of(engine)->inflight, item, flags, key);
     if (!inflight_add(&publisher_of(engine)->inflight, mark)) {
         *verdict = ITEMS_KNOWN;
         return OK;

@@ -64,11 +64,12 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         asked++;
     }
     if (asked == 0) {
-        /* A copy for this agency's own nodes discloses nothing. Any other publication needs a recipient. */
-        policy_context_fill(facts, engine, publication->copy ? POLICY_LOCAL : POLICY_PUBLISH, NULL);
+        /* What is for this agency's own nodes discloses nothing. Any other publication needs a recipient. */
+        const bool kept = list_kept(publication->list);
+        policy_context_fill(facts, engine, publication->copy || kept ? POLICY_LOCAL : POLICY_PUBLISH, NULL);
         facts->reader.recipients = 0, facts->reader.named = publication->named;
         policy_decide(out, object, &facts->reader, &facts->context);
-        carriage = policy_carriage(object->tlp);
+        carriage = kept ? CARRIAGE_DIRECT : policy_carriage(object->tlp);
     }
     out->carriage = carriage;
     if (excepted) out->rule = POLICY_RULE_EXCEPTION;

@@ -20,7 +20,8 @@ void items_look(struct engine *engine, struct publication *publication, const st
     const char *relied = publication->user.relied;
     bool busy;
     if (!publication->user.set) return;
-    if (origin_refuses(engine, publication, item, flags, publisher->hits, publisher->hit_count, reason)) {
+    if (!list_kept(publication->list) &&
+        origin_refuses(engine, publication, item, flags, publisher->hits, publisher->hit_count, reason)) {
         deny(verdict, ORIGIN_RULE, reason);
         return;
     }

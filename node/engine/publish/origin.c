@@ -1,5 +1,6 @@
 #include "node/engine/publish/origin.h"
 
+#include "gossip/records/list_id.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/misp/misp_uuid.h"
 #include "node/formats/stix/references.h"
@@ -99,7 +100,7 @@ static void text_add(struct engine *engine, const struct publication *publicatio
         if (memcmp(view->head.node_id, engine->node_id, NODE_ID_BYTES) != 0) texts->replicated = true;
         return;
     }
-    if (texts->other != 0) return;
+    if (texts->other != 0 || list_is_author(view->author)) return;
     bool named = stixid_named(view->item.id), reads = sender_reads(engine, &publication->user, view);
     if (named && exact && !same_making(item, &view->item)) return;
     /* A name-based id can be computed by anyone who guesses the object's value. So ignore a stored object with such an id if the

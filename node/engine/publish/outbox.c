@@ -73,6 +73,8 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
                                    .agencies = bytes_of_buf(&publication->agencies),
                                    .withheld = bytes_of_buf(&publication->withheld),
                                    .uid = publication->user.uid,
+                                   .list = publication->list,
+                                   .valid_for_ms = publication->valid_for_ms,
                                    .items = bytes_of_buf(&publication->box)};
     if (publication->box_items == 0) return OK;
     if (outbox->bytes + publication->box.size > OUTBOX_BYTES_MAX) return ERR_FULL;
@@ -81,7 +83,9 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
     enum err err = outbox_record_write(&value, &record);
     struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
     if (batch) {
-        if (outbox_flows(engine)) outbox_recent_add(&outbox->recent, outbox->next, record.items, publication->audience.key);
+        uint8_t key[HASH_BYTES];
+        publisher_key(key, publication);
+        if (outbox_flows(engine)) outbox_recent_add(&outbox->recent, outbox->next, record.items, key);
         outbox_record_name(name, outbox->next++);
         store_batch_meta(batch, name, bytes_of_buf(&value));
         outbox_commit(engine, publication, batch);
@@ -128,7 +132,7 @@ static uint64_t items_leave(struct buf *out, const struct outbox_record *record,
     uint64_t dropped = 0;
     struct items_row row;
     for (const uint8_t *at = items.data; cursor.left > 0 && items_body_next(&row, &cursor); at = cursor.at) {
-        const bool taken = item_decode(&item, row.encoded) == OK && takes(context, &item, record->agencies);
+        const bool taken = item_decode(&item, row.encoded) == OK && takes(context, &item, record);
         dropped += taken;
         if (!taken) buf_put_raw(out, at, (size_t)(cursor.at - at));
     }

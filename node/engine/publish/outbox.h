@@ -8,6 +8,7 @@
 
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox_recent.h"
+#include "node/engine/publish/outbox_record.h"
 #include "node/engine/publish/pace.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/ownlog/publisher.h"
@@ -68,7 +69,7 @@ uint64_t outbox_due_ms(const struct engine *engine);
 void outbox_round_close(struct engine *engine); /* gives up the round; its records stay */
 /* Erases the waiting items that `takes` chooses, from all files too. No write may be in progress, and the batch must be on disk
    before the outbox continues. Without a batch nothing changes: `takes` only sees the items. */
-typedef bool outbox_takes_back(void *context, const struct item *item, struct bytes agencies);
+typedef bool outbox_takes_back(void *context, const struct item *item, const struct outbox_record *record);
 enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
                           uint64_t *dropped) MUST_USE;
 /* Discards all waiting objects without publishing them; returns their number. */

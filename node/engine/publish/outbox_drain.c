@@ -185,6 +185,8 @@ static void part_open(struct engine *engine, struct outbox_round *round) {
                                               .everybody = record.recipients == OUTBOX_EVERYBODY,
                                               .group_set = record.group_set,
                                               .user.uid = record.uid,
+                                              .list = record.list,
+                                              .valid_for_ms = record.valid_for_ms,
                                               .parts = true,
                                               .acknowledged = true};
     memcpy(round->publication.user.by, record.by, sizeof record.by);

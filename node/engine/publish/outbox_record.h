@@ -5,6 +5,7 @@
 
 #include "crypto/hash.h"
 #include "gossip/records/label.h"
+#include "gossip/records/list_id.h"
 #include "node/control/protocol.h"
 #include "node/engine/runtime/principal.h"
 
@@ -29,7 +30,9 @@ struct outbox_record {
     struct bytes withheld;         /* the list of group members that the publication excludes (node/engine/ownlog/exclusion.h) */
     char by[PRINCIPAL_TEXT_BYTES]; /* the publisher's name for the ledger; "": the node itself, or an earlier version's record */
     uint32_t uid;
-    struct bytes items; /* node/control/items_body.h; always the last bytes of the record */
+    struct list_id list;
+    uint64_t valid_for_ms; /* as in struct publication */
+    struct bytes items;    /* node/control/items_body.h; always the last bytes of the record */
 };
 
 void outbox_record_name(char out[static OUTBOX_NAME_BYTES], uint64_t number);               /* its key in the store */

@@ -1,5 +1,8 @@
 #include "node/engine/ownlog/owed.h"
 
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
@@ -207,7 +210,8 @@ static void sent_find(struct engine *engine, const struct item *item) {
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     const struct owed_sending *sending = &owed_of(engine)->sending;
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->flags & OWED_ANEW) &&
-           !holders_node(&(struct holders){.nodes = sending->holding}, node_id);
+           !holders_node(&(struct holders){.nodes = sending->holding}, node_id) &&
+           !recipients_left_out(engine, sending->publication.list, node_id);
 }
 
 /* Selects, as the readers of the next block, those nodes of the recipient agency that lack the object about to be sent (the one
@@ -247,11 +251,24 @@ static void refusal_count(struct owed_sending *sending, const char *reason) {
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", reason);
 }
 
+/* A copy belongs to the list of its original, and a block to one list. */
+static enum err list_choose(struct engine *engine, const struct page_head *head) {
+    struct publication *publication = &owed_of(engine)->sending.publication;
+    const struct list_id list = list_of_block(engine, head->node_id, head->seq);
+    const enum err err = list_same(list, publication->list) ? OK : publisher_flush(engine, publication);
+    if (err == OK) publication->list = list;
+    return err;
+}
+
 /* Sends the item that was last passed to sent_find to the nodes that lack it. */
 static enum err copy_send(struct engine *engine, const struct item *item, struct bytes encoded, uint64_t cursor) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
-    enum err err = readers_choose(engine);
+    struct page page;
+    enum err err = store_page_at(engine->store, cursor, &page);
+    if (err == OK && object_ended(engine, &page.head, cursor, item)) return OK;
+    if (err == OK) err = list_choose(engine, &page.head);
+    if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
     if (err == OK) err = items_copy(engine, &sending->publication, encoded, &verdict);
     if (err != OK) return err;

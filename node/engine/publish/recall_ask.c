@@ -3,12 +3,17 @@
 #include "gossip/statements/inquiry.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
+#include "node/engine/recall/relatives.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -23,6 +28,7 @@
 
 /* What the request ends of one object. */
 struct target {
+    uint8_t author[AGENCY_ID_BYTES]; /* this agency, or a list that it keeps */
     uint8_t id[ITEM_ID_BYTES_MAX];
     size_t id_bytes;
     uint64_t modified_ms, said;
@@ -65,6 +71,7 @@ void recall_blocks_count(struct recall_asked *asked, struct buf *blocks) {
 static struct target target_of(struct recalling *recalling, const struct item *item, uint64_t cursor, bool alone) {
     struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
+    kept_author(target.author, recalling->engine, item);
     if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
     secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
     return target;
@@ -72,6 +79,19 @@ static struct target target_of(struct recalling *recalling, const struct item *i
 
 static void target_add(struct recalling *recalling, const struct target *target) {
     buf_put_raw(&recalling->targets, (const uint8_t *)target, sizeof *target);
+}
+
+/* Does the request name single stored items? One that names a kept list has an empty list of them. */
+static bool by_cursors(const struct ask_recall *ask) { return ask->cursors.values.data && ask->kept.size == 0; }
+
+/* Is it a person's word about the object, and so about every list that has it? */
+static bool is_general(const struct ask_recall *ask) { return !(ask->cause & CONTROL_RECALL_BY_SOURCE) && !by_cursors(ask); }
+
+/* Does the request reach the objects of this author? A source takes back only what it has brought. */
+static bool reaches(const struct recalling *recalling, const uint8_t *author) {
+    const struct bytes kept = recalling->ask->kept;
+    if (!list_is_author(author)) return kept.size == 0;
+    return kept.size > 0 ? bytes_equal(kept, bytes_of(author, LIST_ID_BYTES)) : is_general(recalling->ask);
 }
 
 /* --- what waits in the outbox --- */
@@ -87,9 +107,9 @@ static struct name *name_find(const struct recalling *recalling, struct bytes te
 }
 
 /* No search finds an object that waits, so the command passes on a value as it was typed. */
-static bool waiting_take(void *context, const struct item *item, struct bytes agencies) {
+static bool waiting_take(void *context, const struct item *item, const struct outbox_record *record) {
     struct recalling *recalling = context;
-    (void)agencies;
+    (void)record;
     struct name *name = name_find(recalling, item->id);
     struct buf text = {0};
     for (size_t i = 0; i < item->observable_count && !name; i++) {
@@ -98,7 +118,9 @@ static bool waiting_take(void *context, const struct item *item, struct bytes ag
         name = name_find(recalling, bytes_of_buf(&text));
     }
     buf_free(&text);
-    if (!name || !principal_sees(&recalling->client->principal, item)) return false;
+    uint8_t author[AGENCY_ID_BYTES];
+    kept_author(author, recalling->engine, item);
+    if (!name || !principal_sees(&recalling->client->principal, item) || !reaches(recalling, author)) return false;
     /* Only a login is sure to see all stored versions. */
     const struct target target = target_of(recalling, item, 0, recalling->client->principal.role != BY_LOGIN);
     target_add(recalling, &target);
@@ -115,7 +137,7 @@ static enum err waiting_find(struct recalling *recalling, struct store_batch *ba
     for (uint32_t i = 0; i < ask->ids.count; i++)
         recalling->names[i] = (struct name){.mark = store_id_mark(recalling->engine->store, pack_read_str(&ids))};
     qsort(recalling->names, ask->ids.count, sizeof *recalling->names, name_compare);
-    return ask->cursors.values.data ? OK : outbox_take_back(recalling->engine, batch, waiting_take, recalling, &count);
+    return by_cursors(ask) ? OK : outbox_take_back(recalling->engine, batch, waiting_take, recalling, &count);
 }
 
 /* --- what is stored --- */
@@ -125,7 +147,7 @@ static bool chosen(const struct ask_recall *ask, uint64_t cursor) {
     struct pack_reader reader = pack_reader_of(ask->cursors.values);
     for (uint32_t i = 0; i < ask->cursors.count; i++)
         if (pack_read_uint(&reader) == cursor) return true;
-    return !ask->cursors.values.data;
+    return !by_cursors(ask);
 }
 
 /* Can this node recall what that node of its agency published, or have it recalled? */
@@ -136,19 +158,20 @@ static bool answers_for(const struct engine *engine, const uint8_t *node_id) {
 
 struct versions_found {
     bool own, hidden;
+    bool published;         /* some are not merely kept */
     bool too_wide;          /* a version would end that the request does not include */
     const uint8_t *foreign; /* the author of a version that this node cannot recall */
     enum err err;
 };
 
-/* The least `modified` of this agency's versions that the request leaves alone; END_ALL: it leaves none. */
-static uint64_t staying_ms(const struct recalling *recalling, struct held_versions held) {
+/* The least `modified` of the author's versions that the request leaves alone; END_ALL: it leaves none. */
+static uint64_t staying_ms(const struct recalling *recalling, struct held_versions held, const uint8_t *author) {
     struct engine *engine = recalling->engine;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         struct page_head head;
         struct item item;
         struct bytes encoded;
-        if (!each->shown || each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
+        if (!each->shown || each->version.passed_on || memcmp(each->author, author, AGENCY_ID_BYTES) != 0) continue;
         const bool read = store_item(engine->store, each->cursor, &head, &item, &encoded) == OK;
         if (read && statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
         if (!read || !principal_sees(&recalling->client->principal, &item) || !chosen(recalling->ask, each->cursor))
@@ -157,13 +180,13 @@ static uint64_t staying_ms(const struct recalling *recalling, struct held_versio
     return END_ALL;
 }
 
-/* Goes through the versions from the oldest. One that the client may not see counts as not stored. */
-static struct versions_found versions_add(struct recalling *recalling, struct bytes id) {
+/* Goes through the versions of this agency or of one kept list, from the oldest. One that the client may not see counts as not
+   stored. */
+static struct versions_found author_add(struct recalling *recalling, struct held_versions held, const uint8_t *author,
+                                        struct versions_found found) {
     struct engine *engine = recalling->engine;
-    const struct held_versions held = held_versions(engine, id);
-    struct versions_found found = {.err = held.err};
     struct target upto = {0};
-    const uint64_t stays_ms = staying_ms(recalling, held);
+    const uint64_t stays_ms = staying_ms(recalling, held, author);
     const bool keeps_older = bytes_equal_text(recalling->ask->reason, RECALL_REASON_ALONE);
     for (const struct held_version *each = held.list; each < held.list + held.count && found.err == OK; each++) {
         struct page_head head;
@@ -172,7 +195,8 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
         if (each->version.passed_on || (found.err = store_item(engine->store, each->cursor, &head, &item, &encoded)) != OK)
             continue;
         if (statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
-        const bool ours = memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        const bool ours = memcmp(each->author, author, AGENCY_ID_BYTES) == 0;
+        if (!ours && author_is_ours(engine, each->author)) continue;
         const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
         const bool seen = principal_sees(&recalling->client->principal, &item);
         found.hidden = found.hidden || (ours && !seen);
@@ -189,15 +213,77 @@ static struct versions_found versions_add(struct recalling *recalling, struct by
         recall_block_note(&recalling->blocks, each->node_id, each->seq);
         recall_asked_of(recalling->client)->wait.own |= here;
         found.own = true;
+        found.published = found.published || !list_is_author(author);
     }
     if (upto.id_bytes > 0) target_add(recalling, &upto);
+    return found;
+}
+
+/* Is this the first version of a kept list among them? */
+static bool begins_list(struct held_versions held, const struct held_version *version) {
+    if (!list_is_author(version->author)) return false;
+    for (const struct held_version *earlier = version; earlier-- > held.list;)
+        if (memcmp(earlier->author, version->author, AGENCY_ID_BYTES) == 0) return false;
+    return true;
+}
+
+/* `published`: also the versions that went to others, and not only those of kept lists. `whole`: only if all can go. */
+static struct versions_found versions_add(struct recalling *recalling, struct bytes id, bool published, bool whole) {
+    const struct held_versions held = held_versions(recalling->engine, id);
+    struct versions_found found = {.err = held.err};
+    for (size_t i = 0; i <= held.count; i++) {
+        const uint8_t *author = i == 0 ? recalling->engine->agency_id : held.list[i - 1].author;
+        if (!(i == 0 ? published : begins_list(held, &held.list[i - 1])) || !reaches(recalling, author)) continue;
+        if (!whole || staying_ms(recalling, held, author) == END_ALL) found = author_add(recalling, held, author, found);
+    }
+    return found;
+}
+
+/* The same value in other lists. To recall what is only kept here takes nothing from a partner. */
+static enum err relatives_add(struct recalling *recalling, struct bytes id, bool published) {
+    struct buf ids = {0};
+    if (is_general(recalling->ask)) relatives_find(recalling->engine, id, &ids);
+    struct pack_reader each = pack_reader_of(bytes_of_buf(&ids));
+    enum err err = buf_result(&ids);
+    while (err == OK && each.cursor.left > 0)
+        err = versions_add(recalling, pack_read_str(&each), published || recalling->ask->cause == RECALL_BY_ERASURE, true).err;
+    buf_free(&ids);
+    return err;
+}
+
+/* No search finds an object that has left its list, so the command passes on a value as it was typed. */
+static struct versions_found hidden_add(struct recalling *recalling, struct bytes text) {
+    struct observable values[OBSERVABLE_CANDIDATES_MAX];
+    struct arena arena = {0};
+    struct versions_found found = {0};
+    struct walk walk = {.engine = recalling->engine, .depth = WALK_STORED};
+    struct object_view view;
+    const size_t count = observable_guess(values, text, &arena);
+    for (size_t i = 0; i < count; i++) walk_find(&walk, values[i]);
+    while (count > 0 && found.err == OK && walk_next(&walk, &view)) {
+        bool has = false;
+        for (size_t i = 0; i < count && view.item.observable_count == 1; i++)
+            has = has ||
+                  (view.item.observables->kind == values[i].kind && bytes_equal(view.item.observables->value, values[i].value));
+        if (!has || !author_is_ours(recalling->engine, view.author)) continue;
+        if (!left_ended(recalling->engine, &view.head, view.cursor, &view.item)) continue;
+        const struct versions_found one = versions_add(recalling, view.item.id, true, true);
+        found.own = found.own || one.own;
+        found.err = one.err;
+    }
+    const enum err err = walk_end(&walk);
+    if (found.err == OK) found.err = err;
+    arena_free(&arena);
     return found;
 }
 
 static enum err object_add(struct recalling *recalling, struct bytes id) {
     struct engine *engine = recalling->engine;
     struct client *client = recalling->client;
-    const struct versions_found found = versions_add(recalling, id);
+    const bool value = stixid_type(id).size == 0 && is_general(recalling->ask) && list_rows_of(engine)->count > 0;
+    struct versions_found found = versions_add(recalling, id, true, false);
+    if (value && !found.own && found.err == OK) found = hidden_add(recalling, id);
+    if (found.own && found.err == OK) found.err = relatives_add(recalling, id, found.published);
     const int shown = (int)(id.size < ITEM_ID_BYTES_MAX ? id.size : ITEM_ID_BYTES_MAX);
     if (found.err != OK)
         return server_refuse(client, found.err,
@@ -235,7 +321,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
 
 static void target_end(struct recalling *recalling, const struct target *target) {
     struct engine *engine = recalling->engine;
-    const struct object_name name = {engine->agency_id, bytes_of(target->id, target->id_bytes)};
+    const struct object_name name = {target->author, bytes_of(target->id, target->id_bytes)};
     const struct ending_reason reason = {recalling->ask->reason, recalling->source};
     const enum recall_cause cause = recalling->ask->cause & ~(unsigned)CONTROL_RECALL_BY_SOURCE;
     const enum end_kind kind = cause == RECALL_BY_ERASURE       ? END_ERASED
@@ -244,6 +330,7 @@ static void target_end(struct recalling *recalling, const struct target *target)
     struct end end = ending_upto(engine, name, kind, target->modified_ms);
     if (kind != END_DROPPED) end.said = target->said;
     if (!target->alone) {
+        relatives_bar(engine, recalling->batch, name, &end);
         ending_put(engine, recalling->batch, name, &end, reason);
         return;
     }
@@ -298,7 +385,7 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
 
 /* Only a login erases, and a token names the versions that it recalls. */
 static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
-    const bool named = asked->cursors.values.data || (principal->role & BY_USERS) != 0;
+    const bool named = by_cursors(asked) || (principal->role & BY_USERS) != 0;
     return principal->role == BY_LOGIN || (principal->writes && named && asked->cause == RECALL_BY_AUTHOR);
 }
 

@@ -54,8 +54,10 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
     const struct route *route = &publishing_of(client)->route;
     const struct outbox *outbox = outbox_of(engine);
     struct item item;
+    uint8_t key[HASH_BYTES];
     if (outbox->recent.queue.size == 0 || publication->lint || item_decode(&item, encoded) != OK) return OK;
-    const enum outbox_match match = outbox_recent_find(&outbox->recent, &item, encoded, publication->audience.key);
+    publisher_key(key, publication);
+    const enum outbox_match match = outbox_recent_find(&outbox->recent, &item, encoded, key);
     if (match == OUTBOX_SAME_ITEM) {
         /* the same item already waits in the outbox but may not be on disk yet, so the reply must wait for that write */
         publication->box_ticket = outbox->tickets;
@@ -71,7 +73,8 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
 bool route_holds(struct engine *engine, struct client *client, const struct request *request) {
     struct route *route = &publishing_of(client)->route;
     struct outbox *outbox = outbox_of(engine);
-    const bool recalls = request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL;
+    const bool recalls =
+        request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL || request->type == FRAME_ASK_EDITION_END;
     if (!recalls && (route->asked || client->process != 0 || !(request->flags & REQUEST_SHOWS))) return false;
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (route->awaited == 0) {

@@ -1,6 +1,7 @@
 #include "node/engine/publish/sender.h"
 
 #include "node/engine/blocking/sight.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_publish.h"
 #include "node/formats/values/stixid.h"
@@ -43,6 +44,7 @@ bool sender_displaces(struct engine *engine, const struct sender *sender, const 
         struct page_head head;
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
+        kept_head(engine, &head, &held);
         displaces = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(sender, &held);
     }
     free(cursors);

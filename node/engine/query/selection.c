@@ -1,5 +1,6 @@
 #include "node/engine/query/selection.h"
 
+#include "gossip/records/list_id.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/runtime.h"
@@ -87,7 +88,7 @@ bool selection_may_match(struct engine *engine, const struct selection *selectio
                          uint64_t now_ms) {
     struct item item;
     /* If the author is no longer pinned, its former name is unknown, so a filter on the author's name must be assumed to match. */
-    bool stranger = !engine_agency(engine, row->author);
+    bool stranger = !engine_agency(engine, row->author) && !list_is_author(row->author);
     item = (struct item){.type = bytes_of_text(row->type), .id = bytes_of_text(row->id), .tlp = row->tlp};
     struct filter_subject subject = {.item = &item,
                                      .author = bytes_of_text(engine_agency_name(engine, row->author)),

@@ -6,6 +6,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/orders.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/table/generate.h"
 #include "node/engine/memory/memory.h"
@@ -16,12 +17,8 @@
 SCHEMA(ending_job, IS(1), FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), UINT(cursor),
        UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE), STR(reason, 0, RECALL_REASON_BYTES_MAX), RECORD(source, secrecy));
 
-static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
-    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-}
-
 static enum recall_cause cause_of(enum end_kind kind) {
-    return kind == END_ERASED ? RECALL_BY_ERASURE : kind == END_EXPIRED ? RECALL_BY_EXPIRY : RECALL_BY_AUTHOR;
+    return kind == END_ERASED ? RECALL_BY_ERASURE : kind == END_EXPIRED || kind == END_LEFT ? RECALL_BY_EXPIRY : RECALL_BY_AUTHOR;
 }
 
 static struct ending_reason reason_of(const char *text) { return (struct ending_reason){.text = bytes_of_text(text)}; }
@@ -62,9 +59,9 @@ struct end ending_upto(struct engine *engine, struct object_name name, enum end_
 
 void ending_put(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct ending_reason reason) {
-    const bool own = is_own(engine, name.author), whole = end->written_ms == END_ALL;
+    const bool own = author_is_ours(engine, name.author), whole = end->written_ms == END_ALL;
     struct buf hint = {0};
-    if (end->kind == END_IMPLIED || (end->kind == END_EXPIRED && !own)) {
+    if (end->kind == END_IMPLIED || (cause_of(end->kind) == RECALL_BY_EXPIRY && !own)) {
         ends_add(engine, batch, name, end);
     } else {
         job_write(engine, &hint, name, 0, cause_of(end->kind), reason);
@@ -73,7 +70,9 @@ void ending_put(struct engine *engine, struct store_batch *batch, struct object_
     }
     if (end->kind == END_IMPLIED) return;
     ending_again(engine, batch, name, end->kind, reason);
-    if (own && (whole || end->modified_ms > 0))
+    /* A node that needs an order has written nothing for a list. */
+    const bool listed = list_is_author(name.author) || end->kind == END_LEFT;
+    if (own && !listed && (whole || end->modified_ms > 0))
         orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text,
                     end->kind == END_RECALLED || end->kind == END_ERASED);
 }
@@ -124,7 +123,7 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     const uint64_t now_ms = end.at_ms;
     if (cause == TOMBSTONE_RECALL) end.at_ms = ending_of(engine)->recall_written_ms;
     if (!standing_in_force(ends_of(engine, name), &end)) return;
-    if (is_own(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
+    if (author_is_ours(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
         end.kind = END_RECALLED;
         end.at_ms = now_ms;
     }
@@ -175,7 +174,9 @@ static bool has_implied(struct ends ends) {
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice) {
     struct pack_reader ids = pack_reader_of(notice->ids.values);
-    if (notice->cause != RECALL_BY_AUTHOR || !bytes_equal_text(notice->reason, RECALL_REASON_ALONE)) return;
+    const bool single =
+        bytes_equal_text(notice->reason, RECALL_REASON_ALONE) || bytes_equal_text(notice->reason, RECALL_REASON_LEFT);
+    if (notice->cause != RECALL_BY_AUTHOR || !single) return;
     const struct end alone = {.kind = END_ALONE, .at_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms)};
     for (uint32_t i = 0; i < notice->ids.count; i++) {
         const struct object_name name = {head->agency_id, pack_read_str(&ids)};

@@ -9,7 +9,9 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/awaited.h"
+#include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/walk.h"
@@ -52,14 +54,19 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0;
 }
 
-/* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. */
-static bool is_due(struct engine *engine, const struct ending_job *job, const struct held_version *held) {
-    if (job->cursor != 0) return held->cursor == job->cursor;
-    if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return false;
+enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
+
+/* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
+   left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. */
+static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held) {
+    if (job->cursor != 0) return held->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
+    if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
     const bool by_author = is_here(engine, held->version.node_id);
     const struct end *end =
         standing_removal(ends_of(engine, (struct object_name){job->author, job->id}), &held->version, by_author);
-    return end && (end->kind == END_ERASED || !revocation_hides(engine, held->node_id, held->seq));
+    if (!end || (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq))) return FATE_STAYS;
+    const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
+    return listed && !lost_recall_of(engine, held->node_id) ? FATE_HIDDEN : FATE_GOES;
 }
 
 /* One step of a pass: jobs that follow each other and have one reason, so that a block is rewritten once for all of them. */
@@ -111,6 +118,7 @@ struct leaving {
     uint8_t node_id[NODE_ID_BYTES], agency_id[AGENCY_ID_BYTES];
     uint64_t seq;
     uint32_t index;
+    enum fate fate;
 };
 
 static int leaving_compare(const void *a, const void *b) {
@@ -120,14 +128,14 @@ static int leaving_compare(const void *a, const void *b) {
 }
 
 /* Readers of a sibling's item lose it by that sibling's recall, or by one in its place if it is lost. */
-static enum err leaving_add(struct step *step, const struct ending_job *job, uint64_t cursor) {
+static enum err leaving_add(struct step *step, const struct ending_job *job, uint64_t cursor, enum fate fate) {
     struct engine *engine = step->engine;
     struct page_head head;
     struct item item;
     struct bytes encoded;
     const enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err != OK) return err;
-    const bool sibling = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    const bool sibling = fate == FATE_GOES && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (sibling && lost_recall_of(engine, head.node_id)) {
         lost_recall_note(&step->lost, &head, cursor, recalled_mark(engine, step->batch, job->id));
         if (job->cause != RECALL_BY_ERASURE) return OK;
@@ -135,7 +143,7 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
                (job->cursor == 0 || !sibling_lacks(engine, head.node_id, FEATURE_MEMORY))) { /* no order names one item */
         awaited_add(engine, step->batch, &(struct arrived){&head, cursor, &item}, job->cause, job->reason);
     }
-    struct leaving leaving = {.seq = head.seq, .index = head.item_first + (uint32_t)(cursor - head.cursor)};
+    struct leaving leaving = {.seq = head.seq, .index = head.item_first + (uint32_t)(cursor - head.cursor), .fate = fate};
     memcpy(leaving.node_id, head.node_id, NODE_ID_BYTES);
     memcpy(leaving.agency_id, head.agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&step->leaving, (const uint8_t *)&leaving, sizeof leaving);
@@ -156,32 +164,40 @@ static bool others_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = is_repeat(step, &job) ? (struct held_versions){0} : held_versions(step->engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        if (!is_due(step->engine, &job, each)) continue;
-        own = own || is_here(step->engine, each->node_id);
-        if (!is_here(step->engine, each->node_id) && leaving_add(step, &job, each->cursor) != OK) held.err = ERR_CORRUPT;
+        const enum fate fate = fate_of(step->engine, &job, each);
+        const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
+        own = own || recalled;
+        if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
     }
     if (held.err != OK) job_failed(step->engine, job_number(key));
     if (held.err == OK && !own) job_delete(step->batch, job_number(key), job.cause);
     return true;
 }
 
-static void leaving_remove(struct step *step) {
+static void leaving_withdraw(struct step *step, const struct leaving *first, const struct recall_place *place,
+                             const struct recall *marked) {
     static const enum tombstone_cause CAUSES[] = {
         [RECALL_BY_AUTHOR] = TOMBSTONE_RECALL, [RECALL_BY_EXPIRY] = TOMBSTONE_EXPIRY, [RECALL_BY_ERASURE] = TOMBSTONE_ERASURE};
+    withdraw_items(step->engine, step->batch, place, marked, CAUSES[step->cause]);
+    prove_withdraw(step->engine, step->batch, first->node_id, first->seq, 0);
+    /* An erasure cannot wait for the author's recall to take the payload. */
+    if (step->cause == RECALL_BY_ERASURE)
+        withdraw_bar(step->engine, step->batch, first->node_id, first->agency_id, first->seq, marked);
+}
+
+static void leaving_remove(struct step *step) {
     struct leaving *list = (struct leaving *)(void *)step->leaving.data;
     const size_t count = step->leaving.size / sizeof *list;
     struct recall_place place;
     if (count > 1) qsort(list, count, sizeof *list, leaving_compare);
     for (size_t at = 0; at < count;) {
         const struct leaving *first = &list[at];
-        struct recall marked = {0};
-        for (; at < count && leaving_compare(first, &list[at]) == 0; at++) recall_mark(&marked, list[at].index);
+        struct recall marked = {0}, hidden = {0};
+        for (; at < count && leaving_compare(first, &list[at]) == 0; at++)
+            recall_mark(list[at].fate == FATE_GOES ? &marked : &hidden, list[at].index);
         if (!recall_place_find(step->engine, first->node_id, first->seq, &place)) continue;
-        withdraw_items(step->engine, step->batch, &place, &marked, CAUSES[step->cause]);
-        prove_withdraw(step->engine, step->batch, first->node_id, first->seq, 0);
-        /* An erasure cannot wait for the author's recall to take the payload. */
-        if (step->cause == RECALL_BY_ERASURE)
-            withdraw_bar(step->engine, step->batch, first->node_id, first->agency_id, first->seq, &marked);
+        if (marked.map_bytes > 0) leaving_withdraw(step, first, &place, &marked);
+        if (hidden.map_bytes > 0) left_hide(step->engine, step->batch, first->node_id, &place, &hidden);
     }
 }
 
@@ -210,7 +226,7 @@ static bool own_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = held_versions(engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        if (!is_due(engine, &job, each)) continue;
+        if (fate_of(engine, &job, each) != FATE_GOES) continue;
         const enum err err = recall_task_add(engine, &ending_of(engine)->task, each->cursor);
         others = others || (err == ERR_DENIED && !lost_recall_of(engine, each->node_id));
         if (err != OK && err != ERR_DENIED) held.err = err;

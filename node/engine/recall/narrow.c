@@ -50,6 +50,7 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
     struct bytes encoded;
     /* Its date is that of reading the list, so the same list for another partner makes no real newer version. */
     if (flags & CONTROL_ITEM_GENERATED) return EFFECT_NONE;
+    if (list_set(publication->list)) return EFFECT_NONE; /* a list decides about its own readers only */
     for (size_t i = 0; sender_limited(&publication->user) && i < publisher->hit_count; i++)
         if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(&publication->user, &held))

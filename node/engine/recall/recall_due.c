@@ -16,6 +16,7 @@
 
 static void due_append(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
     struct recalls *recalls = recalls_of(engine);
+    if (bytes_equal_text(recalled->reason, RECALL_REASON_LEFT)) return;
     if (recalls->due_count == recalls->due_capacity) {
         size_t capacity = recalls->due_capacity ? 2 * recalls->due_capacity : 64;
         struct recall_due *grown = capacity <= RECALL_DUE_MAX ? realloc(recalls->due, capacity * sizeof *grown) : NULL;

@@ -1,11 +1,14 @@
 #include "node/engine/runtime/runtime.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/recall/left.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -70,6 +73,7 @@ SCHEMA(recall_stay, UINT(index), BIN(encoded));
 struct making {
     struct engine *engine;
     struct recall_task *task;
+    uint64_t now_ms;
     uint64_t block;
     struct block_body body; /* of the block that is recalled */
     struct recall_place place;
@@ -185,6 +189,7 @@ static void audience_again(struct making *making, struct audience *audience) {
             left_out++;
     }
     buf_clear(&readers);
+    recipients_trim(engine, audience, list_of_block(engine, engine->node_id, making->place.holder));
     slots_apart(engine, audience, &readers);
     left_out += readers.size / AGENCY_ID_BYTES + keyless_remove(making, audience);
     if (left_out > 0)
@@ -199,9 +204,10 @@ static void audience_again(struct making *making, struct audience *audience) {
     author_epoch_close(publisher_of(engine)->author, making->body.epoch_seq);
 }
 
-/* Decides whether one item of a page remains. Items that are already removed, an earlier notice, expired items and those
-   that a stricter copy has replaced (successors_overrule) do not remain. */
-static void item_sort(struct making *making, uint32_t index, struct bytes encoded, uint64_t now_ms) {
+/* Decides whether one item of a page remains. Items that are already removed, an earlier notice, expired items, those
+   that have left their list and those that a stricter copy has replaced (successors_overrule) do not remain. */
+static void item_sort(struct making *making, const struct page_head *head, uint32_t held, uint32_t index, struct bytes encoded) {
+    const uint64_t now_ms = making->now_ms;
     struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
     if (recall_marked(&making->recall, index)) {
@@ -210,6 +216,7 @@ static void item_sort(struct making *making, uint32_t index, struct bytes encode
         secrecy_join(&making->source, secrecy_of_item(making->engine, &item, making->engine->agency_id, NULL));
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
+    if (left_ended(making->engine, head, making->place.cursor + held, &item)) return;
     if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->block)) return;
     making->stay[index] = true;
     ledger_basis_add(&making->cause, &item, NULL);
@@ -230,7 +237,6 @@ static bool index_of(const struct recall_place *place, uint32_t held, uint32_t *
 static enum err items_sort(struct making *making) {
     struct engine *engine = making->engine;
     const struct recall_place *place = &making->place;
-    uint64_t now_ms = engine_wall_ms(engine);
     struct page page;
     struct buf copy = {0}; /* of the page, because other pages are read meanwhile */
     uint32_t walk = 0, index, count = place->own ? place->items : place->map_count + 1;
@@ -241,7 +247,7 @@ static enum err items_sort(struct making *making) {
         struct cursor items = cursor_of(bytes_of_buf(&copy));
         struct bytes encoded;
         for (uint32_t held = page.head.item_first; block_frame_next(&items, &encoded); held++)
-            if (encoded.size > 0 && index_of(place, held, &walk, &index)) item_sort(making, index, encoded, now_ms);
+            if (encoded.size > 0 && index_of(place, held, &walk, &index)) item_sort(making, &page.head, held, index, encoded);
     }
     for (uint32_t i = 0; i < count && i < BLOCK_ITEMS_MAX; i++)
         if (!making->stay[i]) recall_mark(&making->recall, i);
@@ -368,6 +374,7 @@ static enum err entries_draft(struct making *making) {
     uint8_t previous[HASH_BYTES];
     uint64_t first = (publisher_of(engine)->count ? publisher_of(engine)->head : gossip_own_next(engine->gossip, previous) - 1) + 1;
     struct builder *builder = &publication.builders[making->body.carriage];
+    publication.list = list_of_block(engine, engine->node_id, making->place.holder);
     audience_again(making, &publication.audience);
     exclusion_of(engine->store, making->place.holder, &publication.withheld);
     builder->block = replacement_make(making, &rest, &err);
@@ -401,7 +408,7 @@ static enum err block_recall(struct engine *engine, struct recall_task *task, si
     struct making *making = calloc(1, sizeof *making);
     uint32_t walk = 0, index;
     if (!making) return ERR_MEMORY;
-    *making = (struct making){.engine = engine, .task = task};
+    *making = (struct making){.engine = engine, .task = task, .now_ms = engine_wall_ms(engine)};
     const struct read_mark mark = store_read_mark(engine->store);
     enum err err = OK;
     if (!today(engine, task->items[task->at].holder, &making->block, &making->place)) goto out; /* all its items are gone */

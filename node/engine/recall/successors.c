@@ -4,6 +4,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
@@ -51,6 +52,7 @@ static bool alike(const struct item *one, const struct item *other) {
 }
 
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
+    if (list_set(kept_list(item))) return (struct successors){0};
     const struct held_versions held = held_versions(engine, item->id);
     struct successors found = {0};
     struct page_head head;
@@ -85,7 +87,8 @@ static bool last_differs(struct engine *engine, const struct item *item) {
         struct page_head head;
         struct bytes encoded;
         found = !owed_is_copy(engine, cursors[i]) && store_item(engine->store, cursors[i], &head, &last, &encoded) == OK &&
-                bytes_equal(last.id, item->id) && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+                bytes_equal(last.id, item->id) && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
+                !list_set(kept_list(&last));
     }
     free(cursors);
     return found && last.modified_ms == item->modified_ms && !alike(item, &last);

@@ -1,6 +1,7 @@
 #include "node/engine/recall/tombstones.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/asserted.h"
 #include "node/engine/policy/reading_facts.h"
@@ -207,7 +208,9 @@ void tombstones_note(struct engine *engine, struct store_batch *batch, const str
     struct item original;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
     if (owed_is_copy(engine, cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
-    const struct withdrawn object = {head, passed_on ? facts.object.entry.agency_id : head->agency_id, cursor,
+    struct page_head own = *head;
+    kept_head(engine, &own, item);
+    const struct withdrawn object = {&own, passed_on ? facts.object.entry.agency_id : own.agency_id, cursor,
                                      passed_on ? &original : item};
     modules_withdrawn(engine, batch, &object);
     if (!statement_is(object.item->type))

@@ -1,4 +1,5 @@
 #include "node/engine/runtime/meter.h"
+#include "node/engine/recall/left.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds.h"
@@ -30,6 +31,7 @@ struct change {
     enum tombstone_cause cause;
     struct buf copy, plain; /* the page before and after the change */
     size_t removed;
+    struct recall hidden; /* items whose end was told before (left.h) */
 };
 
 /* Rewrites the page with its marked items empty. */
@@ -48,7 +50,8 @@ static void page_change(struct change *change, const struct page *page) {
                            change->cause);
             recalled_item_removed(change->engine, change->batch, &page->head, page->head.item_first + i, &item);
             store_batch_terms_delete(change->batch, page->head.cursor + i, &item);
-            tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);
+            if (!recall_marked(&change->hidden, page->head.item_first + i))
+                tombstones_note(change->engine, change->batch, &page->head, page->head.cursor + i, &item, change->cause);
         }
         removed += gone;
         left += !gone && encoded.size > 0;
@@ -75,8 +78,11 @@ size_t withdraw_items(struct engine *engine, struct store_batch *batch, const st
     struct change change = {.engine = engine, .batch = batch, .marked = marked, .cause = cause};
     struct page page;
     holds_keep(engine, batch, place, marked, cause);
-    for (uint64_t cursor = place->cursor; !engine->stopping && recall_page_next(engine, place, &cursor, &page);)
-        if (page.plain.size > 0 && page_marked(marked, &page.head)) page_change(&change, &page);
+    for (uint64_t cursor = place->cursor; !engine->stopping && recall_page_next(engine, place, &cursor, &page);) {
+        if (page.plain.size == 0 || !page_marked(marked, &page.head)) continue;
+        if (change.removed == 0) left_remove(engine, batch, &page.head, place, marked, &change.hidden);
+        page_change(&change, &page);
+    }
     buf_free(&change.copy), buf_free(&change.plain);
     /* An item may once have waited in the outbox, sealed with the store's key. */
     if (change.removed > 0) store_batch_erase_between(batch, META_SEALED, META_SEALED_END);

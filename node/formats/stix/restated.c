@@ -180,6 +180,26 @@ bool restated_same(struct bytes a, struct bytes b, bool converted) {
     return same;
 }
 
+/* Appends the text without the value of `valid_until`. */
+static void endless_put(struct buf *out, struct bytes text) {
+    static const char key[] = "\"valid_until\":";
+    const uint8_t *at = text.size > 0 ? memmem(text.data, text.size, key, sizeof key - 1) : NULL;
+    const size_t from = at ? (size_t)(at - text.data) + sizeof key - 1 : text.size, end = scalar_end(text, from);
+    buf_put_raw(out, text.data, from);
+    if (at) buf_put_u8(out, '0');
+    buf_put_raw(out, text.data + end, text.size - end);
+}
+
+bool restated_same_but_end(struct bytes a, struct bytes b) {
+    struct buf plain_a = {0}, plain_b = {0};
+    endless_put(&plain_a, a);
+    endless_put(&plain_b, b);
+    const bool same = !plain_a.failed && !plain_b.failed && restated_same(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b), true);
+    buf_free(&plain_a);
+    buf_free(&plain_b);
+    return same;
+}
+
 void restated_begin(uint8_t *text, size_t size, struct bytes before) {
     struct bytes now = created_of(bytes_of(text, size)), first = created_of(before);
     if (now.size != first.size || now.size < 3) return;

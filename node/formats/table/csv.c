@@ -152,6 +152,31 @@ static enum err refused_take(struct csv *csv, const struct csvsource_column *col
     return err;
 }
 
+static void value_set(struct generate_source *source, const struct csvsource_values *values, size_t at) {
+    source->observable = values->list[at].value;
+    source->written = values->list[at].written;
+    source->port = values->list[at].port;
+    source->print = values->list[at].print;
+}
+
+/* An earlier form of the row may have been published, so the caller hears of its values. */
+static void row_refuse(struct csv *csv, struct generate_source *source) {
+    const struct intake_options *options = csv->options;
+    struct intake_place place = csv->place;
+    char id[GENERATE_ID_BYTES];
+    place.retracted = csv->source.retracted;
+    options->refuse(options->context, &place, NULL, csv->source.reason);
+    if (!options->unsent || (options->survey && options->survey->running)) return;
+    for (size_t i = 0; i < csv->source.value_count; i++) {
+        if (csvsource_values(&csv->source, &csv->row, i, &csv->values) != CSVSOURCE_VALUES) continue;
+        for (size_t at = 0; at < csv->values.count; at++) {
+            value_set(source, &csv->values, at);
+            generate_id(&csv->generate, source, id);
+            options->unsent(options->context, id);
+        }
+    }
+}
+
 static enum err values_take(struct csv *csv, struct generate_source *source) {
     struct csvsource_values *values = &csv->values;
     struct intake_place place = csv->place;
@@ -171,10 +196,7 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
                 context_note(csv, csv->source.values[i].field);
                 continue;
             }
-            source->observable = values->list[at].value;
-            source->written = values->list[at].written;
-            source->port = values->list[at].port;
-            source->print = values->list[at].print;
+            value_set(source, values, at);
             enum err err = generate_indicator(&csv->generate, source, place);
             if (err != OK) return err;
         }
@@ -217,7 +239,7 @@ static enum err row_take(struct csv *csv) {
     if (!csv->garbled && csvsource_row(&csv->source, &csv->row, &source))
         err = values_take(csv, &source);
     else if (!csv->garbled)
-        refuse(csv, csv->source.reason);
+        row_refuse(csv, &source);
     if (!csv->gave && csv->garbled) survey_unreadable(csv->options->survey, csv->row.text);
     if (!csv->gave && (csv->row.field_count == 1 || !prose_valued(csv->row.text))) footer_read(csv);
     return err;

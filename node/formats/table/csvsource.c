@@ -145,9 +145,7 @@ static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
         const struct bytes cell = csvrow_field(row, status->field);
         if (cell.size == 0 || !rowstatus_objects(status->reading, cell)) continue;
         char why[160];
-        snprintf(why, sizeof why,
-                 "the table says that this row is no indicator; --column %zu=none disregards that. If it was published before, "
-                 "recall it",
+        snprintf(why, sizeof why, "the table says that this row is no indicator; --column %zu=none disregards that",
                  status->field + 1);
         return csvsource_refuse(reader, status->field, cell, why);
     }
@@ -189,7 +187,8 @@ static bool until_read(struct csvsource *reader, struct bytes cell, struct gener
                           "could be two dates; say which with --dates day-first or --dates month-first");
     case DATE_GOOD: break;
     }
-    return source->valid_until_ms > reader->options->now_ms || refuse_use(reader, COLUMN_VALID_UNTIL, cell, "has passed already");
+    reader->retracted = source->valid_until_ms <= reader->options->now_ms;
+    return !reader->retracted || refuse_use(reader, COLUMN_VALID_UNTIL, cell, "has passed already");
 }
 
 static bool label_known(struct bytes tlp) {
@@ -212,8 +211,10 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     struct bytes tlp = reader->tlp < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->tlp);
     struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE);
     arena_reset(&reader->arena);
+    reader->retracted = false;
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
-    if (!action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row)) return false;
+    reader->retracted = !action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row);
+    if (reader->retracted) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);
     if (tlp.size > 0 && !reader->options->unsure && !label_known(tlp))
         return csvsource_refuse(reader, (size_t)reader->tlp, tlp, "is not one of clear, green, amber, amber+strict, red");

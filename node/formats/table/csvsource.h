@@ -47,6 +47,7 @@ struct csvsource {
        refused */
     bool windows;
     bool garbled;       /* the cell that was refused last is no value of any kind */
+    bool retracted;     /* the row that was refused last says that it is no indicator, or no longer one */
     struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };

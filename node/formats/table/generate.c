@@ -151,6 +151,7 @@ static uint64_t put_id(struct generate *generate, char id[static UUID_CHARS + 1]
     else
         value_name_put(&generate->scratch, source);
     uuid_v5(uuid, generate->space, bytes_of_buf(&generate->scratch));
+    list_uuid_turn(uuid, generate->options->list);
     uuid_text(id, uuid);
     return get_be64(uuid + 8);
 }
@@ -184,6 +185,13 @@ static void put_description(struct buf *text, const char *name, const struct gen
     buf_put_text(text, "\"");
 }
 
+static uint64_t until_of(const struct generate *generate, const struct generate_source *source) {
+    const struct intake_options *options = generate->options;
+    if (source->told || source->person) return 0;
+    return source->valid_until_ms == 0 && options->valid_for_ms != 0 ? options->now_ms + options->valid_for_ms
+                                                                     : source->valid_until_ms;
+}
+
 /* Writes the properties specific to an indicator: the value is to be detected from now on. */
 static void put_indicator(struct generate *generate, const struct generate_source *source) {
     struct buf *text = &generate->text;
@@ -193,8 +201,8 @@ static void put_indicator(struct generate *generate, const struct generate_sourc
     buf_put_text(text, "\",\"pattern_type\":\"stix\",\"valid_from\":\"");
     buf_put_text(text, generate->now);
     buf_put_text(text, "\"");
-    if (source->valid_until_ms == 0) return;
-    moment_text(until, source->valid_until_ms);
+    if (until_of(generate, source) == 0) return;
+    moment_text(until, until_of(generate, source));
     buf_put_format(text, ",\"valid_until\":\"%s\"", until);
 }
 
@@ -386,12 +394,18 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     item->type = bytes_of_text(type);
     item->id = bytes_of(text->data + id_at, id_size);
     item->modified_ms = generate->options->now_ms;
-    item->valid_until_ms = source->told ? 0 : source->valid_until_ms;
+    item->valid_until_ms = until_of(generate, source);
     item->revoked = false;
     observables_set(item, source);
     item->text = bytes_of_buf(text);
     place.generated = true;
     return generate->options->accept(generate->options->context, item, &place);
+}
+
+void generate_id(struct generate *generate, const struct generate_source *source, char out[static GENERATE_ID_BYTES]) {
+    char uuid[UUID_CHARS + 1];
+    put_id(generate, uuid, source);
+    snprintf(out, GENERATE_ID_BYTES, "%s--%s", source->told ? "observed-data" : "indicator", uuid);
 }
 
 /* --- persons and identifiers --- */

@@ -2,7 +2,8 @@
    same value: indicator--UUIDv5(space, kind ":" value), where space = UUIDv5(GENERATE_SPACE, agency id in lower-case hexadecimal),
    kind is observable_kind_name and value observable_text, both of form 1 (observable.h), with ":" port if one stood behind it.
    Of a fingerprint, kind is tlsprint_label; of an identifier, identifier_kind_name. A person becomes an identity, whose id has
-   "person:" name ":" date of birth instead; without that date, the first identifier. */
+   "person:" name ":" date of birth instead; without that date, the first identifier. In a named list the UUID is turned
+   (list_uuid_turn). */
 #ifndef NODE_GENERATE_H
 #define NODE_GENERATE_H
 
@@ -72,6 +73,10 @@ void generate_comment(struct generate *generate, struct bytes text);
 /* Creates the indicator or observation, passes it to options->accept and returns that result; ERR_MEMORY. If the input repeats a
    value with different details, the repetition is left out and counted (options->leave_out). */
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) MUST_USE;
+
+/* The id that generate_indicator would give to the value. */
+#define GENERATE_ID_BYTES (sizeof "observed-data--" + UUID_CHARS)
+void generate_id(struct generate *generate, const struct generate_source *source, char out[static GENERATE_ID_BYTES]);
 
 /* Likewise for a person: an identity; or, if the record has no name, an indicator for each of its identifiers. `source` has the
    labels and the description. */

@@ -145,6 +145,10 @@ static void on_note(void *context, const struct intake_place *place, const char 
     struct intake_place back = place_back(records, place);
     records->options->note(records->options->context, &back, text);
 }
+static void on_unsent(void *context, const char *id) {
+    struct jsonrows *records = context;
+    records->options->unsent(records->options->context, id);
+}
 static void on_layout(void *context, const struct table *table) {
     struct jsonrows *records = context;
     records->options->layout(records->options->context, table);
@@ -322,6 +326,7 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     if (options->note) records->own.note = on_note;
     if (options->layout) records->own.layout = on_layout;
     if (options->withdraw) records->own.withdraw = on_withdraw;
+    if (options->unsent) records->own.unsent = on_unsent;
     if (options->leave_out) records->own.leave_out = on_leave_out;
     records->next_line = 1;
     records->json = json_new(&handlers, CSV_ROW_BYTES_MAX, offset_first);

@@ -3,6 +3,7 @@
 #define NODE_INPUT_H
 
 #include "gossip/records/item.h"
+#include "gossip/records/list_id.h"
 #include "gossip/records/marks.h"
 
 #define INTAKE_AGENCY_BYTES 32
@@ -47,6 +48,7 @@ struct intake_place {
     /* The object was converted here from another format, such as a MISP event, whose timestamps also change for reasons outside
        this object. So its content, not its timestamps, decides whether it is a new version. */
     bool converted;
+    bool retracted; /* of a refusal: the row says itself that it is revoked, a false positive, allowed or over */
 };
 
 /* A marking of one object that is not understood. */
@@ -62,6 +64,8 @@ struct intake_options {
     enum intake_format format;
     uint8_t agency_id[INTAKE_AGENCY_BYTES]; /* the publishing agency: the namespace of generated ids */
     uint64_t now_ms;                        /* the current time, used as created, modified and valid_from of generated objects */
+    struct list_id list;                    /* generated objects get ids of their own in this list; zeros: none */
+    uint64_t valid_for_ms;                  /* generated indicators without an end get one so far ahead; 0: none */
     /* the TLP label given with --tlp; each object gets the stricter of this label and its own */
     enum tlp tlp;
     /* markings from --pap and similar options, added to each object's own; not owned; null: none */
@@ -103,6 +107,9 @@ struct intake_options {
     /* Called when a MISP input shows that the author has withdrawn an object, with the object's id, because the object may have
        been published earlier. May be null. */
     void (*withdraw)(void *context, const struct intake_place *place, const char *id);
+    /* Called after the refusal of a table's row for each of its values, with the id that the value has if it was published. May be
+       null. */
+    void (*unsent)(void *context, const char *id);
     /* Called for every MISP event before its attributes are read; false refuses it, with the reason. Null: all are accepted. */
     bool (*misp_judge)(void *context, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]);
     /* Asks the caller whether the current MISP event still has the timestamp with which this node last published it. Normally the

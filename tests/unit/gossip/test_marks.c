@@ -176,7 +176,9 @@ static void test_later_key(void **state) {
     assert_int_equal(item_decode(&back, bytes_of_buf(&out)), OK);
     out.data[1] = 2; /* one form of each */
     assert_int_equal(item_decode(&back, bytes_of_buf(&out)), ERR_FORMAT);
-    out.data[1] = 4;
+    out.data[1] = 4; /* that of kept objects */
+    assert_int_equal(item_decode(&back, bytes_of_buf(&out)), ERR_FORMAT);
+    out.data[1] = 5;
     assert_int_equal(item_decode(&back, bytes_of_buf(&out)), ERR_VERSION);
     out.data[1] = 3, out.data[out.size - 1] = 3; /* neither author nor audience */
     assert_int_equal(item_decode(&back, bytes_of_buf(&out)), ERR_RANGE);

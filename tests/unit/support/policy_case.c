@@ -73,6 +73,7 @@ static enum iep_word iep_word_of(const char *text) {
 #define THEN(does) return (does), true
 
 static bool word_of_object(struct policy_case *c, const char *key, char *value) {
+    if (WORD("kept")) THEN(c->marks.kept = bytes_of_text("0123456789abcdef"));
     if (WORD("foreign")) THEN(c->object.foreign = true);
     if (WORD("author-removed")) THEN(c->object.author_removed = true);
     if (WORD("hit")) THEN(c->object.hit = true);

@@ -58,7 +58,7 @@ static const char *const observables_refused[] = {
     "9292 0a c401 61 92 0a c401 61",      /* a duplicate value */
 };
 static const char *const items_refused[] = {
-    "99 04 a178 00 00 01 c2 c40179 a17a 90",        /* a later version */
+    "99 05 a178 00 00 01 c2 c40179 a17a 90",        /* a later version */
     "99 02 a178 00 00 01 c2 c40179 a17a 90",        /* item version 2, which requires markings, without any */
     "99 01 a178 00 00 06 c2 c40179 a17a 90",        /* a label above RED */
     "99 01 a178 00 00 01 c2 c400 a17a 90",          /* no text */

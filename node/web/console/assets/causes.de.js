@@ -185,6 +185,10 @@ export const sentences = {
   "sibling.policy":
     "Der eigene Knoten {1} läuft mit einer Version ohne `{2}`: Er erhält diese Richtlinie nicht und veröffentlicht bis zur " +
     "Aktualisierung nach der alten",
+  "edition.refused": "Die Liste {1} bleibt bei ihrer letzten Ausgabe, denn eine spätere wurde nicht übernommen: {2:en}",
+  "sibling.kept":
+    "Der eigene Knoten {1} läuft mit einer älteren Version und erhält nichts, was mit --to self gespeichert wird: " +
+    "Aktualisieren Sie ihn und veröffentlichen Sie diese Dateien erneut",
   "sibling.recall":
     "Der eigene Knoten {1} hat Objekte ({2}) noch nicht zurückgerufen, die ein anderer zurückrief: Partner haben vielleicht " +
     "noch Kopien. Er holt es nach, sobald er verbunden ist",

@@ -93,7 +93,7 @@ static void test_on_purpose(void **state) {
     (void)state;
     recall(GOOGLE, 5);
     struct store_batch *batch = store_batch_new(engine.store);
-    ends_lift(&engine, batch, bytes_of_text("indicator--1"));
+    ends_lift(&engine, batch, (struct object_name){engine.agency_id, bytes_of_text("indicator--1")});
     store_commit(engine.store, batch, 0);
     assert_false(ends_bar(&engine, version(GOOGLE, 5), false));
     restart();

@@ -1,0 +1,43 @@
+#include "node/engine/publish/listing.h"
+
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/publish/publishing.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <stdio.h>
+
+static bool names_self(const struct ask_publish *ask) {
+    struct pack_reader names = pack_reader_of(ask->recipients.values);
+    return ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&names), LIST_SELF);
+}
+
+enum err listing_take(struct engine *engine, struct client *client, const struct ask_publish *ask) {
+    struct publication *publication = &publishing_of(client)->publication;
+    struct sender *user = &publication->user;
+    uint8_t named[AGENCY_ID_BYTES];
+    publication->valid_for_ms = ask->valid_for_ms;
+    if (ask->list.size == 0) return OK;
+    if (!list_name_valid(ask->list)) return server_refuse(client, ERR_FORMAT, "the list's name is not well formed");
+    if (client->principal.role & (BY_TOKEN | BY_USERS))
+        return server_refuse(client, ERR_DENIED, "only the node's operator publishes lists; nothing was published");
+    const bool kept = names_self(ask);
+    if (kept && engine_agency_of_name(engine, bytes_of_text(LIST_SELF), named))
+        return server_refuse(client, ERR_DENIED,
+                             "an agency is pinned as '" LIST_SELF "', which in a list means this agency alone: "
+                             "pin it under another name; nothing was published");
+    publication->list = list_id_of(engine->agency_id, ask->list, kept);
+    if (!list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
+        return server_refuse(client, ERR_LIMIT, "this agency has %d lists: use one of them with --edition; nothing was published",
+                             LIST_ROWS_MAX);
+    /* That a partner has told the same value in confidence does not keep it out of a feed. */
+    if (kept && !user->own_source[0])
+        snprintf(user->own_source, sizeof user->own_source, "the list %.*s", (int)ask->list.size, (const char *)ask->list.data);
+    return OK;
+}
+
+void listing_open(struct engine *engine, const struct publication *publication, const struct ask_publish *ask) {
+    struct list_row row = {.id = publication->list};
+    if (!list_set(publication->list) || publication->lint || list_row_find(engine, publication->list)) return;
+    snprintf(row.name, sizeof row.name, "%.*s", (int)ask->list.size, (const char *)ask->list.data);
+    list_row_put(engine, row);
+}

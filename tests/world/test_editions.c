@@ -1,0 +1,469 @@
+/* Lists: objects that an agency keeps for itself, and editions, from which values leave. */
+#include "tests/world/blockers.h"
+#include "node/engine/memory/list_facts.h"
+#include "tests/world/parts.h"
+
+#include "gossip/records/features.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define STIX_ID "indicator--7d1f0b52-3c64-4a87-9e15-5b2c8d0a6f31"
+
+static const char *edition(struct world *world, size_t node, const char *name, const char *how, const char *text) {
+    const char *said = world_must(world, node, "publish %s --edition %s %s", world_file(world, "edition", text), name, how);
+    world_run(world, 5 * SECOND);
+    return said;
+}
+
+static bool blocks(struct world *world, size_t node, const char *value) {
+    (void)world_ask(world, node, "export list");
+    return strstr(world_said(world), value) != NULL;
+}
+
+static bool has_matter(struct world *world, size_t node, const char *words) {
+    (void)world_ask(world, node, "matter list");
+    return strstr(world_said(world), words) != NULL;
+}
+
+static size_t sibling_add(struct world *world, size_t of) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, of));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    return node;
+}
+
+/* From now on `node` takes `other` for a node of an earlier release. */
+static void older_make(struct world *world, size_t node, size_t other) {
+    struct announced *announced = announced_of(world->nodes[node].engine);
+    for (size_t i = 0; i < announced->count; i++)
+        if (memcmp(announced->nodes[i].node_id, world->nodes[other].engine->node_id, NODE_ID_BYTES) == 0)
+            announced->nodes[i].features &= ~FEATURE_LISTS;
+}
+
+static uint64_t log_end(struct world *world, size_t node) { return publisher_of(world->nodes[node].engine)->durable; }
+
+/* The bytes of the payloads that `holder` has of the author's entries after `after`. */
+static uint64_t payloads(struct world *world, size_t holder, size_t author, uint64_t after) {
+    uint64_t bytes = 0;
+    for (uint64_t seq = after + 1; seq <= log_end(world, author); seq++)
+        bytes += store_payload_bytes(world->nodes[holder].engine->store, world->nodes[author].engine->node_id, seq);
+    return bytes;
+}
+
+static const char *indicator(const char *value, const char *modified, const char *more) {
+    static char text[512];
+    snprintf(text, sizeof text,
+             "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"" STIX_ID "\",\"created\":\"2024-03-01T00:00:00.000Z\","
+             "\"modified\":\"%sT00:00:00.000Z\",\"pattern\":\"[domain-name:value = '%s']\",\"pattern_type\":\"stix\","
+             "\"valid_from\":\"2024-03-01T00:00:00.000Z\"%s}",
+             modified, value, more);
+    return text;
+}
+
+/* --- for oneself --- */
+
+static void test_kept_without_a_partner(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 1);
+    world_must(world, A, "publish %s --tlp clear --to self", world_file(world, "drop.txt", "kept.example\n"));
+    assert_true(blocks(world, A, "kept.example"));
+    assert_non_null(strstr(world_must(world, A, "search kept.example --json"), "list:drop.txt"));
+    world_stop(world, A);
+    world_start(world, A);
+    assert_non_null(strstr(world_must(world, A, "show kept.example"), "list:drop.txt"));
+    world_refused(world, A, "stands alone", "publish %s --tlp clear --to self,a", world_file(world, "drop.txt", "kept.example\n"));
+    world_close(world);
+}
+
+static void test_kept_reaches_no_partner(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    char id[64];
+    const size_t second = sibling_add(world, A);
+    const uint64_t before = log_end(world, A);
+    edition(world, A, "drop", "--tlp clear --to self", "kept.example\nother.example\n");
+    strcpy(id, world_id(world, A, "kept.example"));
+    assert_true(blocks(world, second, "kept.example"));
+    assert_non_null(strstr(world_must(world, second, "search kept.example --json"), "list:drop"));
+    const struct engine *author = world->nodes[A].engine;
+    uint64_t block = before + 1;
+    while (block < log_end(world, A) && !list_set(list_of_block(author, author->node_id, block))) block++;
+    assert_true(store_payload_exists(world->nodes[second].engine->store, author->node_id, block));
+    assert_false(store_payload_exists(world->nodes[B].engine->store, author->node_id, block));
+    world_refused(world, A, "kept.self", "share %s --to b", id);
+    world_must(world, A, "publish --again-to b");
+    world_refused(world, A, "kept.self", "sighting %s --seen", id);
+    world_run(world, 10 * MINUTE);
+    assert_false(world_holds(world, B, "kept.example") || world_holds(world, B, id));
+    /* until somebody publishes it */
+    world_publish(world, A, "kept.example", "clear", "b");
+    world_run(world, 5 * SECOND);
+    assert_true(blocks(world, B, "kept.example"));
+    /* To recall what is kept takes nothing from a partner. */
+    world_must(world, second, "recall %s --reason 'a mistake'", id);
+    world_run(world, MINUTE);
+    assert_null(strstr(world_must(world, A, "search kept.example --json"), "list:drop"));
+    assert_true(blocks(world, B, "kept.example"));
+    assert_non_null(strstr(edition(world, A, "other", "--tlp clear --to self", "kept.example\n"), "stays recalled"));
+    world_close(world);
+}
+
+/* A feed has the agency's own object in a later version, under another label, and revoked. */
+static void test_kept_leaves_published_alone(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 3);
+    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "own", indicator("ours.example", "2024-03-01", "")));
+    edition(world, A, "feed", "--tlp amber --to self", indicator("theirs.example", "2024-04-01", ""));
+    assert_true(blocks(world, A, "ours.example") && world_finds(world, A, "theirs.example"));
+    edition(world, A, "feed", "--tlp amber --to self", indicator("ours.example", "2024-05-01", ",\"revoked\":true"));
+    edition(world, A, "feed", "--tlp amber --to self", "else.example\n");
+    world_run(world, 10 * MINUTE);
+    assert_true(blocks(world, A, "ours.example") && blocks(world, B, "ours.example"));
+    assert_false(world_finds(world, A, "theirs.example"));
+    world_close(world);
+}
+
+static void test_kept_is_no_vote(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 4);
+    char path[2 * WORLD_DIR_BYTES];
+    snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, A));
+    FILE *file = fopen(path, "w");
+    assert_non_null(file);
+    fputs("version: 1\nmin_sources: 2\n", file);
+    assert_int_equal(fclose(file), 0);
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    edition(world, A, "drop", "--tlp clear --to self", "lonely.example\nseconded.example\n");
+    world_publish(world, B, "seconded.example", "clear", "a");
+    world_run(world, MINUTE);
+    assert_false(blocks(world, A, "lonely.example"));
+    assert_true(blocks(world, A, "seconded.example"));
+    world_close(world);
+}
+
+static void test_kept_from_an_older_sibling(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 5);
+    const size_t second = sibling_add(world, A);
+    older_make(world, A, second);
+    edition(world, A, "drop", "--tlp clear --to self", "kept.example\n");
+    assert_non_null(strstr(edition(world, A, "drop", "--tlp clear --to self", "kept.example\n"), "0 accepted, 1 known"));
+    world_run(world, 30 * MINUTE);
+    assert_false(world_holds(world, second, "kept.example"));
+    assert_true(has_matter(world, A, "gets nothing that is stored with --to self"));
+    world_close(world);
+}
+
+/* --- editions --- */
+
+static void test_values_leave_and_return(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    const size_t second = sibling_add(world, A), nodes[] = {A, B, second};
+    const char *how = "--tlp green --to b";
+    edition(world, A, "daily", how, "stays.example\nleaves.example\nthird.example\n");
+    for (size_t i = 0; i < 3; i++) assert_true(blocks(world, nodes[i], "leaves.example"));
+    assert_non_null(strstr(edition(world, A, "daily", "--tlp green --to b --dry-run", "stays.example\n"), "2 would leave"));
+    assert_true(blocks(world, A, "leaves.example"));
+    assert_non_null(
+        strstr(edition(world, A, "daily", how, "stays.example\nthird.example\nnew.example\n"), "1 left the list daily"));
+    for (size_t i = 0; i < 3; i++) {
+        assert_false(blocks(world, nodes[i], "leaves.example") || world_finds(world, nodes[i], "leaves.example"));
+        assert_true(blocks(world, nodes[i], "stays.example") && blocks(world, nodes[i], "new.example"));
+    }
+    world_must(world, B, "verify --with a");
+    /* The next edition may come from another node of the agency. */
+    edition(world, second, "daily", how, "stays.example\nleaves.example\nnew.example\n");
+    world_stop(world, B);
+    world_start(world, B);
+    for (size_t i = 0; i < 3; i++)
+        assert_true(blocks(world, nodes[i], "leaves.example") && !blocks(world, nodes[i], "third.example"));
+    world_close(world);
+}
+
+static void test_a_value_ends_for_its_list_only(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 7);
+    edition(world, A, "one", "--tlp green --to b,c", "both.example\nplain.example\nrest.example\n");
+    world_publish(world, A, "plain.example", "green", "b");
+    edition(world, A, "two", "--tlp amber --to b", "both.example\n");
+    edition(world, A, "one", "--tlp green --to b,c", "rest.example\n");
+    assert_false(world_finds(world, C, "both.example") || world_finds(world, C, "plain.example"));
+    assert_true(world_finds(world, B, "plain.example"));
+    const char *found = world_must(world, B, "search both.example --json");
+    assert_true(strstr(found, "TLP:AMBER") && !strstr(found, "TLP:GREEN"));
+    world_close(world);
+}
+
+/* A STIX object has one id in all lists. */
+static void test_an_object_ends_for_its_list_only(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 8);
+    edition(world, A, "one", "--tlp green --to b", indicator("both.example", "2024-03-01", ""));
+    edition(world, A, "two", "--tlp amber --to b,c", indicator("both.example", "2024-04-01", ""));
+    assert_non_null(strstr(edition(world, A, "two", "--tlp amber --to b,c", "rest.example\n"), "1 of them stay"));
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "both.example"));
+    assert_non_null(strstr(world_must(world, B, "search both.example --json"), "TLP:GREEN"));
+    assert_true(blocks(world, A, "both.example") && blocks(world, B, "both.example"));
+    edition(world, A, "one", "--tlp green --to b", "else.example\n");
+    assert_false(world_finds(world, B, "both.example"));
+    edition(world, A, "one", "--tlp green --to b", indicator("both.example", "2024-03-01", ""));
+    assert_true(blocks(world, B, "both.example"));
+    world_close(world);
+}
+
+static void test_a_recall_covers_all_lists(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 9);
+    const char *text = "wrong.example\nright.example\n";
+    char id[64];
+    edition(world, A, "one", "--tlp green --to b", text);
+    edition(world, A, "two", "--tlp green --to c", text);
+    edition(world, A, "own", "--tlp green --to self", text);
+    world_publish(world, A, "wrong.example", "green", "c");
+    strcpy(id, world_id(world, B, "wrong.example"));
+    world_must(world, A, "recall %s --reason 'a mistake'", id);
+    edition(world, A, "two", "--tlp green --to c", text);
+    edition(world, A, "later", "--tlp green --to c", text);
+    edition(world, A, "own-later", "--tlp green --to self", text);
+    world_publish(world, A, "wrong.example", "green", "b");
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= C; node++)
+        assert_true(!world_holds(world, node, "wrong.example") && blocks(world, node, "right.example"));
+    world_must(world, A, "publish %s --edition one --tlp green --to b --again %s", world_file(world, "edition", text), id);
+    world_run(world, 5 * SECOND);
+    assert_true(blocks(world, B, "wrong.example"));
+    world_close(world);
+}
+
+/* The payload of a value that has left is still at the reader, so recall and erasure must find it. */
+static void test_what_has_left_can_be_erased(void **state) {
+    (void)state;
+    static const char *const acts[] = {"recall gone.example --erasure --reason 'the law'",
+                                       "ledger erase gone.example --reason 'the law'"};
+    for (size_t i = 0; i < 2; i++) {
+        struct world *world = world_open(2, 10);
+        const uint64_t before = log_end(world, A);
+        edition(world, A, "daily", "--tlp green --to b", "gone.example\none.example\ntwo.example\n");
+        const uint64_t first = log_end(world, A), bytes = payloads(world, B, A, before);
+        edition(world, A, "daily", "--tlp green --to b", "one.example\ntwo.example\n");
+        assert_int_equal(payloads(world, B, A, before) - payloads(world, B, A, first), bytes);
+        world_must(world, A, "%s", acts[i]);
+        world_run(world, MINUTE);
+        assert_false(world_holds(world, A, "gone.example"));
+        assert_true(payloads(world, B, A, before) - payloads(world, B, A, first) < bytes);
+        edition(world, A, "other", "--tlp green --to b", "gone.example\none.example\n");
+        assert_true(!world_finds(world, B, "gone.example") && blocks(world, B, "two.example"));
+        world_close(world);
+    }
+}
+
+static void test_rows_that_are_taken_back(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    const char *first = "value,status\nbad.example,active\nshop.example,active\n";
+    const char *later = "value,status\nbad.example,active\nshop.example,false positive\nnever.example,revoked\n";
+    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "plain.csv", first));
+    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b", world_file(world, "plain.csv", later)), 3);
+    assert_non_null(strstr(world_said(world), "1 of the refused is still published"));
+    world_close(world);
+    world = world_open(2, 11);
+    edition(world, A, "table", "--tlp green --to b", first);
+    edition(world, A, "table", "--tlp green --to b", later);
+    assert_true(blocks(world, B, "bad.example") && !blocks(world, B, "shop.example"));
+    edition(world, A, "table", "--tlp green --to b", "value,status\nbad.example,revoked\n");
+    assert_false(blocks(world, B, "bad.example"));
+    world_close(world);
+}
+
+/* A list or MISP event of `count` values, of which `changed` in each hundred are others. */
+static char *values_of(unsigned count, unsigned changed, bool misp, unsigned stamp) {
+    struct buf out = {0};
+    if (misp)
+        buf_put_format(&out,
+                       "{\"Event\":{\"uuid\":\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a60\",\"info\":\"a list\",\"date\":\"2024-03-01\","
+                       "\"timestamp\":\"%u\",\"distribution\":\"3\",\"Attribute\":[",
+                       1710000000 + stamp);
+    for (unsigned i = 0; i < count; i++) {
+        const unsigned number = i % 100 < changed ? count + i : i, mixed = number * 2654435761u;
+        if (!misp) buf_put_format(&out, "v%08x-%u.example\n", mixed, number);
+        if (misp)
+            buf_put_format(&out,
+                           "%s{\"uuid\":\"%08x-1111-4222-8333-%012u\",\"type\":\"domain\",\"category\":\"Network activity\","
+                           "\"to_ids\":true,\"timestamp\":\"1710000000\",\"value\":\"v%08x-%u.example\"}",
+                           i ? "," : "", mixed * 40503u, number, mixed, number);
+    }
+    buf_put_text(&out, misp ? "]}}" : "");
+    buf_put_u8(&out, 0);
+    assert_false(out.failed);
+    return (char *)out.data;
+}
+
+static void values_publish(struct world *world, const char *how, char *text) {
+    edition(world, A, "big", how, text);
+    free(text);
+    world_run(world, 20 * SECOND);
+}
+
+static void test_a_small_change_costs_little(void **state) {
+    (void)state;
+    for (int misp = 0; misp <= 1; misp++) {
+        struct world *world = world_open(2, 12);
+        const uint64_t start = log_end(world, A);
+        values_publish(world, "--tlp green --to b", values_of(2000, 0, misp, 0));
+        const uint64_t first = log_end(world, A), whole = payloads(world, A, A, start);
+        values_publish(world, "--tlp green --to b", values_of(2000, 0, misp, 1));
+        assert_int_equal(payloads(world, A, A, first), 0);
+        values_publish(world, "--tlp green --to b", values_of(2000, 1, misp, 2));
+        assert_true(5 * payloads(world, A, A, first) < whole);
+        assert_true(!blocks(world, B, "-1900.example") && strstr(world_said(world), "-3900.example"));
+        world_close(world);
+    }
+}
+
+static void test_older_readers_get_a_recall(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 13);
+    older_make(world, A, B);
+    edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nleaves.example\nthird.example\n");
+    world_stop(world, C);
+    edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nthird.example\n");
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "leaves.example") || world_holds(world, B, "leaves.example"));
+    assert_true(blocks(world, B, "stays.example"));
+    world_sleep(world, 2 * DAY);
+    assert_false(has_matter(world, A, "recall"));
+    world_close(world);
+}
+
+/* A reader that is away for longer than the word lasts must still lose the value. */
+static void test_recalled_in_the_end(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 14);
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nleaves.example\nthird.example\n");
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nthird.example\n");
+    world_run(world, HOUR);
+    assert_true(world_holds(world, A, "leaves.example"));
+    for (int i = 0; i < 9; i++) world_sleep(world, 5 * DAY);
+    world_run(world, 15 * MINUTE);
+    assert_false(world_holds(world, A, "leaves.example"));
+    assert_true(blocks(world, B, "stays.example") && !blocks(world, B, "leaves.example"));
+    world_close(world);
+}
+
+static void test_bad_editions_change_nothing(void **state) {
+    (void)state;
+    static const struct {
+        const char *text, *how, *why;
+    } editions[] = {
+        {"", "--tlp green", "nothing that can be published"},
+        {"new.example\n", "--tlp green", "the last had 30"},
+        {"<html><body>\n<p>Too many requests</p>\n<p>Try again</p>\nnew.example\n</body></html>\n", "--tlp green", "not taken"},
+        {"{\"type\":\"bundle\",\"objects\":[{\"type\":\"indi", "--tlp green --recall-missing", "cannot be read to its end"},
+    };
+    struct world *world = world_open(2, 15);
+    char *whole = values_of(30, 0, false, 0);
+    edition(world, A, "daily", "--tlp green --to b", whole);
+    for (size_t i = 0; i < sizeof editions / sizeof *editions; i++) {
+        world_refused(world, A, editions[i].why, "publish %s --edition daily --to b %s", world_file(world, "bad", editions[i].text),
+                      editions[i].how);
+        world_run(world, 5 * SECOND);
+        assert_true(blocks(world, B, "-29.example") && !blocks(world, B, "new.example"));
+        assert_true(has_matter(world, A, "the list daily keeps its last edition"));
+    }
+    /* The policy refuses all of it. */
+    world_refused(world, A, "not taken", "publish %s --edition daily --tlp red --to-all", world_file(world, "bad", whole));
+    world_stop(world, A);
+    world_start(world, A);
+    assert_true(blocks(world, A, "-29.example") && has_matter(world, A, "the list daily keeps"));
+    world_run(world, MINUTE);
+    edition(world, A, "daily", "--tlp green --to b --recall-missing", "new.example\n");
+    assert_true(!blocks(world, B, "-29.example") && blocks(world, B, "new.example") && !has_matter(world, A, "the list daily"));
+    free(whole);
+    world_close(world);
+}
+
+/* After a start without a partner the log is not written, and editions wait in the outbox. */
+static void test_editions_that_wait(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 16);
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nfirst.example\n");
+    world_cut(world, A, B);
+    world_crash(world, A);
+    world_start(world, A);
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nsecond.example\n");
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nthird.example\n");
+    world_heal(world, A, B);
+    world_run(world, 10 * MINUTE);
+    assert_true(blocks(world, B, "third.example") && !blocks(world, B, "first.example") && !blocks(world, B, "second.example"));
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\n");
+    assert_false(blocks(world, B, "third.example"));
+    world_close(world);
+}
+
+static void test_a_further_reader_gets_the_last_edition(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 17);
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nfirst.example\nsecond.example\n");
+    edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nsecond.example\nthird.example\n");
+    world_run(world, MINUTE);
+    assert_true(blocks(world, C, "second.example") && !world_holds(world, C, "first.example"));
+    edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nthird.example\n");
+    assert_false(blocks(world, B, "second.example") || blocks(world, C, "second.example"));
+    world_close(world);
+}
+
+static void test_valid_for(void **state) {
+    (void)state;
+    const char *how = "--tlp green --to b --valid-for 4d";
+    struct world *world = world_open(2, 18);
+    const char *texts[] = {"timed.example\n", indicator("stix.example", "2024-03-01", "")}, *names[] = {"plain", "stix"};
+    for (size_t i = 0; i < 2; i++) edition(world, A, names[i], how, texts[i]);
+    world_sleep(world, DAY);
+    for (size_t i = 0; i < 2; i++) assert_non_null(strstr(edition(world, A, names[i], how, texts[i]), "0 accepted, 1 known"));
+    world_sleep(world, 2 * DAY);
+    for (size_t i = 0; i < 2; i++) assert_non_null(strstr(edition(world, A, names[i], how, texts[i]), "1 accepted"));
+    world_sleep(world, 3 * DAY);
+    assert_true(blocks(world, B, "timed.example") && blocks(world, B, "stix.example"));
+    world_sleep(world, 2 * DAY);
+    assert_false(blocks(world, B, "timed.example") || blocks(world, B, "stix.example") || blocks(world, A, "stix.example"));
+    assert_int_equal(world_ask(world, A, "publish - --tlp green --to b --valid-for soon"), 2);
+    world_close(world);
+}
+
+int main(int argc, char **argv) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_kept_without_a_partner),
+        world_test(test_kept_reaches_no_partner),
+        world_test(test_kept_leaves_published_alone),
+        world_test(test_kept_is_no_vote),
+        world_test(test_kept_from_an_older_sibling),
+        world_test(test_values_leave_and_return),
+        world_test(test_a_value_ends_for_its_list_only),
+        world_test(test_an_object_ends_for_its_list_only),
+        world_test(test_a_recall_covers_all_lists),
+        world_test(test_what_has_left_can_be_erased),
+        world_test(test_rows_that_are_taken_back),
+        world_test(test_a_small_change_costs_little),
+        world_test(test_older_readers_get_a_recall),
+        world_test(test_recalled_in_the_end),
+        world_test(test_bad_editions_change_nothing),
+        world_test(test_editions_that_wait),
+        world_test(test_a_further_reader_gets_the_last_edition),
+        world_test(test_valid_for),
+    };
+    if (argc > 1) cmocka_set_test_filter(argv[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
