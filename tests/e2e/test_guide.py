@@ -124,6 +124,7 @@ class Scene:
                 "passphrase.txt": "correct horse battery staple\n", "values.txt": "one.example\n192.0.2.7\n",
                 "bundle.json": bundle([indicator("ours.example")]), "findings.csv": "domain,comment\nfound.example,seen twice\n",
                 "report.txt": "The implant calls hxxp://implant[.]net/gate.\n", "proxy.log": "GET http://evil.example/\n",
+                "statement.csv": "2031-01-30;evil.example;-49\n",
                 "hooks.yaml": "version: 1\nhooks:\n  resolver:\n    file: %s\n    format: rpz\n    max-label: TLP:GREEN\n"
                               % place.path("rpz/zone"),
                 "treaty.yaml": "agreement: A treaty\nparties: [self, police.example]\nfrom: 2026-01-01T00:00:00Z\n"

@@ -1,5 +1,6 @@
 /* Names and dates of birth across systems, scripts and passports: the keys, and that a search finds whatever they do. All people
    are invented. */
+#include "node/engine/ledger/subject_rules.h"
 #include "node/formats/stix/comparison_keys.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/text/date.h"
@@ -92,6 +93,17 @@ static void test_keys_of_both_systems(void **state) {
     assert_true(has_key("ځلاند نمونه 1980-03-04", "", "1/person:NMN SLNT:19800304"));
     assert_true(has_key("ځلاند نمونه 1980-03-04", "", "1/written:ځلاند نمونه:19800304"));
     assert_true(has_key("ПРИМЕР,  Ёлка 1980", "", "1/written:пример ёлка:1980"));
+}
+
+/* The ledger is searched for the words as each system wrote them into its rows. */
+static void test_ledger_of_both_systems(void **state) {
+    struct subject_meanings meanings = {0};
+    (void)state;
+    assert_true(subject_meanings_guess(&meanings, bytes_of_text("ځل Example 1980-03-04")) && meanings.name_count == 3);
+    assert_true(bytes_equal_text(meanings.names[0], "name:dzl eksample:19800304"));
+    assert_true(bytes_equal_text(meanings.names[1], "name:eksample ځl:19800304"));
+    assert_true(bytes_equal_text(meanings.names[2], "written:ځل example:19800304"));
+    arena_free(&meanings.arena);
 }
 
 static void index_keep(void *context, struct bytes key) {
@@ -261,9 +273,10 @@ static void test_lines_of_a_list(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_letters_stay),     cmocka_unit_test(test_keys_of_both_systems), cmocka_unit_test(test_spellings_meet),
-        cmocka_unit_test(test_national_numbers), cmocka_unit_test(test_printed_dates),        cmocka_unit_test(test_typed_lines),
-        cmocka_unit_test(test_lines_of_a_list),
+        cmocka_unit_test(test_letters_stay),    cmocka_unit_test(test_keys_of_both_systems),
+        cmocka_unit_test(test_spellings_meet),  cmocka_unit_test(test_national_numbers),
+        cmocka_unit_test(test_printed_dates),   cmocka_unit_test(test_typed_lines),
+        cmocka_unit_test(test_lines_of_a_list), cmocka_unit_test(test_ledger_of_both_systems),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
