@@ -166,6 +166,19 @@ static enum err decoding_begin(struct textfile *file, struct bytes head) {
     return OK;
 }
 
+/* If the input is a mail, which may come out of any container and in any encoding, its text takes the input's place. `head` and
+   `rest` give the input. */
+static bool mail_taken(struct textfile *file, struct bytes head, rest_read *rest) {
+    if (file->mailed || file->error != OK || !reads_mail(file) || !foreign_mail(head, &(bool){false})) return false;
+    file->mailed = true;
+    file->text_left = bytes_of(NULL, 0);
+    file->error = document_read(file, head, rest);
+    encoding_free(&file->encoding);
+    file->encoding = (struct encoding){0};
+    file->decoding = false;
+    return true;
+}
+
 enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t *got) {
     *got = 0;
     while (file->text_left.size == 0) {
@@ -176,17 +189,13 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
             file->error = unpacked_read(file, out + size, room - size, &more);
         }
         if (size == 0) return file->error;
-        /* A mail may come out of any container. */
-        if (!file->decoding && !file->mailed && file->error == OK && reads_mail(file) &&
-            foreign_mail(bytes_of(out, size), &(bool){false})) {
-            file->mailed = true;
-            file->error = document_read(file, bytes_of(out, size), unpacked_read);
-            continue;
-        }
-        if (file->decoding) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
-        enum err err = file->decoding ? OK : decoding_begin(file, bytes_of(out, size));
+        const bool first = !file->decoding;
+        if (first && mail_taken(file, bytes_of(out, size), unpacked_read)) continue;
+        if (!first) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
+        enum err err = first ? decoding_begin(file, bytes_of(out, size)) : OK;
         if (file->encoding.text.failed) err = fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
         if (err != OK) return file->error = err;
+        if (first) (void)mail_taken(file, file->text_left, textfile_read);
     }
     /* Copy the converted text to `out`. Text that needed no conversion to UTF-8 was read directly into `out`, so this call takes
        all of it and none is left over. */

@@ -20,7 +20,7 @@ struct cell_format cell_format_builtin(uint32_t id) {
 }
 
 struct cell_format cell_format_of(const char *code) {
-    struct cell_format format = {0};
+    struct cell_format format = {.veils = strcmp(code, ";;;") == 0};
     bool day = false, month = false, time = false, percent = false, fraction = false;
     for (const char *at = code; *at && *at != ';'; at++) {
         const int c = tolower((uint8_t)*at);

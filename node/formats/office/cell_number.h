@@ -8,6 +8,7 @@ struct cell_format {
     enum { CELL_GENERAL, CELL_DATE, CELL_TIME, CELL_PERCENT } kind;
     uint8_t digits; /* a whole number is filled up to so many, as telephone numbers are */
     bool plus;      /* and has a plus sign in front */
+    bool veils;     /* the format ";;;" shows nothing of any content */
 };
 
 /* The format with this number, which the standard defines; or with this code, such as "dd.mm.yyyy". */

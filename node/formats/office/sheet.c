@@ -152,6 +152,9 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
     struct sheet_book *book = reading->book;
     struct bytes content = bytes_of_buf(&reading->content);
     struct cell_format format = {0};
+    if (reading->style < book->formats.size / sizeof format)
+        memcpy(&format, book->formats.data + reading->style * sizeof format, sizeof format);
+    cell->veiled = format.veils;
     cell->at = (uint32_t)book->texts.size;
     if (xml_is(reading->type, "s")) {
         size_t index = 0;
@@ -163,8 +166,6 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
         cell->size = string_start(book, index + 1) - cell->at;
         return;
     }
-    if (reading->style < book->formats.size / sizeof format)
-        memcpy(&format, book->formats.data + reading->style * sizeof format, sizeof format);
     /* With its first character, the error "#N/A" would begin a comment. */
     if (xml_is(reading->type, "e") && content.data[0] == '#') content = bytes_of(content.data + 1, content.size - 1);
     if (xml_is(reading->type, "b"))

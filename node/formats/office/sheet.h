@@ -21,6 +21,7 @@ struct sheet_cell {
     uint32_t row, at, size; /* rows count from 1; the text is in the book's `texts`, and is never empty */
     uint16_t column;        /* from 0 */
     bool hidden;            /* its row is */
+    bool veiled;            /* its format shows nothing */
 };
 
 struct sheet {

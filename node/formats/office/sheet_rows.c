@@ -13,7 +13,7 @@
 
 struct column_seen {
     uint8_t cells; /* counted up to NAME_CELLS */
-    bool kept;     /* it is hidden, but restricts its rows, so it is read */
+    bool kept;     /* it restricts its rows, so it is read even if it is hidden */
 };
 
 struct rows {
@@ -86,24 +86,27 @@ static uint32_t names_row_of(const struct sheet *sheet, const struct sheet_book 
 static bool shown(const struct rows *rows, const struct sheet_cell *cell) {
     if (rows->out->purpose == CONVERSION_SEARCH) return true;
     if (cell->hidden && cell->row != rows->names_row) return false;
-    if (!rows->sheet->hidden_columns[cell->column]) return true;
+    if (!rows->sheet->hidden_columns[cell->column] && !cell->veiled) return true;
     return rows->columns[cell->column].kept || markline_of(sheet_text(rows->book, cell)).size > 0;
 }
 
 static void columns_find(struct rows *rows) {
     const struct sheet *sheet = rows->sheet;
-    uint64_t hidden = 0;
+    uint64_t hidden = 0, veiled = 0;
     for (size_t i = 0; i < sheet->count; i++) {
         const struct sheet_cell *cell = &sheet->cells[i];
         struct column_seen *column = &rows->columns[cell->column];
-        if (sheet->hidden_columns[cell->column] && column->cells < NAME_CELLS && !column->kept) {
+        const bool hides = sheet->hidden_columns[cell->column];
+        if (column->cells < NAME_CELLS && !column->kept) {
             column->kept = restricts(front_of(rows->book, cell), column->cells == 0);
-            hidden += column->cells++ == 0;
-            hidden -= column->kept;
+            hidden += column->cells++ == 0 && hides;
+            hidden -= column->kept && hides;
         }
+        veiled += cell->veiled && !hides && !cell->hidden && !shown(rows, cell);
         if (cell->column >= rows->width && shown(rows, cell)) rows->width = cell->column + 1u;
     }
     if (rows->out->purpose != CONVERSION_SEARCH) left_out_add(&rows->out->left, "hidden columns", hidden);
+    left_out_add(&rows->out->left, "cells whose format hides them", veiled);
 }
 
 /* A single column is written as a list, which has no quotes. */

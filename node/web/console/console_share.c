@@ -132,11 +132,12 @@ static struct bytes input_of(struct sharing *sharing) {
     const struct bytes text = console_field(sharing->ask, "text");
     if (console_field(sharing->ask, "prose").size == 0) return text;
     bool more;
-    /* Its encodings need GMime, which this process does not load. */
-    if (foreign_mail(text, &more)) {
+    /* Documents and mails need the converters, which this process does not load. */
+    if (foreign_binary(text))
+        refuse(sharing, ERR_FORMAT, "this is no text: use `comity publish` or `comity extract`");
+    else if (foreign_mail(text, &more))
         refuse(sharing, ERR_FORMAT, "this is the source of a mail: paste the text that the mail shows, or use `comity extract`");
-        return text;
-    }
+    if (sharing->stopped) return text;
     sharing->options.format = INTAKE_CSV;
     const enum err err = report_read(&sharing->report, text);
     if (err == OK) report_table(&sharing->table, &sharing->report, false);

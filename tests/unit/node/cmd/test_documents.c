@@ -156,6 +156,21 @@ static void test_hidden(void **state) {
                                           "merged.example\tamber\nlast.example\nip\tnote\n198.51.100.2\ta, b\n");
 }
 
+/* The format ";;;" hides a cell. A label in such a cell still applies. */
+static void test_veiled(void **state) {
+    (void)state;
+#define VEILED(text) "<c s='1' t='inlineStr'><is><t>" text "</t></is></c>"
+    static const struct book book = {
+        TABS("name='B'"),
+        SHEET(ROW(CELL("domain") CELL("tlp")) ROW(VEILED("veiled.example")) ROW(CELL("shown.example") VEILED("amber")), ""),
+        SHEET("", ""), "xl/styles.xml",
+        "<s><numFmts><numFmt numFmtId='164' formatCode=';;;'/></numFmts><cellXfs><xf/><xf numFmtId='164'/></cellXfs></s>"};
+    assert_string_equal(published(book), "1:3 domain:shown.example TLP:AMBER; ");
+    assert_string_equal(string_of(&taking.left), "1 cells whose format hides them\n");
+    assert_int_equal(book_read(book, CONVERSION_SEARCH), OK);
+    assert_non_null(strstr(string_of(&text), "veiled.example"));
+}
+
 /* A number reads as the sheet shows it. */
 static void test_numbers(void **state) {
     (void)state;
@@ -248,6 +263,12 @@ static void test_mail(void **state) {
     assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
     assert_int_equal(parts_read(&PART("saved.eml", LURE), 1, CONVERSION_REPORT), OK);
     assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
+    struct buf wide = {0}; /* as an editor or PowerShell saves it again */
+    buf_put_text(&wide, "\xff\xfe");
+    for (const char *c = LURE; *c; c++) buf_put_u16(&wide, (uint16_t)(*c << 8));
+    assert_int_equal(file_read(bytes_of_buf(&wide), CONVERSION_REPORT), OK);
+    assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
+    buf_free(&wide);
     static const char mailbox[] = "From a Thu Jan  1 00:00:00 2031\nFrom: reporter@town.example\nTo: cert@land.example\n"
                                   "Content-Type: multipart/mixed; boundary=out\n\n--out\nContent-Type: message/rfc822\n\n" LURE
                                   "\n--out--\n\nFrom b Thu Jan  1 00:00:00 2031\nSubject: b\n"
@@ -277,11 +298,11 @@ static void test_wrapped_links(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_sheets),       cmocka_unit_test(test_workbook_labels),
-                                       cmocka_unit_test(test_hidden),       cmocka_unit_test(test_numbers),
-                                       cmocka_unit_test(test_word),         cmocka_unit_test(test_pdf_words),
-                                       cmocka_unit_test(test_refusals),     cmocka_unit_test(test_mail),
-                                       cmocka_unit_test(test_wrapped_links)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_sheets),    cmocka_unit_test(test_workbook_labels),
+                                       cmocka_unit_test(test_hidden),    cmocka_unit_test(test_veiled),
+                                       cmocka_unit_test(test_numbers),   cmocka_unit_test(test_word),
+                                       cmocka_unit_test(test_pdf_words), cmocka_unit_test(test_refusals),
+                                       cmocka_unit_test(test_mail),      cmocka_unit_test(test_wrapped_links)};
     taking_init(&taking);
     const int failed = cmocka_run_group_tests_name("documents", tests, NULL, NULL);
     taking_free(&taking);

@@ -1,0 +1,63 @@
+#!/usr/bin/python3
+"""One intake: the command, a stream and the console get the same values, labels and counts from the same text."""
+import csv
+import json
+import os
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import one_time_codes  # noqa: E402
+import web  # noqa: E402
+from browser import Asker  # noqa: E402
+from lib import check_equal, main, story  # noqa: E402
+
+# Each door gets names of its own, in place of DOOR. The columns: text, labels by name, refused lines, and whether it is a stream.
+TEXTS = (
+    ("a.DOOR.example\nno value\nb[.]DOOR[.]example\n", {"a": "GREEN", "b": "GREEN"}, 1, True),
+    ("||c.DOOR.example^\n||d.DOOR.example^$script\n", {"c": "GREEN"}, 1, True),
+    ("e.DOOR.example\nf.DOOR.example\n# TLP:AMBER\n", {"e": "AMBER", "f": "AMBER"}, 0, False),
+    ("Domain;TLP\ng.DOOR.example;amber\nh.DOOR.example;\ni DOOR;\n", {"g": "AMBER", "h": "GREEN"}, 1, False),
+    ("[resolver]\nport = 53\nmode=strict\nj.DOOR.example\n", {}, 1, False),
+)
+MAIL = "Received: by mx.own.example\nFrom: a@lure.example\nTo: desk@own.example\n\nhttp://lure.example/x\n"
+
+
+def sharing(place):
+    node, partner = web.web_mesh(place, "cert.example", "police.example")
+    anna = Asker(node).enter("anna", "analyst", "--may", "share")
+    one_time_codes.enrol(anna)
+    return node, partner, anna
+
+
+def stored(node, door):
+    rows = csv.DictReader(node("export", "csv", "--quiet").out.decode().splitlines())
+    return {row["value"].split(".")[0]: row["label"][len("TLP:"):] for row in rows if "." + door + "." in row["value"]}
+
+
+@story
+def same_input(place):
+    """Lists and tables give the same at each door. The console takes no values out of a mail's source or a document's bytes."""
+    node, partner, anna = sharing(place)
+
+    def command(text, *more):
+        last = node("publish", "-", "--tlp", "green", "--to", partner.name, "--json", *more, input=text.encode())
+        reports = [json.loads(line) for line in last.out.splitlines()]
+        return {key: sum(report[key] for report in reports) for key in ("accepted", "refused")}
+
+    doors = {"command": command, "stream": lambda text: command(text, "--follow"),
+             "console": lambda text: anna("share", step="send", text=text, tlp="green", to=partner.name)[1]}
+    for door, give in doors.items():
+        wanted = {}
+        for text, labels, refused, streams in TEXTS:
+            if door == "stream" and not streams:
+                continue
+            account = give(text.replace("DOOR", door))
+            check_equal((account["accepted"], account["refused"]), (len(labels), refused), "the %s counts %r" % (door, text))
+            wanted.update(labels)
+        check_equal(stored(node, door), wanted, "the values and labels of the %s" % door)
+    for text in (MAIL, "PK\x03\x04 part.example", "%PDF-1.7 part.example"):
+        check_equal(anna("share", step="read", text=text, prose="yes")[1].get("error"), "ERR_FORMAT", "%r is no prose" % text)
+        check_equal(anna("share", step="read", text=text, tlp="green")[1]["accepted"], 0, "nor a list")
+
+
+main()
