@@ -73,10 +73,17 @@ void inspection_begin(struct inspection *inspection, const char *folder) {
 
 /* --- tables --- */
 
+enum err inspection_table_open(struct table_file *table, const struct manifest_table *listed) {
+    const enum err err = table_file_open(table);
+    if (err != OK) return err;
+    const bool other_family = table->family != ROCKS_FAMILY_COUNT && table->family != listed->family;
+    /* A list that a repair has made without a MANIFEST has no sizes. */
+    return other_family || (listed->bytes > 0 && table->size != listed->bytes) ? ERR_CORRUPT : OK;
+}
+
 static enum err table_begin(struct table_file *table, const char *folder, const struct manifest_table *listed) {
     *table = (struct table_file){.folder = folder, .number = listed->number};
-    const enum err err = table_file_open(table);
-    return err == OK && table->size != listed->bytes ? ERR_CORRUPT : err;
+    return inspection_table_open(table, listed);
 }
 
 static enum err block_next(struct table_file *table, enum rocks_family family) {

@@ -23,6 +23,9 @@ void inspection_begin(struct inspection *inspection, const char *folder);
 bool inspection_step(struct inspection *inspection, uint64_t bytes);
 void inspection_free(struct inspection *inspection); /* `found` and the counts stay */
 
+/* Opens a table. ERR_CORRUPT also if it is sound, but is not the one that is listed under its name. */
+enum err inspection_table_open(struct table_file *table, const struct manifest_table *listed) MUST_USE;
+
 /* Checks one table, with its blobs. False: it has added a file to `found`. */
 bool inspection_table(const char *folder, const struct manifest_table *listed, struct damage *found);
 

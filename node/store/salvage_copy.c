@@ -95,7 +95,7 @@ static void source_open(struct salvaging *work, struct source *source, const str
     *source = (struct source){.table = {.folder = work->from, .number = listed->number, .mend = true},
                               .listed = listed,
                               .gap_first = page_key(manifest_key(&listed->first), 0)};
-    const bool damaged = damage_is(work, table_file_open(&source->table), source->table.name);
+    const bool damaged = damage_is(work, inspection_table_open(&source->table, listed), source->table.name);
     if (damaged) buf_clear(&source->table.places);
     source_next(work, source, damaged);
 }

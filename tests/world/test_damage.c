@@ -271,6 +271,21 @@ static void test_pages_from_payloads(void **state) {
     world_close(world);
 }
 
+/* A sound table under another's name, as a file system's repair or a copy by hand leaves it, is a lost one. */
+static void test_another_table(void **state) {
+    (void)state;
+    struct world *world = filled(false);
+    char pages[DIR_PATH_MAX];
+    world_stop(world, A);
+    snprintf(pages, sizeof pages, "%s", file_find(path_of(world, A, DIR_STORE), "pages"));
+    assert_int_equal(unlink(pages), 0);
+    assert_int_equal(link(file_find(path_of(world, A, DIR_STORE), "entries"), pages), 0);
+    assert_non_null(strstr(world_must(world, A, "rebuild --quiet"), "Nothing is lost"));
+    world_start(world, A);
+    assert_int_equal(answers_check(world), 0);
+    world_close(world);
+}
+
 /* A recall that meets a damaged table neither ends the node nor counts as erased; nor does it while the old store lies aside. */
 static void test_erasure_waits(void **state) {
     (void)state;
@@ -391,7 +406,7 @@ int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
         world_test(test_pages_from_payloads), world_test(test_erasure_waits),        world_test(test_no_second_history),
         world_test(test_scrub_by_itself),     world_test(test_backups_are_verified), world_test(test_cards_and_keys),
-        world_test(test_each_file_each_way),
+        world_test(test_another_table), world_test(test_each_file_each_way),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
