@@ -5,14 +5,14 @@
 #include <stdlib.h>
 
 #define DEPTH_MAX 1024
-/* expat reads an unfinished tag anew with each piece, which takes quadratic time. */
+/* expat reads an unfinished tag anew with each piece, which takes quadratic time. No cell or run has so long a text either. */
 #define TAG_BYTES_MAX (4u << 20)
 
 struct walk {
     XML_Parser parser;
     struct xml_walker walker;
     size_t depth;
-    size_t silent;     /* bytes since expat last reported anything */
+    size_t silent;     /* bytes since the last tag */
     const char *fault; /* one that expat does not see */
 };
 
@@ -58,7 +58,6 @@ static void on_close(void *context, const char *name) {
 
 static void on_text(void *context, const char *text, int size) {
     struct walk *walk = context;
-    walk->silent = 0;
     if (!walk->fault && walk->walker.text) walk->walker.text(walk->walker.context, bytes_of(text, (size_t)size));
 }
 
@@ -74,7 +73,7 @@ static void on_type(void *context, const char *name, const char *system, const c
 static enum err piece_take(void *context, struct bytes piece) {
     struct walk *walk = context;
     walk->silent += piece.size;
-    if (walk->silent > TAG_BYTES_MAX) walk->fault = "a tag has more than 4 MB";
+    if (walk->silent > TAG_BYTES_MAX) walk->fault = "a tag or a text has more than 4 MB";
     const bool good = !walk->fault && XML_Parse(walk->parser, (const char *)piece.data, (int)piece.size, 0) == XML_STATUS_OK;
     return good ? OK : ERR_SYNTAX;
 }

@@ -235,6 +235,12 @@ static void test_refusals(void **state) {
     part = PART("word/document.xml", "<!DOCTYPE d [<!ENTITY a 'b'>]><d>&a;</d>");
     assert_int_equal(parts_read(&part, 1, CONVERSION_REPORT), ERR_FORMAT);
     assert_non_null(strstr(reason, "document type"));
+    struct buf endless = {0};
+    buf_put_format(&endless, "<d><w:t>%*s</w:t></d>", 5 << 20, "x");
+    part.text = bytes_of_buf(&endless);
+    assert_int_equal(parts_read(&part, 1, CONVERSION_REPORT), ERR_FORMAT);
+    assert_non_null(strstr(reason, "more than 4 MB"));
+    buf_free(&endless);
     static const char *const sheets[] = {SHEET(ROW("<c t='s'><v>7</v></c>"), ""), "<worksheet>",
                                          SHEET(ROW("<c r='ZZZZ1'><v>1</v></c>"), "")};
     for (size_t i = 0; i < sizeof sheets / sizeof *sheets; i++) {
