@@ -406,7 +406,7 @@ int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
         world_test(test_pages_from_payloads), world_test(test_erasure_waits),        world_test(test_no_second_history),
         world_test(test_scrub_by_itself),     world_test(test_backups_are_verified), world_test(test_cards_and_keys),
-        world_test(test_another_table), world_test(test_each_file_each_way),
+        world_test(test_another_table),       world_test(test_each_file_each_way),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -8,6 +8,7 @@
 #include "node/formats/json/left_out_json.h"
 #include "node/formats/table/survey.h"
 #include "node/cmd/publish/source.h"
+#include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/formats/values/observable.h"
 
@@ -135,6 +136,7 @@ enum outcome lint_alone(const struct invocation *invocation) {
     const char *path = invocation->arguments[0];
     struct reading reading = {.invocation = invocation};
     struct column_choices choices;
+    struct marks marks;
     struct intake_options options = {.now_ms = clock_wall_ms(),
                                      .columns = &choices,
                                      .context = &reading,
@@ -145,6 +147,8 @@ enum outcome lint_alone(const struct invocation *invocation) {
                                      .layout = on_layout};
     enum outcome outcome = table_options(invocation, &choices);
     if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &options.format);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
+    if (outcome == OUTCOME_SUCCESS && !marks_empty(&marks)) options.marks = &marks;
     int fd;
     if (outcome == OUTCOME_SUCCESS) outcome = setup_input(invocation, path, &fd);
     if (outcome != OUTCOME_SUCCESS) return outcome;

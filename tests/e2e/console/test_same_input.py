@@ -9,7 +9,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."
 import one_time_codes  # noqa: E402
 import web  # noqa: E402
 from browser import Asker  # noqa: E402
-from lib import check_equal, main, story  # noqa: E402
+from lib import OK, REFUSED, check_equal, comity, main, story  # noqa: E402
 
 # Each door gets names of its own, in place of DOOR. The columns: text, labels by name, refused lines, and whether it is a stream.
 TEXTS = (
@@ -58,6 +58,13 @@ def same_input(place):
     for text in (MAIL, "PK\x03\x04 part.example", "%PDF-1.7 part.example"):
         check_equal(anna("share", step="read", text=text, prose="yes")[1].get("error"), "ERR_FORMAT", "%r is no prose" % text)
         check_equal(anna("share", step="read", text=text, tlp="green")[1]["accepted"], 0, "nor a list")
+
+
+@story
+def persons(_):
+    """`lint` reads a table of persons without a node as `publish` would, with --personal."""
+    table = "Прізвище;Ім'я;Дата народження\nЗразок;Ольга;01.02.1990\n".encode()
+    check_equal([comity("lint", "-", *more, input=table).code for more in ([], ["--personal"])], [REFUSED, OK], "only then")
 
 
 main()
