@@ -132,6 +132,7 @@ struct policy_settings {
     struct policy_names own_source_texts; /* namely this one, in the same order */
     bool confirm_nodes;                   /* nothing is sealed to a partner's new node before an operator has confirmed it */
     struct policy_names tell_sightings;   /* agencies that hear of it when `comity match --tell` meets their indicators */
+    struct policy_names trust_rules;      /* agencies whose detection rules need no release */
     struct policy_names two_persons;      /* acts that a second person confirms: sign, close, erase */
     bool reason_for_looking;              /* a user at the command line says why */
     struct policy_introductions introductions;
@@ -139,6 +140,7 @@ struct policy_settings {
     struct policy_warninglists warninglists;
     struct policy_score score;
     struct policy_errors errors;
+    bool trust_rules_said;
     struct policy_stale {
         bool given;
         unsigned days[OBSERVABLE_KIND_COUNT]; /* after which a report without an end no longer blocks; 0: never */

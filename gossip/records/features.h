@@ -53,14 +53,17 @@
 #define FEATURE_LISTS (1u << 21)
 /* the node understands `stale_after` in the policy file */
 #define FEATURE_STALE (1u << 23)
+/* the node understands `trust_rules` in the policy file */
+#define FEATURE_RULES (1u << 24)
 /* what release 0.3.0 announces */
 #define FEATURES_0_3_0                                                                                                             \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                \
      FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | FEATURE_TEXTS_PAYLOAD)
 #define FEATURES_HERE                                                                                                              \
-    (FEATURE_SKIPS_UNKNOWN | FEATURE_LISTS | FEATURE_STALE | FEATURE_RETIRED | FEATURE_STANDINGS | FEATURE_TRANSFERS |             \
-     FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY | FEATURE_GIVES_BACK |                   \
-     FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | FEATURE_MEMORY | FEATURE_TEXTS_PAYLOAD)
+    (FEATURE_SKIPS_UNKNOWN | FEATURE_LISTS | FEATURE_STALE | FEATURE_RULES | FEATURE_RETIRED | FEATURE_STANDINGS |                 \
+     FEATURE_TRANSFERS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                    \
+     FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | FEATURE_MEMORY |                 \
+     FEATURE_TEXTS_PAYLOAD)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / FEATURES_MINUTE_MS;

@@ -39,4 +39,5 @@
 #include "node/control/requests_publications.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_reach.h"
+#include "node/control/requests_rules.h"
 #include "node/control/requests_sharing.h"

@@ -132,6 +132,7 @@ struct ask_feed {
     enum policy_exit exit;
     struct bytes filter;
     struct bytes subscription;
+    unsigned rules; /* an enum rule_language: only its rules, as far as they may enter a sensor's file; 0: any object */
 };
 SCHEMA_FOR(ask_feed);
 

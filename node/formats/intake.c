@@ -1,5 +1,6 @@
 #include "node/formats/intake.h"
 
+#include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/adblock.h"
@@ -43,6 +44,8 @@ struct intake {
     struct markdown *markdown; /* tables, too */
     struct sheets *sheets;     /* a workbook's lists and tables */
     struct misp *misp;
+    bool rules;
+    struct buf rules_text;
     enum err error; /* sticky */
 };
 
@@ -66,6 +69,7 @@ void intake_free(struct intake *intake) {
     markdown_free(intake->markdown);
     sheets_free(intake->sheets);
     misp_free(intake->misp);
+    buf_free(&intake->rules_text);
     free(intake);
 }
 
@@ -74,7 +78,7 @@ void intake_continue(struct intake *intake, struct list_section *section) { inta
 enum intake_format intake_format(const struct intake *intake) { return intake->format; }
 
 const char *intake_format_name(enum intake_format format) {
-    static const char *const names[] = {"auto", "stix", "list", "csv", "misp"};
+    static const char *const names[] = {"auto", "stix", "list", "csv", "misp", "yara", "sigma", "suricata"};
     return (unsigned)format <= INTAKE_FORMAT_LAST ? names[format] : "unknown";
 }
 
@@ -97,6 +101,8 @@ static enum intake_format detect(const struct intake_options *options, struct by
     if (!last) return INTAKE_AUTO;
     if (options->columns && options->columns->count > 0) return INTAKE_CSV; /* the operator says so */
     if (sheets_likely(head)) return INTAKE_CSV;
+    const enum intake_format rules = rulefile_format(head);
+    if (rules != INTAKE_AUTO) return rules;
     if (adblock_likely(head)) return INTAKE_LIST;
     if (markdown_likely(head)) return INTAKE_CSV;
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
@@ -127,6 +133,14 @@ static const char *objection(const struct intake *intake, struct bytes head) {
            "list, say so with --format list";
 }
 
+static enum err rules_feed(struct intake *intake, struct bytes chunk) {
+    buf_put(&intake->rules_text, chunk);
+    if (intake->rules_text.size <= RULEFILE_BYTES_MAX) return buf_result(&intake->rules_text);
+    intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1}, NULL,
+                           "a file of rules may have 128 MiB: split it");
+    return ERR_SYNTAX;
+}
+
 static enum err forward(struct intake *intake, struct bytes chunk) {
     if (intake->sheets) return sheets_feed(intake->sheets, chunk);
     switch (intake->format) {
@@ -136,6 +150,9 @@ static enum err forward(struct intake *intake, struct bytes chunk) {
         if (intake->markdown) return markdown_feed(intake->markdown, chunk);
         return intake->rows ? jsonrows_feed(intake->rows, chunk) : csv_feed(intake->csv, chunk);
     case INTAKE_MISP: return misp_feed(intake->misp, chunk);
+    case INTAKE_YARA:
+    case INTAKE_SIGMA:
+    case INTAKE_SURICATA: return rules_feed(intake, chunk);
     case INTAKE_AUTO: break;
     }
     return ERR_INTERNAL;
@@ -159,6 +176,9 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;
         return (intake->csv = csv_new(&intake->options, offset_first)) != NULL;
     case INTAKE_MISP: return (intake->misp = misp_new(&intake->options, offset_first)) != NULL;
+    case INTAKE_YARA:
+    case INTAKE_SIGMA:
+    case INTAKE_SURICATA: return intake->rules = true;
     case INTAKE_AUTO: break;
     }
     return false;
@@ -166,7 +186,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
 
 static bool started(const struct intake *intake) {
     return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->sheets ||
-           intake->misp;
+           intake->misp || intake->rules;
 }
 
 static void head_set(struct intake *intake, struct bytes text) {
@@ -249,6 +269,9 @@ enum err intake_finish(struct intake *intake) {
         if (intake->markdown) return intake->error = markdown_finish(intake->markdown);
         return intake->error = intake->rows ? jsonrows_finish(intake->rows) : csv_finish(intake->csv);
     case INTAKE_MISP: return intake->error = misp_finish(intake->misp);
+    case INTAKE_YARA:
+    case INTAKE_SIGMA:
+    case INTAKE_SURICATA: return intake->error = rulefile_read(&intake->options, intake->format, bytes_of_buf(&intake->rules_text));
     case INTAKE_AUTO: break;
     }
     return ERR_INTERNAL;
@@ -273,7 +296,8 @@ enum err intake_read(const struct intake_options *options, struct intake_input i
     struct intake *intake = intake_new(options);
     enum err err = piece && intake ? OK : ERR_MEMORY;
     ssize_t got = 1;
-    for (uint64_t at = 0; err == OK && got > 0 && !(surveys && (intake->stix || intake->misp)); at += (uint64_t)got) {
+    for (uint64_t at = 0; err == OK && got > 0 && !(surveys && (intake->stix || intake->misp || intake->rules));
+         at += (uint64_t)got) {
         got = input.read_at(input.context, at, piece, PIECE_BYTES);
         err = got < 0 ? ERR_IO : got > 0 ? intake_feed(intake, bytes_of(piece, (size_t)got)) : intake_finish(intake);
     }
@@ -283,7 +307,7 @@ enum err intake_read(const struct intake_options *options, struct intake_input i
     return err;
 }
 
-/* Only STIX and MISP deliver objects to a survey, which then has nothing to find. */
+/* Only STIX, MISP and rules deliver objects to a survey, which then has nothing to find. */
 static enum err object_stop(void *context, const struct item *item, const struct intake_place *place) {
     (void)context;
     (void)item;

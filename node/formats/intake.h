@@ -1,4 +1,4 @@
-/* intake: the front door for what people publish: bytes of STIX or MISP JSON, a list or CSV in, items out. Pure: no file, no clock. */
+/* intake: the front door for what people publish: bytes of STIX or MISP JSON, a list, CSV or rules in, items out. Pure. */
 #ifndef NODE_INTAKE_H
 #define NODE_INTAKE_H
 

@@ -12,7 +12,7 @@ import signal
 import subprocess
 import uuid
 
-from lib import COMITY, INTERNAL, PATIENCE, REFUSED, OK, USAGE, check, check_equal, indicator, indicators, labelled, main, must_hold, note, skip, story
+from lib import COMITY, INTERNAL, PATIENCE, REFUSED, OK, USAGE, check, check_equal, indicator, indicators, labelled, main, must, must_hold, note, skip, story
 
 LABEL64 = "a" * 64 + ".example.org"
 GOOD = {
@@ -167,6 +167,19 @@ def firewall(place):
     check_equal(networks("blocked6"), {ipaddress.ip_network(value) for value in GOOD["ipv6"]}, "the IPv6 set")
 
 
+def suricata_config(place):
+    logs = place.path("suricata-log")
+    os.mkdir(logs)
+    config = place.path("suricata.yaml", "%%YAML 1.1\n---\nvars:\n  address-groups:\n    HOME_NET: any\n    EXTERNAL_NET: any\n"
+                        "default-log-dir: %s\nclassification-file: %s\n"
+                        "app-layer:\n  protocols:\n    dns:\n      enabled: yes\n    tls:\n      enabled: yes\n    http:\n      enabled: yes\n"
+                        % (logs, place.path("classification.config", "config classification: trojan-activity,A Network Trojan was detected,1\n")))
+    with open(config, "a", encoding="ascii") as file:  # an unpacked Suricata has no files in /etc
+        file.write("reference-config-file: %s\n" % place.path("reference.config", "config reference: url http://\n"))
+        file.write("threshold-file: %s\n" % place.path("threshold.config", ""))
+    return config, logs
+
+
 @story
 def suricata(place):
     """Suricata: its own test run takes the rules and the datasets."""
@@ -178,15 +191,7 @@ def suricata(place):
     check_equal(read(export(node, "suricata", name="again.rules")[0]), read(path), "the numbers stay from export to export")
     folder, _ = export(node, "suricata-datasets", name="datasets")
     check_equal(sorted(os.listdir(folder)), ["comity-domains.lst", "comity-md5.lst", "comity-sha256.lst", "comity.rules"], "the datasets")
-    logs = place.path("suricata-log")
-    os.mkdir(logs)
-    config = place.path("suricata.yaml", "%%YAML 1.1\n---\nvars:\n  address-groups:\n    HOME_NET: any\n    EXTERNAL_NET: any\n"
-                        "default-log-dir: %s\nclassification-file: %s\n"
-                        "app-layer:\n  protocols:\n    dns:\n      enabled: yes\n    tls:\n      enabled: yes\n    http:\n      enabled: yes\n"
-                        % (logs, place.path("classification.config", "config classification: trojan-activity,A Network Trojan was detected,1\n")))
-    with open(config, "a", encoding="ascii") as file:  # an unpacked Suricata has no files in /etc
-        file.write("reference-config-file: %s\n" % place.path("reference.config", "config reference: url http://\n"))
-        file.write("threshold-file: %s\n" % place.path("threshold.config", ""))
+    config, logs = suricata_config(place)
     judge("suricata -T takes the rules", "suricata", "-T", "-c", config, "-S", path, "-l", logs)
     judge("suricata -T takes the datasets", "suricata", "-T", "-c", config, "-S", os.path.join(folder, "comity.rules"), "-l", logs,
           "--set", "default-rule-path=%s" % folder, "--data-dir=%s" % folder)
@@ -288,6 +293,87 @@ def misp(place):
     check_equal(hashes, made, "as do the hashes")
     check_equal(len({attribute["uuid"] for attribute in event["Attribute"]}), len(event["Attribute"]), "each attribute has an id of its own")
     check(all(any(each["id"] == attribute["comment"] for each in wanted) for attribute in event["Attribute"]), "and tells its object")
+
+
+SIGMA = """title: %s
+id: 7d3b1c52-90e4-4c6a-b1f8-2a5d6e7f8091
+logsource:
+    category: network_connection
+detection:
+    selection:
+        DestinationPort: 4444
+    filter_updates:
+        DestinationHostname: updates.vendor.example
+    condition: selection and not filter_updates
+"""
+
+
+def rules_publish(node, name, text, reader):
+    result = node("publish", node.place.path(name, text), "--tlp", "green", "--to", reader.name, "--json")
+    check_equal(result.code, OK, "%s is published" % name, lambda: result)
+
+
+def scanned(place, rules, text):
+    """The names of the rules that the real YARA finds in a text."""
+    run = subprocess.run(["yara", rules, place.path("scanned", text)], capture_output=True, text=True, check=False)
+    check_equal(run.returncode, 0, "yara loads the file", run.stderr)
+    return sorted(line.split()[0] for line in run.stdout.splitlines())
+
+
+@story
+def yara_rules(place):
+    """A partner's rules wait for a release. Its global rule binds only its own, a clash is resolved, and a broken rule costs only itself."""
+    if not shutil.which("yara"):
+        skip("yara is not installed")
+    a, b = place.mesh("agency.a", "agency.b")
+    rules_publish(b, "own.yar", 'rule lure { strings: $a = "parcel" condition: $a }', a)
+    theirs = ('global private rule small { condition: filesize < 20 }\nrule lure { strings: $a = "invoice" condition: $a }\n'
+              'rule both { strings: $a = "%s" condition: $a and any of (lu*) }\nrule broken { condition: filename == "x" }\n')
+    rules_publish(a, "theirs.yar", theirs % "due", b)
+    must_hold(b, 4, 45, "B has the rules", b.log_tail)
+    path, report = export(b, "yara")
+    check_equal((report["written"], report["held"]), (1, 3), "only the own rule is written")
+    check_equal(b("rule", "release", "lure").code, REFUSED, "a name that two rules have releases neither")
+    check("filesize < 20" in b("rule", "show", "both").text, "a rule is shown with all that it needs")
+    check_equal(b("rule", "release", "--waiting", "--from", a.name, "--json").value["rules"], 3, "a person releases them")
+    path, report = export(b, "yara")
+    check_equal((report["written"], report["renamed"], report["left_out"]["broken"]), (3, 1, 1), "the broken one is left out", report)
+    check_equal(scanned(place, path, "a parcel that is due, in a long text"), ["lure"], "the partner's rules neither bind nor use the own")
+    check_equal([name[:5] for name in scanned(place, path, "invoice due")], ["both", "lure_"], "and find what they found")
+    check_equal(scanned(place, path, "invoice due, in a long text"), [], "within their global rule")
+    rules_publish(a, "theirs.yar", theirs % "late", b)
+    must(lambda: export(b, "yara")[1]["held"] == 1, 45, "a changed rule waits again")
+    check_equal(scanned(place, path, "invoice due late")[0][:5], "lure_", "and neither text of it is written")
+
+
+@story
+def sensor_rules(place):
+    """Sigma's and Suricata's rules of a partner that the policy trusts. None of their values is blocked."""
+    a, b = place.mesh("agency.a", "agency.b")
+    line = '%s tcp any any -> 9.8.7.6 any (msg:"%s"; %ssid:%d; rev:1;)\n'
+    rules_publish(b, "own.rules", line % ("alert", "own", "", 1), a)
+    rules_publish(b, "own.yml", SIGMA % "Own", a)
+    rules_publish(a, "theirs.yml", SIGMA % "Theirs", b)
+    theirs = [("alert", "clash", ""), ("pass", "quiet", ""), ("alert", "script", "lua:x.lua; "), ("alert", "typo", "contnt:\"x\"; "),
+              ("alert", "subtle", "dsize:banana; "), ("alert", "unwanted", "")]
+    rules_publish(a, "theirs.rules", "".join(line % (*each, sid + 1) for sid, each in enumerate(theirs)), b)
+    must_hold(b, 9, 45, "B has the rules", b.log_tail)
+    check_equal(read(export(b, "list")[0]), "", "no value of a rule is blocked")
+    check_equal(export(b, "sigma")[1]["held"], 1, "a partner's rule waits")
+    with open(os.path.join(b.dir, "policy.yaml"), "w", encoding="ascii") as file:
+        file.write("version: 1\ntrust_rules: [%s]\n" % a.name)
+    check_equal((b("reload").code, b("rule", "refuse", "unwanted").code), (OK, OK), "the policy trusts A, and a person refuses one rule")
+    ids = [each for each in read(export(b, "sigma")[0]).splitlines() if each.startswith("id:")]
+    check_equal((len(set(ids)), ids[0]), (2, SIGMA.splitlines()[1]), "the own Sigma rule keeps the id")
+    path, report = export(b, "suricata-rules")
+    check_equal((report["written"], report["renamed"], report["left_out"]["never"], report["left_out"]["broken"]), (3, 1, 2, 1), "what is written")
+    check("9.8.7.6" not in read(export(b, "suricata")[0]), "the export of values gains no rule")
+    if not shutil.which("suricata"):
+        skip("suricata is not installed")
+    config, logs = suricata_config(place)
+    path, report = export(b, "suricata-rules", "--test-with", config)
+    check_equal((report["written"], "subtle" in read(path)), (2, False), "Suricata itself finds the other broken rule", report)
+    judge("suricata -T takes the rules", "suricata", "-T", "-c", config, "-S", path, "-l", logs)
 
 
 main()

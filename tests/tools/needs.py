@@ -31,6 +31,7 @@ INSTALLED = {
     "python3-selenium fontconfig-config fonts-dejavu-core": imported("selenium"),
     "curl": r"\bcurl\b",
     "openssl": r'\["openssl",',
+    "yara": r'\["yara",',
     "jq": r"\bjq\b|demo\.sh",
     "zstd": r"\bzstd -|\.tar\.zst",
     "zsh": r"\bzsh\b",

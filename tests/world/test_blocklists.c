@@ -193,6 +193,9 @@ static void stale_policy_is_kept_from_0_3_0(void **state) {
     assert_true(access_said(world->nodes[A].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
     assert_true((line.text.data[0] & 0x7f) > 16);
     assert_true(bytes_equal_text(policy_entry_file(line.text), "version: 1\nstale_after: {url: 9 days}\n"));
+    stale_policy(world, "version: 1\ntrust_rules: []\n");
+    assert_true(access_said(world->nodes[A].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
+    assert_true((line.text.data[0] & 0x7f) > 16 && bytes_equal_text(policy_entry_file(line.text), "version: 1\ntrust_rules: []\n"));
     world_close(world);
 }
 

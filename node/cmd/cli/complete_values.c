@@ -7,6 +7,7 @@
 #include "node/cmd/cli/synopsis.h"
 #include "node/control/matter.h"
 #include "node/export/export.h"
+#include "node/formats/rules/rule.h"
 #include "node/formats/json/document.h"
 #include "node/identity/trust_files.h"
 #include "node/base/dir.h"
@@ -150,6 +151,8 @@ static bool offer_special(struct complete *complete, const struct command_option
     if (command_is(complete, "export") && one_of(name, "FORMAT")) {
         for (const struct export_format *const *format = export_formats; *format; format++)
             complete_offer(complete, bytes_of_text((*format)->name), (*format)->summary);
+        for (const struct rule_format *format = rule_formats; format->name; format++)
+            complete_offer(complete, bytes_of_text(format->name), format->summary);
     } else if (command_is(complete, "token") && one_of(name, "NAME")) {
         if (verb_is(complete, "remove")) offer_tokens(complete);
     } else if (command_is(complete, "group") && one_of(name, "NAME")) {

@@ -1,27 +1,22 @@
 #define _GNU_SOURCE /* needed for pipe2 and execvpe */
 #include "node/cmd/cli/document_file.h"
 
+#include "node/cmd/cli/confined.h"
 #include "node/formats/mail/mail.h"
 #include "node/formats/office/paragraphs.h"
 #include "node/formats/office/pdf_words.h"
 #include "node/formats/office/workbook.h"
-#include "node/process/sandbox_program.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PIECE_BYTES            65536
-#define CONVERTER_SECONDS      600 /* limit on the processor time of a process that converts a document to text */
-#define CONVERTER_MEMORY_BYTES (UINT64_C(4) << 30)
-
 /* How a converter ends. Our own write the lines about what they left out, a zero byte and the text; or the reason of a refusal. */
-enum { REFUSED = 120, REFUSED_BIG = 121, NO_SANDBOX = 126, NOT_INSTALLED = 127 };
+enum { REFUSED = 120, REFUSED_BIG = 121 };
 
 struct job {
     struct buf *text, *left_out;
@@ -60,7 +55,7 @@ static enum err pdf_run(struct conversion *out, struct job *job) {
     (void)job;
     snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
     execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
-    _exit(NOT_INSTALLED);
+    _exit(CONFINED_NOT_INSTALLED);
 }
 
 static enum err word_run(struct conversion *out, struct job *job) { return paragraphs_word(out, &job->package); }
@@ -68,7 +63,7 @@ static enum err excel_run(struct conversion *out, struct job *job) { return work
 
 static enum err mail_run(struct conversion *out, struct job *job) {
     const enum err err = mail_read(out, job->data);
-    if (err == ERR_NOT_FOUND) _exit(NOT_INSTALLED);
+    if (err == ERR_NOT_FOUND) _exit(CONFINED_NOT_INSTALLED);
     return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
 }
 
@@ -77,66 +72,24 @@ static const struct converter pdf = {"a PDF", "pdftotext", "poppler-utils", true
 static const struct converter word = {"a Word document", "Comity", NULL, true, word_run};
 static const struct converter excel = {"an Excel workbook", "Comity", NULL, false, excel_run};
 
-/* The limit is on top of what the command has mapped already. */
-static rlim_t memory_limit(void) {
-    char pages[64] = "";
-    const int fd = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-    const bool known = fd >= 0 && read(fd, pages, sizeof pages - 1) > 0;
-    if (fd >= 0) close(fd);
-    return CONVERTER_MEMORY_BYTES + (known ? strtoull(pages, NULL, 10) * (rlim_t)getpagesize() : 0);
-}
-
-static void output_write(struct bytes text) {
-    for (ssize_t put; text.size > 0; text = bytes_of(text.data + put, text.size - (size_t)put))
-        if ((put = write(STDOUT_FILENO, text.data, text.size)) <= 0) _exit(EXIT_FAILURE);
-}
-
-/* Runs in the forked child, which can then read only installed software, write no file, and open no socket. */
+/* Runs in the forked child. */
 static _Noreturn void converter_run(const struct converter *converter, struct job *job, int output) {
-    static const struct landlock_path paths[] = {
-        {"/usr", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/bin", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/lib", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/lib64", LANDLOCK_READ | LANDLOCK_RUN, true},
-        {"/etc/ld.so.cache", LANDLOCK_READ, true},
-        {"/etc/fonts", LANDLOCK_READ, true},
-        {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
-    };
-    const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONVERTER_SECONDS};
-    const rlim_t memory = memory_limit();
     struct conversion out = {.purpose = job->purpose, .text.size_max = DOCUMENT_FILE_BYTES_MAX};
     struct buf head = {0};
-    char why[256];
-    const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    if (dup2(job->file, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(NO_SANDBOX);
-    closefrom(3);
-    if (sandbox_program_enter(&wish, why) != OK) _exit(NO_SANDBOX);
-    /* a failure is harmless: it means that the memory limit is lower already */
-    (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});
+    confined_enter(job->file, output);
     const enum err err = converter->run(&out, job);
     if (err != OK) {
-        output_write(bytes_of_text(job->package.reason[0] ? job->package.reason : err_text(err)));
+        confined_write(bytes_of_text(job->package.reason[0] ? job->package.reason : err_text(err)));
         _exit(err == ERR_TOO_BIG ? REFUSED_BIG : REFUSED);
     }
     left_out_text(&head, &out.left);
     buf_put_u8(&head, 0);
-    output_write(bytes_of_buf(&head));
-    output_write(bytes_of_buf(&out.text));
+    confined_write(bytes_of_buf(&head));
+    confined_write(bytes_of_buf(&out.text));
     _exit(head.failed ? EXIT_FAILURE : EXIT_SUCCESS);
 }
 
 /* --- outside it --- */
-
-static enum err output_read(struct buf *out, int fd) {
-    while (out->size <= DOCUMENT_FILE_BYTES_MAX) {
-        if (!buf_reserve(out, PIECE_BYTES)) return ERR_MEMORY;
-        ssize_t got = read(fd, out->data + out->size, PIECE_BYTES);
-        if (got < 0 && errno == EINTR) continue;
-        if (got <= 0) return got < 0 ? ERR_IO : OK;
-        out->size += (size_t)got;
-    }
-    return ERR_TOO_BIG;
-}
 
 /* Turns what the converter wrote into the text. */
 static enum err output_take(const struct job *job, const struct converter *converter) {
@@ -172,7 +125,7 @@ static enum err convert(struct job *job, const struct converter *converter) {
     pid_t pid = fork();
     if (pid == 0) converter_run(converter, job, ends[1]);
     close(ends[1]);
-    enum err err = pid > 0 ? output_read(job->text, ends[0]) : ERR_IO;
+    enum err err = pid > 0 ? confined_read(job->text, ends[0], DOCUMENT_FILE_BYTES_MAX) : ERR_IO;
     close(ends[0]);
     if (pid > 0) waitpid(pid, &status, 0);
     if (err != OK) return fail(job, err, err == ERR_TOO_BIG ? "it unpacks to more than 1 GB: unpack it yourself" : err_text(err));
@@ -180,10 +133,10 @@ static enum err convert(struct job *job, const struct converter *converter) {
     if (code == EXIT_SUCCESS) return output_take(job, converter);
     if (code == REFUSED || code == REFUSED_BIG)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "%.*s", (int)job->text->size, (const char *)job->text->data);
-    else if (code == NOT_INSTALLED && converter->package)
+    else if (code == CONFINED_NOT_INSTALLED && converter->package)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s, which %s reads: install the package %s", what,
                  converter->reader, converter->package);
-    else if (code == NO_SANDBOX)
+    else if (code == CONFINED_NO_SANDBOX)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
                  "this is %s, and this system allows no sandbox to read it in: convert it yourself", what);
     else

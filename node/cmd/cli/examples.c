@@ -45,6 +45,8 @@ static const struct example examples[] = {
     {"Find a partner's publication", "publication list --received --search evil.example"},
     {"See the parts and the readers of the publication that has a value", "publication show mistake.example"},
     {"See what recalling all of it would do", "publication recall mistake.example --reason 'the wrong recipient' --dry-run"},
+    {"List the partners' rules that wait for a release", "rule list --waiting"},
+    {"Release all rules that wait of one partner", "rule release --waiting --from police.example"},
     {"Look up a value", "search evil.example"},
     {"Look up many values", "search --stdin < values.txt"},
     {"Read what all agencies say about an actor", "show Sandworm Team"},

@@ -3,6 +3,7 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/input_format.h"
+#include "node/formats/rules/rulefile.h"
 #include "node/cmd/publish/stream_lines.h"
 
 #include <errno.h>
@@ -163,6 +164,7 @@ static enum outcome options_check(const struct invocation *invocation, enum inta
         if (command_has(invocation, for_files[i]))
             return command_usage(invocation, "--%s is for files, and does not go with --follow", for_files[i]);
     const enum outcome outcome = input_format(invocation, format);
+    if (rulefile_reads(*format)) return command_usage(invocation, "--follow: rules are read as a whole file");
     if (outcome != OUTCOME_SUCCESS || *format != INTAKE_CSV) return outcome;
     return command_usage(invocation, "--follow reads no tables: send a value, STIX or a MISP event in each line");
 }

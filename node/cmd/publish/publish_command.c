@@ -110,7 +110,7 @@ static const struct command_option options_known[] = {
     EDITION_OPTIONS,
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
-    {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table) or auto"},
+    {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table), yara, sigma, suricata (rules) or auto"},
     {"title", "TEXT", "also publish a report of this name, which lists the objects and has the strictest of their labels"},
     {"summary", "TEXT", "with --title, the report's description"},
     {"source", "TEXT", "with --title, where the report comes from: a name or a URL, which readers see"},
@@ -144,6 +144,7 @@ const struct command cmd_publish = {
         "FILE is STIX 2.0 or 2.1, a MISP event, a list, CSV or .xlsx; - is standard input. Objects without their own label\n"
         "need --tlp. If a file is broken, the objects before the error are published. It is safe to repeat the command: known\n"
         "objects are not duplicated.\n"
+        "A file of YARA, Sigma or Suricata rules is published rule by rule; no value in a rule is blocked.\n"
         "An object may have 1,000 KiB, and must fit into 256 KiB when compressed: a report may list about 12,000 objects.\n"
         "Attributes that a MISP event marks as deleted, or no longer contains, are recalled. A recalled object stays recalled\n"
         "when its file is published again, unless --again names it or its author has changed it since. The command lists and\n"

@@ -12,6 +12,7 @@
 #include "node/base/dir.h"
 #include "node/cmd/query/export_withdrawn.h"
 #include "node/cmd/query/misp_sweep.h"
+#include "node/cmd/query/rule_export.h"
 #include "node/cmd/query/write_behind.h"
 #include "node/export/export.h"
 #include "node/export/misp_feed.h"
@@ -146,6 +147,7 @@ static enum outcome format_read(struct work *work) {
     work->format = export_format_find(name);
     if (work->format) return OUTCOME_SUCCESS;
     for (size_t i = 0; export_formats[i]; i++) buf_put_format(&known, "%s%s", i ? ", " : "", export_formats[i]->name);
+    for (size_t i = 0; rule_formats[i].name; i++) buf_put_format(&known, ", %s", rule_formats[i].name);
     buf_put_u8(&known, 0);
     enum outcome outcome = command_usage(work->invocation, "%s: unknown format; valid values: %s", name,
                                          known.failed ? "those of the manual" : (char *)known.data);
@@ -354,6 +356,9 @@ static enum outcome run(const struct invocation *invocation) {
     struct export_options options = {0};
     struct client client = {.link.channel.fd = -1};
     struct ask_feed ask;
+    const struct rule_format *rules = rule_format_find(invocation->arguments[0]);
+    if (rules) return rule_export(invocation, rules);
+    if (command_has(invocation, "test-with")) return command_usage(invocation, "--test-with is for suricata-rules");
     enum outcome outcome = options_read(&work, &options, &ask);
     if (outcome == OUTCOME_SUCCESS && invocation->json && !work.path)
         outcome = command_usage(invocation, "--json prints the report: give --out PATH for the export itself");
@@ -397,6 +402,7 @@ static const struct command_option options_known[] = {
     {"misp-published", NULL,
      "for misp-feed: events above TLP:CLEAR are published too. First set the feed's distribution in MISP to \"Inherit from feed\", "
      "or MISP passes these events on to other servers"},
+    {"test-with", "FILE", "for suricata-rules: also leave out what `suricata -T` refuses with this configuration"},
     REASON_OPTION,
     {"quiet", NULL, "print no report"},
     {0},
@@ -406,9 +412,11 @@ const struct command cmd_export = {
     .name = "export",
     .synopsis = "FORMAT [--out PATH] [--type T] [--kind K] [--tlp-max LABEL] [--from NAME] [--filter TEXT] [--subscription NAME]",
     .summary = "write this node's objects to a file that another tool can load",
-    .details = "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, pfsense, paloalto and fortinet (URLs), zeek,\n"
-               "suricata, suricata-datasets, stix, jsonl, misp, misp-feed. A value that does not fit the format is left out and\n"
-               "counted by reason; it never makes the file invalid.",
+    .details =
+        "Formats: list, csv, hosts, rpz (DNS response policy zone), nftables, pfsense, paloalto and fortinet (URLs), zeek,\n"
+        "suricata, suricata-datasets, stix, jsonl, misp, misp-feed. A value that does not fit the format is left out and\n"
+        "counted by reason; it never makes the file invalid.\n"
+        "yara, sigma and suricata-rules write detection rules: your own, and those of partners that `comity rule` has released.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

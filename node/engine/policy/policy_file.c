@@ -308,6 +308,7 @@ YAML_TABLE(
         FLAG("confirm_new_nodes", confirm_nodes, "no", "yes"),
         TABLE("introductions", introductions, policy_introductions_table),
         NAMES("tell_sightings", tell_sightings),
+        NAMES("trust_rules", trust_rules, .said_at = offsetof(record, trust_rules_said)),
         NAMES("two_persons", two_persons),
         FLAG("reason_for_looking", reason_for_looking, "no", "yes"),
         NAMES("catalogues", catalogues, .problem = identity_problem, .such = POLICY_MITRE),
@@ -357,6 +358,7 @@ const char *policy_file_beyond(const struct policy_settings *settings, uint32_t 
     }
     for (size_t exit = 0; exit < POLICY_EXIT_END; exit++)
         if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
+    if (settings->trust_rules_said && !(features & FEATURE_RULES)) return "trust_rules";
     if (settings->stale.given && !(features & FEATURE_STALE)) return "stale_after";
     return NULL;
 }

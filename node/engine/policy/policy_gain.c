@@ -248,6 +248,8 @@ enum err policy_take_back(struct policy_settings *now, const struct policy_setti
     BACK(permissions, own_identities);
     BACK(requirement, confirm_nodes);
     BACK(permissions, tell_sightings);
+    BACK(permissions, trust_rules);
+    now->trust_rules_said &= before->trust_rules_said || now->trust_rules.count > 0;
     BACK(requirements, two_persons);
     BACK(requirement, reason_for_looking);
     BACK(introductions_back, introductions);

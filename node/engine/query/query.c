@@ -1,4 +1,5 @@
 #include "node/base/clock.h"
+#include "node/engine/blocking/rule_gate.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_objects.h"
@@ -138,6 +139,7 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
                                 .from_set = ask->author.data != NULL,
                                 .limit = ask->limit,
                                 .exit = ask->exit ? ask->exit : POLICY_LOCAL,
+                                .rules = ask->rules,
                                 .tlp_max = ask->tlp_max};
     if (feed->from_set && !engine_agency_of_name(engine, ask->author, feed->from))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
@@ -158,6 +160,7 @@ static bool feed_takes(struct feed_state *feed, const struct sight *sight, const
     if (feed->from_set && memcmp(feed->from, view->author, AGENCY_ID_BYTES) != 0) return false;
     if (feed->type[0] && !bytes_equal_text(view->item.type, feed->type)) return false;
     if (feed->tlp_max != TLP_NONE && view->item.tlp > feed->tlp_max) return false;
+    if (feed->rules != RULE_NONE && !rule_gate_passes(sight->engine, view, (enum rule_language)feed->rules)) return false;
     if (!selection_label(&feed->selection, view->item.tlp) || !selection_matches(&feed->selection, sight, view)) return false;
     const bool allowed = sight_allows(sight, view);
     feed->withheld += !allowed;

@@ -21,6 +21,7 @@ struct feed_state {
     bool active, follow;
     uint64_t tag, after, count, limit;
     enum policy_exit exit; /* the kind of output that the feed is for, which selects the policy's rules */
+    unsigned rules;        /* as in struct ask_feed */
     uint64_t withheld;     /* number of objects that were left out of this feed because the policy withholds them */
     struct stops stopped;  /* the values that were left out of this feed because a never-block list contains them */
     enum tlp tlp_max;

@@ -116,20 +116,6 @@ bool foreign_mail(struct bytes head, bool *more) {
     return false;
 }
 
-static bool has_line(struct bytes head, const char *start) {
-    while (!opens(head, start)) {
-        const uint8_t *newline = head.size > 0 ? memchr(head.data, '\n', head.size) : NULL;
-        if (!newline) return false;
-        head = bytes_of(newline + 1, head.size - (size_t)(newline + 1 - head.data));
-    }
-    return true;
-}
-
-/* Sigma's specification requires these keys at the top level of a rule, or of a filter. */
-static bool sigma(struct bytes head) {
-    return has_line(head, "logsource:") && (has_line(head, "detection:") || has_line(head, "filter:"));
-}
-
 const char *foreign_text(struct bytes head) {
     static const char *const programs[] = {"#!/", "#! /", "<?php", "@echo off", "#include <", NULL};
     static const char *const errors[] = {"HTTP/1.",
@@ -155,9 +141,6 @@ const char *foreign_text(struct bytes head) {
                                          NULL};
     bool more;
     if (foreign_mail(head, &more)) return "this is a mail, and no list: `comity extract` takes the indicators out of it";
-    if (sigma(head))
-        return "this is a Sigma rule, whose values may be its exceptions, so nothing of it is published: --file shares it as a "
-               "file";
     while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
     if (opens_any(head, programs))
         return "this is a program, so nothing of it is published; if it is a list, say so with --format list";

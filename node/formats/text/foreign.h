@@ -11,7 +11,7 @@ const char *foreign_file(struct bytes head);
 /* Like foreign_file, for only the binary file types. */
 const char *foreign_binary(struct bytes head);
 
-/* Like foreign_file, for texts that `--format` may still have read as a list: a script, a mail, a Sigma rule, a server's error. */
+/* Like foreign_file, for texts that `--format` may still have read as a list: a script, a mail, a server's error. */
 const char *foreign_text(struct bytes head);
 
 /* Does the text begin with the header of a saved mail, or of a mailbox (mbox)? *more: the header's end may still show it. */

@@ -23,8 +23,17 @@ struct repeats;
 struct survey;
 struct table;
 
-enum intake_format { INTAKE_AUTO = 0, INTAKE_STIX = 1, INTAKE_LIST = 2, INTAKE_CSV = 3, INTAKE_MISP = 4 };
-#define INTAKE_FORMAT_LAST INTAKE_MISP
+enum intake_format {
+    INTAKE_AUTO = 0,
+    INTAKE_STIX = 1,
+    INTAKE_LIST = 2,
+    INTAKE_CSV = 3,
+    INTAKE_MISP = 4,
+    INTAKE_YARA = 5,
+    INTAKE_SIGMA = 6,
+    INTAKE_SURICATA = 7
+};
+#define INTAKE_FORMAT_LAST INTAKE_SURICATA
 
 /* A position in the input. */
 struct intake_place {

@@ -28,6 +28,7 @@ static const char *const pairs[][2] = {
     {V1 "purposes: [one]\nlegal_bases: [law]\n", V1 "purposes: [one, two]\n"},
     {V1 "min_sources: 2\nconfirm_new_nodes: yes\nreason_for_looking: yes\ntwo_persons: [erase]\n", V1},
     {V1, V1 "tell_sightings: [b]\n"},
+    {V1, V1 "trust_rules: [b]\n"},
     {V1 "introductions: {accept: 2 of [b, c], label_max: TLP:GREEN}\n", V1 "introductions: {accept: 1 of [b, c]}\n"},
     {V1 "never_block: {warninglists: /lists, refuse: [clouds]}\n", V1 "never_block: {warninglists: /lists, flag: [clouds]}\n"},
 };

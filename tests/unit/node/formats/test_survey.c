@@ -53,7 +53,6 @@ static void test_other_kinds(void **state) {
         {"upstream app {\n  keepalive 8;\n  192.0.2.8\n}\n", "program or a configuration"},
         {"mode: strict\nport: 53\nforward:\n  - 192.0.2.1\n  - 192.0.2.2\n  - 192.0.2.3\n  - 192.0.2.4\n", "configuration"},
         {"#!/bin/sh\nhelper.example\n", "program"},
-        {"logsource:\n  product: x\ndetection:\n  filter:\n    - 192.0.2.1\n    - 192.0.2.2\n    - 192.0.2.3\n", "Sigma"},
         {"403 Forbidden\n192.0.2.77\n", "error page"},
         {"Received: by a\nFrom: b\n\nlure.example\n", "mail"},
     };

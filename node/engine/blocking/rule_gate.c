@@ -1,0 +1,73 @@
+#include "node/engine/blocking/rule_gate.h"
+
+#include "node/engine/memory/memory.h"
+#include "node/engine/objects/ends.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/read_failures.h"
+
+#include <string.h>
+
+#define DECISION_BYTES 9
+
+const char *rule_state_name(enum rule_state state) {
+    static const char *const names[] = {"waits", "released", "refused", "trusted", "own"};
+    return names[state];
+}
+
+static struct bytes key_of(uint8_t out[static END_HASH_BYTES], const struct engine *engine, size_t key,
+                           const struct object_view *view, const struct rule *rule) {
+    uint8_t text[HASH_BYTES];
+    hash_of(text, "comity-rule-text", bytes_of(&(uint8_t){(uint8_t)rule->language}, 1), rule->pattern);
+    ends_hash(engine, key, (struct object_name){view->author, bytes_of(text, sizeof text)}, out);
+    return bytes_of(out, END_HASH_BYTES);
+}
+
+/* The latest decision under any of the agency's keys; zeros: none. */
+static enum err decision_get(uint8_t out[static DECISION_BYTES], struct engine *engine, const struct object_view *view,
+                             const struct rule *rule) {
+    uint8_t hash[END_HASH_BYTES];
+    struct buf value = {0};
+    enum err err = OK;
+    memset(out, 0, DECISION_BYTES);
+    for (size_t key = 0; err == OK && key < end_table_of(engine)->key_count && memory_count(engine, FACT_RULE) > 0; key++) {
+        buf_clear(&value);
+        err = memory_get(engine, FACT_RULE, key_of(hash, engine, key, view, rule), &value);
+        if (err == OK && value.size == DECISION_BYTES && memcmp(value.data, out, DECISION_BYTES) > 0)
+            memcpy(out, value.data, DECISION_BYTES);
+        if (err == ERR_NOT_FOUND) err = OK;
+    }
+    buf_free(&value);
+    return err;
+}
+
+enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule) {
+    uint8_t decision[DECISION_BYTES];
+    if (decision_get(decision, engine, view, rule) != OK || decision[8] > RULE_RELEASED) return RULE_REFUSED;
+    if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0) return RULE_OWN;
+    if (decision[8] == RULE_RELEASED) return RULE_RELEASED;
+    return policy_names_has(&engine->policy.trust_rules, bytes_of_text(engine_agency_name(engine, view->author))) ? RULE_TRUSTED
+                                                                                                                  : RULE_WAITS;
+}
+
+bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language) {
+    struct jsontree tree;
+    struct rule rule;
+    if (view->item.observable_count > 0) return false;
+    if (jsontree_init(&tree) != OK) return store_read_note(engine->store, ERR_MEMORY) == OK;
+    const bool passes = rule_of_item(&rule, &tree, &view->item) && rule.language == language &&
+                        rule_state_passes(rule_gate_state(engine, view, &rule));
+    jsontree_free(&tree);
+    return passes;
+}
+
+enum err rule_gate_decide(struct engine *engine, struct store_batch *batch, const struct object_view *view, const struct rule *rule,
+                          enum rule_state decision) {
+    uint8_t hash[END_HASH_BYTES], value[DECISION_BYTES];
+    const enum err err = decision_get(value, engine, view, rule);
+    const uint64_t before_ms = get_be64(value), now_ms = engine_wall_ms(engine);
+    if (err != OK) return err;
+    put_be64(value, now_ms > before_ms ? now_ms : before_ms + 1);
+    value[8] = (uint8_t)decision;
+    const struct bytes key = key_of(hash, engine, ends_key(engine, batch), view, rule);
+    return memory_put(engine, batch, &(struct memory_fact){.kind = FACT_RULE, .key = key, .value = bytes_of(value, sizeof value)});
+}

@@ -1,0 +1,25 @@
+/* rule_gate: which detection rules may enter the files for this agency's sensors. A partner's rule is code: it needs a person's
+   release, or an author that the policy names under trust_rules. A decision holds for that text of that author, so a changed rule
+   waits again. It is a fact of the agency's memory, and the latest one counts. gossip/AGENCY.md 6.8 */
+#ifndef NODE_RULE_GATE_H
+#define NODE_RULE_GATE_H
+
+#include "node/engine/objects/object.h"
+#include "node/formats/rules/rule.h"
+
+#define FACT_RULE 59 /* a keyed hash of author and text: when it was decided (8 bytes), and 1 for a release or 2 for a refusal */
+
+struct store_batch;
+
+enum rule_state { RULE_WAITS, RULE_RELEASED, RULE_REFUSED, RULE_TRUSTED, RULE_OWN };
+const char *rule_state_name(enum rule_state state);
+static inline bool rule_state_passes(enum rule_state state) { return state != RULE_WAITS && state != RULE_REFUSED; }
+
+/* A decision that cannot be read counts as a refusal. */
+enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule);
+/* Is the object a rule of this language that passes? */
+bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language);
+enum err rule_gate_decide(struct engine *engine, struct store_batch *batch, const struct object_view *view, const struct rule *rule,
+                          enum rule_state decision) MUST_USE;
+
+#endif
