@@ -123,7 +123,8 @@ static const char *objection(const struct intake *intake, struct bytes head) {
     if (options->format != INTAKE_AUTO || (options->columns && options->columns->count > 0)) return NULL;
     if (!text_format(intake->format)) return NULL;
     if (surveyed_format(options) != INTAKE_AUTO) return surveyed;
-    if (sheets_likely(head) || (intake->format == INTAKE_CSV && jsonrows_likely(head, &more))) return surveyed;
+    if (sheets_likely(head)) return surveyed;
+    if (intake->format == INTAKE_CSV && jsonrows_likely(head, &more)) return foreign_json(head) ? foreign_json(head) : surveyed;
     if (foreign_file(head)) return foreign_file(head);
     if (foreign_text(head)) return foreign_text(head);
     /* Reports name their sources, victims and files, none of which is to be blocked. */

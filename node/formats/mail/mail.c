@@ -260,7 +260,7 @@ static void outermost_read(struct reading *reading, GMimeMessage *message) {
 
 static void messages_read(struct reading *reading, struct bytes file) {
     const struct gmime *g = reading->g;
-    if (file.size >= 3 && memcmp(file.data, "\xef\xbb\xbf", 3) == 0) file = bytes_of(file.data + 3, file.size - 3);
+    file = foreign_start(file);
     const bool mailbox = file.size > 5 && memcmp(file.data, "From ", 5) == 0;
     GMimeStream *stream = g->g_mime_stream_mem_new_with_buffer((const char *)file.data, file.size);
     GMimeParser *parser = g->g_mime_parser_new_with_stream(stream);

@@ -90,6 +90,12 @@ static bool opens_any(struct bytes head, const char *const *starts) {
     return *starts != NULL;
 }
 
+struct bytes foreign_start(struct bytes head) {
+    if (opens(head, "\xef\xbb\xbf")) head = bytes_of(head.data + 3, head.size - 3);
+    while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
+    return head;
+}
+
 bool foreign_mail(struct bytes head, bool *more) {
     /* Programs write the first of these; a mail's text that somebody copied has only the second. */
     static const char *const technical[] = {
@@ -97,7 +103,7 @@ bool foreign_mail(struct bytes head, bool *more) {
         NULL};
     static const char *const common[] = {"from:", "to:", "subject:", "date:", NULL};
     size_t technicals = 0, commons = 0;
-    if (opens(head, "\xef\xbb\xbf")) head = bytes_of(head.data + 3, head.size - 3);
+    head = foreign_start(head);
     *more = false;
     for (size_t at = 0, size; at < head.size; at += size + 1) {
         const uint8_t *newline = memchr(head.data + at, '\n', head.size - at);
@@ -114,6 +120,23 @@ bool foreign_mail(struct bytes head, bool *more) {
     }
     *more = technicals + commons > 0;
     return false;
+}
+
+const char *foreign_json(struct bytes head) {
+    static const char *const keys[] = {"\"error\"", "\"error_code\"", "\"error_description\"", "\"documentation_url\""};
+    static const char *const none[] = {"null", "false", "0", "\"\"", NULL};
+    head = foreign_start(head);
+    if (!opens(head, "{") || memchr(head.data + 1, '{', head.size - 1)) return NULL;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+        const uint8_t *key = memmem(head.data, head.size, keys[i], strlen(keys[i]));
+        if (!key) continue;
+        const size_t end = (size_t)(key - head.data) + strlen(keys[i]);
+        const struct bytes rest = foreign_start(bytes_of(head.data + end, head.size - end));
+        if (opens(rest, ":") && !opens_any(foreign_start(bytes_of(rest.data + 1, rest.size - 1)), none))
+            return "this seems to be a server's error page, so nothing of it is published; if it is a row, say so with --format "
+                   "csv";
+    }
+    return NULL;
 }
 
 const char *foreign_text(struct bytes head) {
@@ -141,7 +164,9 @@ const char *foreign_text(struct bytes head) {
                                          NULL};
     bool more;
     if (foreign_mail(head, &more)) return "this is a mail, and no list: `comity extract` takes the indicators out of it";
-    while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
+    head = foreign_start(head);
+    if (opens(head, "diff -") || (opens(head, "--- ") && holds(head, "\n+++ ") && holds(head, "\n@@ ")))
+        return "this is a patch, which also has the lines that it removes, so nothing of it is published: publish the new file";
     if (opens_any(head, programs))
         return "this is a program, so nothing of it is published; if it is a list, say so with --format list";
     if (opens_any(head, errors))

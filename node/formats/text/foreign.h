@@ -14,6 +14,12 @@ const char *foreign_binary(struct bytes head);
 /* Like foreign_file, for texts that `--format` may still have read as a list: a script, a mail, a server's error. */
 const char *foreign_text(struct bytes head);
 
+/* Like foreign_text, for rows in JSON: a lone object that tells of an error. */
+const char *foreign_json(struct bytes head);
+
+/* The text without a byte order mark, and without the empty lines and blanks that pasting leaves before it. */
+struct bytes foreign_start(struct bytes head);
+
 /* Does the text begin with the header of a saved mail, or of a mailbox (mbox)? *more: the header's end may still show it. */
 bool foreign_mail(struct bytes head, bool *more);
 

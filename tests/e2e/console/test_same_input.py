@@ -55,7 +55,7 @@ def same_input(place):
             check_equal((account["accepted"], account["refused"]), (len(labels), refused), "the %s counts %r" % (door, text))
             wanted.update(labels)
         check_equal(stored(node, door), wanted, "the values and labels of the %s" % door)
-    for text in (MAIL, "PK\x03\x04 part.example", "%PDF-1.7 part.example"):
+    for text in (MAIL, "\n" + MAIL, "PK\x03\x04 part.example", "%PDF-1.7 part.example"):
         check_equal(anna("share", step="read", text=text, prose="yes")[1].get("error"), "ERR_FORMAT", "%r is no prose" % text)
         check_equal(anna("share", step="read", text=text, tlp="green")[1]["accepted"], 0, "nor a list")
 

@@ -269,6 +269,8 @@ static void test_mail(void **state) {
     assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
     assert_int_equal(parts_read(&PART("saved.eml", LURE), 1, CONVERSION_REPORT), OK);
     assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
+    assert_int_equal(file_read(bytes_of_text("\r\n\n" LURE), CONVERSION_REPORT), OK);
+    assert_string_equal(extracted(), LURE_VALUES "TLP:AMBER");
     struct buf wide = {0}; /* as an editor or PowerShell saves it again */
     buf_put_text(&wide, "\xff\xfe");
     for (const char *c = LURE; *c; c++) buf_put_u16(&wide, (uint16_t)(*c << 8));

@@ -53,6 +53,8 @@ static void test_other_kinds(void **state) {
         {"upstream app {\n  keepalive 8;\n  192.0.2.8\n}\n", "program or a configuration"},
         {"mode: strict\nport: 53\nforward:\n  - 192.0.2.1\n  - 192.0.2.2\n  - 192.0.2.3\n  - 192.0.2.4\n", "configuration"},
         {"#!/bin/sh\nhelper.example\n", "program"},
+        {"--- old\n+++ new\n@@ -1,2 +1 @@\n-gone.example\n kept.example\n", "patch"},
+        {"\r\nReceived: by a\nFrom: b\n\nlure.example\n", "mail"},
         {"403 Forbidden\n192.0.2.77\n", "error page"},
         {"Received: by a\nFrom: b\n\nlure.example\n", "mail"},
     };
@@ -61,6 +63,25 @@ static void test_other_kinds(void **state) {
         if (taking.item_count > 0 || taking.refusal_count != 1 || !taking_refused(&taking, cases[i][1]))
             fail_msg("%s", cases[i][0]);
         publish(bytes_of_text(cases[i][0]), INTAKE_LIST);
+        assert_true(taking.item_count > 0);
+    }
+}
+
+/* A service's error in JSON is no row, although it has an address. A row may have a column for errors. */
+static void test_error_in_json(void **state) {
+    (void)state;
+    static const struct {
+        const char *text;
+        size_t taken;
+    } cases[] = {{"{\"error\" : \"no key\", \"ip\": \"192.0.2.9\"}", 0},
+                 {"{\"message\":\"too many\",\"documentation_url\":\"https://docs.example/limits\"}\n", 0},
+                 {"{\"ip\":\"192.0.2.9\",\"error\": null,\"note\":\"error\"}\n", 1},
+                 {"{\"ip\":\"192.0.2.9\",\"error\":\"slow\"}\n{\"ip\":\"192.0.2.10\",\"error\":\"\"}\n", 2}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        publish(bytes_of_text(cases[i].text), INTAKE_AUTO);
+        if (taking.item_count != cases[i].taken || taking_refused(&taking, "error page") != (cases[i].taken == 0))
+            fail_msg("%s", cases[i].text);
+        publish(bytes_of_text(cases[i].text), INTAKE_CSV);
         assert_true(taking.item_count > 0);
     }
 }
@@ -103,7 +124,8 @@ static void test_cancelled(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_labels), cmocka_unit_test(test_other_kinds),
-                                       cmocka_unit_test(test_mostly_unreadable), cmocka_unit_test(test_cancelled)};
+                                       cmocka_unit_test(test_error_in_json), cmocka_unit_test(test_mostly_unreadable),
+                                       cmocka_unit_test(test_cancelled)};
     taking_init(&taking);
     const int failed = cmocka_run_group_tests_name("survey", tests, NULL, NULL);
     taking_free(&taking);
