@@ -10,14 +10,16 @@
 #include "node/formats/stix/about.h"
 #include "node/formats/text/person.h"
 
-static void request_add(struct person_status *out, struct engine *engine, const struct inquiry_row *row) {
+/* Under `reason_for_looking` a console user reads requests only with a reason, which no look at an object asks for. */
+static void request_add(struct person_status *out, struct engine *engine, const struct client *client, const struct inquiry_row *row) {
+    const bool withheld = engine->policy.reason_for_looking && client->principal.role != BY_LOGIN;
     const struct item item = {.tlp = inquiry_row_tlp(row), .marks = row->marks};
     char id[2 * INQUIRY_ID_BYTES + 1];
     hex_encode(id, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES));
     const struct status_told told = {.type = bytes_of_text("request"),
                                      .id = bytes_of_text(id),
                                      .kind = bytes_of_text(inquiry_kind_name(row->inquiry.kind)),
-                                     .text = row->inquiry.text,
+                                     .text = withheld ? bytes_of_text("") : row->inquiry.text,
                                      .urgent = row->inquiry.urgency != INQUIRY_NORMAL,
                                      .until_ms = inquiry_row_due_ms(row)};
     status_add(out, engine, told, &item, row->head.of_us ? row->head.other : engine->agency_id);
@@ -32,7 +34,7 @@ static void requests_add(struct person_status *out, struct engine *engine, const
     for (size_t i = 0; (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++)
         if (bytes_equal(row.inquiry.about_text, id) && topic_open(&topic_inquiries, &row, engine_wall_ms(engine)) &&
             topic_shown(engine, client, &topic_inquiries, &row))
-            request_add(out, engine, &row);
+            request_add(out, engine, client, &row);
 }
 
 void status_for(struct person_status *out, const struct sight *sight, const struct client *client, const struct item *item,
