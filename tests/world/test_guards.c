@@ -205,7 +205,96 @@ static void test_transfers(void **state) {
     world_close(world);
 }
 
+/* Publishes the record to d as well, and recalls that publication. What stays is sealed again for its other readers. */
+static void mistake_recall(struct world *world, const char *marks) {
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "publish %s %s --to d " GROUNDS " --json", person(world, PERSON_ID(1), "Berta Muster"), marks);
+    const char *id = police_string(world, "publication");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "publication recall %s --reason 'the wrong agency'", id);
+    world_run(world, MINUTE);
+    assert_int_equal(world_ask(world, D, "get " PERSON_ID(1)), 1);
+}
+
+/* Nobody has asked for a second exception, and nothing is new to the reader. */
+static void test_what_stays_is_no_transfer(void **state) {
+    struct world *world = *state = world_open(4, 482);
+    world_must(world, A, "trust third-country b");
+    world_must(world, A, SUSPECT " --to b --exception 'Art. 38'", person(world, PERSON_ID(1), "Berta Muster"));
+    mistake_recall(world, "--tlp amber --personal");
+    world_must(world, B, "get " PERSON_ID(1));
+    world_close(world);
+}
+
+/* b has become a third country while its copy waited. */
+static void test_what_stays_needs_its_exception(void **state) {
+    struct world *world = *state = world_open(4, 483);
+    world_stop(world, B);
+    world_sleep(world, 76 * DAY);
+    world_run(world, MINUTE);
+    world_must(world, A, SUSPECT " --to b,c", person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "trust third-country b");
+    mistake_recall(world, "--tlp amber --personal");
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    world_must(world, C, "get " PERSON_ID(1));
+    assert_int_equal(world_ask(world, B, "get " PERSON_ID(1)), 1);
+    world_close(world);
+}
+
+/* A reader that needs an exception by now does not make the others lose the record. */
+static void test_what_stays_outlasts_an_agreement(void **state) {
+    struct world *world = *state = world_open(4, 484);
+    char until[64];
+    police_policy(world, A, "own: {police: yes}\nagencies: {b: {police: yes}, c: {police: yes}, d: {police: yes}}\n");
+    for (size_t node = B; node <= D; node++) police_policy(world, node, "own: {police: yes}\n");
+    (void)snprintf(until, sizeof until, "until: %s", world_date(world, MINUTE));
+    agree(world, until);
+    world_must(world, A, "publish %s --tlp amber --police-data --to b,c " GROUNDS, person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 2 * MINUTE);
+    mistake_recall(world, "--tlp amber --police-data");
+    world_must(world, B, "get " PERSON_ID(1));
+    world_must(world, C, "get " PERSON_ID(1));
+    world_close(world);
+}
+
+/* No exception covers a publication to everybody. */
+static void test_what_stays_for_everybody(void **state) {
+    struct world *world = *state = world_open(4, 485);
+    world_must(world, A, "publish %s --tlp green --personal --to-all " GROUNDS, person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "trust third-country b");
+    world_must(world, A, "publish %s --tlp amber --personal --to c --json " GROUNDS, person(world, PERSON_ID(1), "Berta Muster"));
+    const char *id = police_string(world, "publication");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "publication recall %s --reason 'the wrong label'", id);
+    world_run(world, MINUTE);
+    world_must(world, D, "get " PERSON_ID(1));
+    world_close(world);
+}
+
 /* --- what a user's writes and the ledger touch --- */
+
+/* A person's status says that a request is open. Its text needs a reason, as in the list of requests. */
+static void test_status_keeps_the_reason(void **state) {
+    struct world *world = *state = world_open(2, 486);
+    struct asker anna;
+    world_must(world, B, SUSPECT " --to a", person(world, PERSON_ID(1), "Berta Muster"));
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "request send --to a --kind context --about " PERSON_ID(1) " --text 'Still at the farm?' --tlp green");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "user add anna --role analyst --max-label amber");
+    for (int required = 0; required < 2; required++) {
+        if (required) police_policy(world, A, "reason_for_looking: yes\n");
+        asker_of_user(&anna, world, A, "anna");
+        assert_int_equal(asker_do(&anna, "person status", "{\"id\":\"" PERSON_ID(1) "\"}"), OK);
+        assert_true(has(asker_said(), "context"));
+        assert_int_equal(has(asker_said(), "at the farm"), !required);
+        asker_close(&anna);
+    }
+    world_close(world);
+}
 
 static void test_correction_keeps_out_of_hidden_cases(void **state) {
     struct world *world = *state = world_open(2, 476);
@@ -407,10 +496,15 @@ int main(int count, char **words) {
                                        world_test(test_third_country),
                                        world_test(test_relay_sees_no_audience),
                                        world_test(test_transfers),
+                                       world_test(test_what_stays_is_no_transfer),
+                                       world_test(test_what_stays_needs_its_exception),
+                                       world_test(test_what_stays_outlasts_an_agreement),
+                                       world_test(test_what_stays_for_everybody),
                                        world_test(test_authority_ends_with_its_source),
                                        world_test(test_thief_lists_and_resumes),
                                        world_test(test_correction_keeps_out_of_hidden_cases),
                                        world_test(test_ledger_rows_have_labels),
+                                       world_test(test_status_keeps_the_reason),
                                        world_test(test_reason_of_an_erasure_stays_home)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests_name("guards", tests, NULL, NULL);

@@ -138,8 +138,23 @@ static bool was_sent(const struct weighing *weighing, const struct shown *shown,
     return false;
 }
 
-/* Publishing refuses an item for all recipients if one of them may not have it, so that one is left out here. */
-static bool may_have(struct engine *engine, uint64_t cursor, const uint8_t *agency_id) {
+static bool for_everybody(const struct weighing *weighing, const struct shown *shown) {
+    for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++)
+        if (keeps(weighing, claim, shown) && claim->head.everybody) return true;
+    return false;
+}
+
+/* False for an agency that only waits for it. */
+static bool was_sealed(const struct shown *shown, const struct agency *agency) {
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (holders_node(&shown->holders, agency->nodes[i].id)) return true;
+    return false;
+}
+
+/* Publishing refuses an item for all recipients if one of them may not have it, so that one is left out here. Personal data needs
+   no new exception for an agency that has it. */
+static bool may_have(const struct weighing *weighing, const struct shown *shown, const struct agency *agency) {
+    struct engine *engine = weighing->engine;
     struct page_head head;
     struct item item;
     struct bytes encoded;
@@ -147,10 +162,12 @@ static bool may_have(struct engine *engine, uint64_t cursor, const uint8_t *agen
     struct policy_object object;
     struct policy_facts facts;
     struct verdict verdict;
-    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || !policy_object_of(&object, &marks, &item)) return false;
-    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
+    if (store_item(engine->store, shown->held->cursor, &head, &item, &encoded) != OK || !policy_object_of(&object, &marks, &item))
+        return false;
+    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency->id);
     facts.reader.recipients = 1;
-    facts.reader.named = facts.reader.exception = true;
+    facts.reader.named = !for_everybody(weighing, shown);
+    facts.reader.exception = was_sealed(shown, agency);
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
     return verdict.allow;
 }
@@ -163,10 +180,9 @@ static struct stay *stay_of(struct weighing *weighing, const struct shown *shown
     if (!grown) return NULL;
     out->list = grown;
     struct stay *stay = &grown[out->count++];
-    *stay = (struct stay){.cursor = shown->held->cursor};
+    *stay = (struct stay){.cursor = shown->held->cursor, .everybody = for_everybody(weighing, shown)};
     for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++) {
         if (!keeps(weighing, claim, shown)) continue;
-        stay->everybody |= claim->head.everybody;
         if (stay->grouped || !publication_grouped(&claim->head)) continue;
         stay->grouped = true;
         memcpy(stay->group_id, claim->head.group_id, HASH_BYTES);
@@ -187,11 +203,11 @@ static const struct shown *kept_by(const struct weighing *weighing, const uint8_
 static enum err stays_find(struct weighing *weighing) {
     struct engine *engine = weighing->engine;
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
-        const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
-        const struct shown *shown = kept_by(weighing, agency_id);
-        if (!shown || !may_have(engine, shown->held->cursor, agency_id)) continue;
+        const struct agency *agency = gossip_agency(engine->gossip, index);
+        const struct shown *shown = kept_by(weighing, agency->id);
+        if (!shown || !may_have(weighing, shown, agency)) continue;
         struct stay *stay = stay_of(weighing, shown);
-        if (stay) buf_put_raw(&stay->agencies, agency_id, AGENCY_ID_BYTES);
+        if (stay) buf_put_raw(&stay->agencies, agency->id, AGENCY_ID_BYTES);
         if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
     }
     return OK;

@@ -63,17 +63,13 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
     struct page_head page;
     struct item item;
     struct bytes encoded;
-    struct marks marks;
     struct buf agencies = {0}, head = {0};
     enum err err = store_item(step->engine->store, stay->cursor, &page, &item, &encoded);
-    if (err == OK) err = marks_decode(&marks, item.marks);
     if (err != OK) return err;
     buf_put_raw(&agencies, step->engine->agency_id, AGENCY_ID_BYTES);
     buf_put(&agencies, bytes_of_buf(&stay->agencies));
-    /* Personal data that went by an exception is not new to those who keep it. */
-    struct outbox_record record = {.recipients = stay->everybody  ? OUTBOX_EVERYBODY
-                                                 : marks.personal ? OUTBOX_EXCEPTION
-                                                                  : OUTBOX_NAMED,
+    /* Those who would need an exception are among the agencies only if they have the object already (staying.c). */
+    struct outbox_record record = {.recipients = stay->everybody ? OUTBOX_EVERYBODY : OUTBOX_EXCEPTION,
                                    .group_set = stay->grouped,
                                    .agencies = bytes_of_buf(&agencies),
                                    .withheld = bytes_of_buf(&stay->withheld)};

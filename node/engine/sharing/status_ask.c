@@ -11,7 +11,8 @@
 #include "node/formats/text/person.h"
 
 /* Under `reason_for_looking` a console user reads requests only with a reason, which no look at an object asks for. */
-static void request_add(struct person_status *out, struct engine *engine, const struct client *client, const struct inquiry_row *row) {
+static void request_add(struct person_status *out, struct engine *engine, const struct client *client,
+                        const struct inquiry_row *row) {
     const bool withheld = engine->policy.reason_for_looking && client->principal.role != BY_LOGIN;
     const struct item item = {.tlp = inquiry_row_tlp(row), .marks = row->marks};
     char id[2 * INQUIRY_ID_BYTES + 1];
