@@ -203,7 +203,7 @@ MUTANTS = [
     ("test_barred", "what was recalled comes back when it is only restamped", "(generated || says_the_same(engine, end, item))",
      "(generated || (!item && says_the_same(engine, end, item)))"),
     ("test_barred", "an older version of what was recalled comes back",
-     "    if (standing_removal(ends, &version, true)) return true;", "    (void)version;"),
+     "(standing_removal(ends, &version, true) || ends_bar_content(", "(!version.written_ms || ends_bar_content("),
     ("test_standing", "of several ends the oldest counts", "    return reaches(end, other->modified_ms, other->written_ms);",
      "    return true;"),
     ("test_standing", "what was published again on purpose stays ended",

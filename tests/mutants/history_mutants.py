@@ -30,7 +30,7 @@ MUTANTS = [
      r"publish \w+ o\d*(\d)\d* green all [^;]*; settle;.* poll;.* publish \w+ o\1 (amber|red)\S* [a-d]+ \w+;(?!.* o\1 )"),
     ("an older version returns when the newest expires", "expiry_follows(engine, batch, name, &last.version);", "(void)0;",
      r"o(\d) \S+ \w+ (expiring|retained);(?!.* o\1 )"),
-    ("a recalled file can be published again", "if (standing_removal(ends, &version, true)) return true;", "return false;",
+    ("a recalled file can be published again", "return ends.count > 0 && (standing_removal(", "return false && (standing_removal(",
      r"recall \w+ o(\d) \w+;.* resend \w+ o\1 \w+ newest;(?!.* o\1 )"),
     ("a partner that is pinned again misses what remained of a recalled block",
      "err == OK && before->unpinned_ms != 0 ?", "false ?",

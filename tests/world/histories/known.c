@@ -99,7 +99,8 @@ const struct known known_histories[] = {
     {"a lost node's object is recalled while a reader is away for months",
      "publish a2 o0 green c plain; settle; revoke a2; settle; stop c1; recall a1 o0 id; days 76", CURED},
     {"two nodes make the same recall in a lost node's place",
-     "publish a1 o01 green bd plain; settle; backup a1; lose a1; restore a1; backup a2; lose a2; recall a1 o1 id; settle; restore a2", CURED},
+     "publish a1 o01 green bd plain; settle; backup a1; lose a1; restore a1; backup a2; lose a2; recall a1 o1 id; "
+     "settle; restore a2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
