@@ -56,7 +56,7 @@ enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static A
 /* --- gaps_serve.c: at a partner --- */
 /* Queues for the agency of `heir` what this agency's retired nodes have sealed to the lost node since `since_ms`. Then answers. */
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms);
-/* Call when a node is sent the secrets since `since_ms`. If it is a restored one, queues what they do not give it: what went to its
+/* Call when a restored node is sent the secrets since `since_ms`. Queues what they do not give it: what went to its
    agency without the lost node, and what is in payloads that have expired by now. */
 void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 

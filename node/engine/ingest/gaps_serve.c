@@ -61,8 +61,7 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
 void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
     struct gossip_log_view log;
     const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
-    if (agency && sent_heir_before(engine, node_id, engine->node_id, UINT64_MAX))
-        makeup_returned(engine, batch, agency, node_id, since_ms);
+    if (agency) makeup_returned(engine, batch, agency, node_id, since_ms);
 }
 
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {

@@ -36,12 +36,23 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *p
 
 /* --- sending --- */
 
-void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+/* The two times of a row; the second is 0 if it has only one. */
+static void times_read(uint64_t out[static 2], struct bytes value) {
+    out[0] = value.size >= 8 ? get_be64(value.data) : 0;
+    out[1] = value.size >= 16 ? get_be64(value.data + 8) : 0;
+}
+
+void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
+                bool restored) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    uint64_t held_ms;
+    struct buf held = {0};
+    uint64_t times[2] = {since_ms, 0};
     name_of(name, META_GRANT_OWED, node_id);
-    bool earlier = meta_numbers(engine->store, name, &held_ms, 1) == OK && held_ms <= since_ms;
-    if (!earlier) meta_numbers_put(batch, name, &since_ms, 1);
+    if (store_meta(engine->store, name, &held) == OK) times_read(times, bytes_of_buf(&held));
+    buf_free(&held);
+    if (since_ms < times[0]) times[0] = since_ms;
+    if (restored) times[1] = since_ms;
+    meta_numbers_put(batch, name, times, times[1] != 0 ? 2 : 1);
     grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
@@ -56,13 +67,13 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
-    if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms);
+    if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms, false);
 }
 
 void grants_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct grant_ask ask;
     if (grant_ask_read(&ask, seen->item->text) && memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        grants_owe(engine, batch, seen->node_id, ask.since_ms);
+        grants_owe(engine, batch, seen->node_id, ask.since_ms, false);
 }
 
 static enum err grant_text(struct buf *out, const struct giving *giving) {
@@ -193,12 +204,14 @@ static bool own_epoch(void *context, const char *key, struct bytes value) {
 static bool owed_one(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
-    struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = value.size == 8 ? get_be64(value.data) : 0};
+    uint64_t times[2];
+    times_read(times, value);
+    struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[0]};
     if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED))) ||
         !(owing.giving.batch = store_batch_new(engine->store)))
         return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
-    if (owing.giving.err == OK) gaps_copy(engine, owing.giving.batch, node_id, owing.since_ms);
+    if (owing.giving.err == OK && times[1] != 0) gaps_copy(engine, owing.giving.batch, node_id, times[1]);
     if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     return true;
 }

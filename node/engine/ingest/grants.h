@@ -3,7 +3,7 @@
    the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
    then late as well), and when a node asks for them, because it has only just pinned the author or has fetched its log late.
    PROTOCOL.md 5.16
-   Meta: "grant/NODE", a node to which secrets are owed: the start time, 8 bytes.
+   Meta: "grant/NODE", a node to which secrets are owed: the start time, 8 bytes; for a restored node also that of its claim.
    "grant-ask/NODE/TIME", an epoch of NODE from that time has arrived late, and NODE has not been asked yet.
    "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */
 #ifndef NODE_GRANTS_H
@@ -70,8 +70,10 @@ void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t
 
 enum err grants_load(struct engine *engine) MUST_USE;
 void grants_work(struct engine *engine);
-/* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader. */
-void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
+/* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader.
+   `restored`: it then also gets copies (gaps_copy). */
+void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
+                bool restored);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules

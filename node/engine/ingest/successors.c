@@ -143,7 +143,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     }
     recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, get_be64(row.data));
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost);
-    grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
+    grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data), true);
     gaps_serve(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
