@@ -73,6 +73,7 @@ const struct policy_rule policy_rules[] = {
     {"legal-basis.unknown", rule_legal_basis_unknown, LOOK_LEGAL_BASIS, MARKED},
     {"purpose.reader", rule_purpose_reader, LOOK_PURPOSES | LOOK_READER, MARKED},
     {"police.reader", rule_police_reader, LOOK_DATA | LOOK_READER, MARKED},
+    {"person.role", rule_person_role, LOOK_DATA | LOOK_READER, MARKED},
     {"retain.max", rule_retain_max, LOOK_RETAIN | LOOK_NOW, MARKED},
     {"hit.label", rule_hit_label, LOOK_AGREEMENTS | LOOK_LABEL, ANY},
     {"hit.purpose", rule_hit_purpose, LOOK_AGREEMENTS | LOOK_PURPOSES, ANY},

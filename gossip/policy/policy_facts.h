@@ -43,6 +43,11 @@ struct policy_names {
 };
 bool policy_names_has(const struct policy_names *names, struct bytes name);
 
+/* Persons whose records need more care. A set of roles has bit n for role n. */
+enum policy_role { POLICY_WITNESS, POLICY_VICTIM, POLICY_MINOR, POLICY_ROLES };
+#define POLICY_ROLES_ALL ((1u << POLICY_ROLES) - 1)
+const char *policy_role_name(enum policy_role role);
+
 /* What one exit takes at most. */
 struct policy_exit_limits {
     bool closed;
@@ -91,6 +96,8 @@ struct policy_agency {
     bool counts_said;   /* the file says as how many sources of a value it counts: */
     unsigned counts_as; /* for min_sources; not said: 1, of the own agency enough */
     struct policy_hits hits;
+    struct policy_names roles; /* the protected persons whose records it may have */
+    bool roles_said;
 };
 
 /* What holds for one label. */
@@ -117,6 +124,14 @@ struct policy_errors {
     unsigned days;    /* after which a report is not looked at any more */
 };
 
+/* The periods of requests to preserve and to produce data. */
+struct policy_preservation {
+    bool given;             /* the file says something; else the defaults hold */
+    uint64_t period_ms;     /* for which data are preserved */
+    uint64_t reminder_ms;   /* the requester is reminded this long before the end */
+    uint64_t production_ms; /* the time for answering a request to produce data */
+};
+
 /* The node's policy as its file says it. */
 struct policy_settings {
     struct policy_exit_limits exits[POLICY_EXIT_END];
@@ -135,6 +150,9 @@ struct policy_settings {
     struct policy_names trust_rules;      /* agencies whose detection rules need no release */
     struct policy_names two_persons;      /* acts that a second person confirms: sign, close, erase */
     bool reason_for_looking;              /* a user at the command line says why */
+    struct policy_names protected_roles; /* their records go only to people here, and to the agencies that may have them */
+    bool protected_said;
+    struct policy_preservation preservation;
     struct policy_introductions introductions;
     unsigned min_sources; /* so many agencies must assert a value before it blocks; 0 and 1: any one */
     struct policy_warninglists warninglists;

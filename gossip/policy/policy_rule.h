@@ -147,6 +147,7 @@ bool rule_legal_basis_missing(struct policy_question *question);
 bool rule_legal_basis_unknown(struct policy_question *question);
 bool rule_retain_missing(struct policy_question *question);
 bool rule_police_reader(struct policy_question *question);
+bool rule_person_role(struct policy_question *question);
 /* policy_group.c */
 bool rule_group_unknown(struct policy_question *question);
 bool rule_group_member(struct policy_question *question);

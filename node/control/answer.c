@@ -9,6 +9,7 @@
 #include "node/formats/markings/markrefs.h"
 #include "node/base/log.h"
 #include "node/base/moment.h"
+#include "node/formats/stix/roles.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/json/oneline.h"
 #include "node/control/verdict_told.h"
@@ -336,6 +337,13 @@ static const char *kind_shown(const struct item *item, struct observable value) 
     return shown.kind;
 }
 
+static void roles_show(struct buf *out, const struct item *item) {
+    struct buf text = {0};
+    if (item->marks.size > 0) roles_text(&text, roles_of(item->text));
+    if (text.size > 0) put_safe(out, "ROLE", bytes_of_buf(&text));
+    buf_free(&text);
+}
+
 void answer_block(struct buf *out, const struct answer *answer) {
     struct marks marks;
     const struct item *item = &answer->item;
@@ -348,6 +356,7 @@ void answer_block(struct buf *out, const struct answer *answer) {
     put_safe(out, "id", item->id);
     if (bytes_equal_text(item->type, "identity"))
         out->failed |= !particulars_of_item(item, person_show, &(struct particulars_shown){.out = out});
+    roles_show(out, item);
     status_lines(out, answer->status);
     for (size_t i = 0; i < item->observable_count; i++) {
         struct buf text = {0};

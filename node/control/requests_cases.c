@@ -8,3 +8,4 @@ SCHEMA(ask_case_open, WORD("open"), STR(name), UINT(tlp, 0, TLP_RED), STR(text),
 SCHEMA(ask_case_add, WORD("add"), STR(name), BINS(items));
 SCHEMA(ask_case_records, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one));
 SCHEMA(told_own_record, UINT(number), UINT(changed_ms), BOOL(exact), BIN(encoded));
+SCHEMA_OF(ask_case_revise, ask_case_add, WORD("revise"), STR(name), BINS(items));

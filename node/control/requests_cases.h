@@ -10,6 +10,8 @@ VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN, CHANGES | NAME
 VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | DESTROYS | OF_CASE, case_ask_erase)
 /* Adds all of the records or none. Reply, once they are on disk: [added, known, the case's label]. */
 VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_add)
+/* Replaces one record by the item with its id; label and marks stay. Reply, once it is on disk: [1]. */
+VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_revise)
 /* The note is a record's id. Reply: a document {name, removed}. */
 VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME | DESTROYS | OF_CASE, case_ask_remove)
 /* Reply: a document {cases: [...]}. */
@@ -45,6 +47,7 @@ struct ask_case_add {
     struct schema_list items; /* the records to add, each an encoded item */
 };
 SCHEMA_FOR(ask_case_add);
+SCHEMA_AS(ask_case_revise, ask_case_add);
 
 /* Selects the records of one case (empty: of all) that mention a value, a person or an object id (empty: all). */
 struct ask_case_records {

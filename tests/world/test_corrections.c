@@ -53,7 +53,7 @@ static void test_follows_the_object(void **state) {
     world_run(world, 2 * MINUTE);
     for (size_t node = B; node <= D; node++) {
         assert_true(shows(world, node, "New Street") && !shows(world, node, "Old Street"));
-        assert_true(police_says(world, node, police_offer(world, node, "correction"), "\"Old Street 7\""));
+        assert_true(police_says(world, node, police_offer(world, node, "correction"), "Old Street 7"));
         assert_null(police_offer(world, node, "correction"));
     }
     assert_true(!shows(world, E, "Street") && !police_offer(world, A, "correction"));

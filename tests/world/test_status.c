@@ -111,6 +111,85 @@ static void test_tasks_and_requests(void **state) {
     world_close(world);
 }
 
+static void test_correction_names_and_mends_the_rest(void **state) {
+    struct world *world = world_open(2, 55);
+    (void)state;
+    record_publish(world, TO_B);
+    const char *alert = alert_send(world, NAME " 1979-06-21", TO_B);
+    world_must(world, A, "alert send --kind warning --text 'Arrest " NAME ", born 21.06.1979, at dawn' " TO_B);
+    world_must(world, A, "alert send --kind missing --text '" NAME ", born 1966-01-30' " TO_B);
+    world_must(world, A, "request send --to b --kind context --about '" NAME " 1979-06-21'");
+    world_must(world, A, "case open Wren " GROUNDS);
+    world_must(world, A, "case add Wren --value '" NAME " 1979-06-21'");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "correct " RECORD " --set x_date_of_birth=1984-10-02 --reason 'not the one of 1979-06-21' --json");
+    assert_true(strstr(world_said(world), alert) && strstr(world_said(world), "comity-request--") && strstr(world_said(world), "Wren"));
+    const char *command = police_string(world, "command") + strlen("comity ");
+    assert_non_null(strstr(police_offer(world, A, "correction"), alert));
+
+    world_must(world, A, "%s", command);
+    world_run(world, 10 * SECOND);
+    assert_null(police_offer(world, A, "correction"));
+    assert_true(police_says(world, B, "alert list", "born 1984-10-02, at dawn") && strstr(world_said(world), "born 1966-01-30"));
+    assert_false(police_says(world, B, "request list", NAME));
+    assert_false(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", "7C"));
+    assert_true(passenger_shows(world, B, "7C," NAME ",1984-10-02\n", "WANTED"));
+    assert_true(police_says(world, A, "case export Wren", "1984-10-02"));
+    assert_non_null(strstr(world_must(world, A, "%s", command), "Nothing else"));
+    world_close(world);
+}
+
+static void test_correction_names_its_fields(void **state) {
+    struct world *world = world_open(2, 56);
+    (void)state;
+    world_must(world, A, "group create heath --history all");
+    world_must(world, A, "group add heath b");
+    world_must(world, A, "publish %s --tlp amber --to group:heath --personal " GROUNDS,
+               world_file(world, "list.csv", "full name,date of birth,passport\n" NAME ",1979-06-21,C7720415\n"));
+    world_run(world, 5 * SECOND);
+    const char *id = world_id(world, A, "C7720415");
+    world_must(world, A, "correct %s --set passport=C7720451 --reason swapped", id);
+    world_run(world, MINUTE);
+    world_must(world, B, "%s --json", police_offer(world, B, "correction"));
+    assert_true(strstr(world_said(world), "\"property\":\"passport\"") && strstr(world_said(world), "\"after\":\"C7720451\""));
+    world_close(world);
+}
+
+static void test_witnesses_stay_in_their_case(void **state) {
+    struct world *world = world_open(3, 57);
+    char path[300];
+    (void)state;
+    police_policy(world, A, "protected_persons: [witness]\nagencies: {c: {protected_persons: [witness]}}\n");
+    world_must(world, A, "case open Wren " GROUNDS);
+    const char *table = "full name,date of birth,Rolle\n" NAME ",1979-06-21,suspect\nMila Musterkind,2014-02-03,\"Zeugin, minor\"\n";
+    world_must(world, A, "case add Wren %s --personal", world_file(world, "list.csv", table));
+    world_must(world, A, "case find Musterkind --json");
+    const char *witness = police_string(world, "id");
+    assert_string_equal(police_string(world, "role"), "witness, minor");
+    assert_true(police_says(world, A, "case export Wren", NAME) && !strstr(world_said(world), "Musterkind"));
+    assert_non_null(strstr(world_blamed(world), witness));
+
+    snprintf(path, sizeof path, "%s", world_file(world, "records.json", ""));
+    world_must(world, A, "case export Wren %s --record %s", path, witness);
+    assert_int_equal(world_ask(world, A, "publish %s --to b --tlp amber", path), 3);
+    assert_non_null(strstr(world_blamed(world), "person.role"));
+    world_must(world, A, "publish %s --to c --tlp amber", path);
+    world_run(world, 5 * SECOND);
+    assert_true(!world_holds(world, B, "Musterkind") && police_says(world, C, "search 'Mila Musterkind'", "witness, minor"));
+
+    /* A mark outlasts the next import of the table, and only `mark` takes it away. */
+    world_must(world, A, "case find Probemann --json");
+    const char *other = police_string(world, "id");
+    world_must(world, A, "case mark Wren %s --role victim", other);
+    world_run(world, SECOND);
+    world_must(world, A, "case add Wren %s --personal", world_file(world, "list.csv", table));
+    assert_false(police_says(world, A, "case export Wren", NAME));
+    world_must(world, A, "case mark Wren %s --role none", other);
+    assert_true(police_says(world, A, "case export Wren", NAME));
+    assert_int_equal(world_ask(world, A, "case mark Wren %s --role driver", other), 2);
+    world_close(world);
+}
+
 static void test_case_warns_before_it_ends(void **state) {
     struct world *world = world_open(2, 54);
     (void)state;
@@ -126,6 +205,6 @@ static void test_case_warns_before_it_ends(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
-                                       world_test(test_tasks_and_requests), world_test(test_case_warns_before_it_ends)};
+                                       world_test(test_tasks_and_requests), world_test(test_correction_names_and_mends_the_rest), world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case), world_test(test_case_warns_before_it_ends)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,7 @@
 #include "node/cmd/cases/case_add.h"
 
 #include "node/base/clock.h"
+#include "node/cmd/cases/case_roles.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/setup.h"
@@ -12,6 +13,7 @@
 #include "node/control/requests_cases.h"
 #include "node/formats/json/document.h"
 #include "node/formats/stix/comparison_keys.h"
+#include "node/formats/stix/roles.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/left_out.h"
 #include "node/engine/policy/policy_file.h"
@@ -33,6 +35,7 @@ struct adding {
     const char *path;
     struct buf batch, item;
     uint32_t batch_count;
+    unsigned roles; /* of --role */
     uint64_t added, known, refused;
     struct left_out left;
     bool dry;             /* the input is only read */
@@ -84,7 +87,12 @@ static void on_layout(void *context, const struct table *table) {
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct adding *adding = context;
     buf_clear(&adding->item);
-    enum err err = item_encode(&adding->item, item);
+    struct buf text = {0};
+    struct item record = *item;
+    const bool marked = adding->roles == 0 || roles_set(&text, item->text, adding->roles | roles_of(item->text));
+    if (adding->roles != 0) record.text = bytes_of_buf(&text);
+    enum err err = marked ? item_encode(&adding->item, &record) : ERR_FORMAT;
+    buf_free(&text);
     if (err != OK) {
         on_refuse(adding, place, NULL, err_text(err));
         return OK;
@@ -255,6 +263,7 @@ static enum outcome options_read(struct adding *adding) {
     if (!pack_utf8_valid(dealing_value(invocation, "text"))) return command_usage(invocation, "--text is not UTF-8");
     adding->options = (struct intake_options){.now_ms = clock_wall_ms(),
                                               .columns = &adding->columns,
+.own_records = true,
                                               .context = adding,
                                               .accept = on_accept,
                                               .refuse = on_refuse,
@@ -262,7 +271,8 @@ static enum outcome options_read(struct adding *adding) {
                                               .layout = on_layout,
                                               .leave_out = on_leave_out};
     enum outcome outcome = marking_options(invocation, &adding->marks);
-    adding->marks.personal |= command_has(invocation, "about");
+    if (outcome == OUTCOME_SUCCESS) outcome = case_roles_option(invocation, &adding->roles);
+    adding->marks.personal |= command_has(invocation, "about") || adding->roles != 0;
     if (!marks_empty(&adding->marks)) adding->options.marks = &adding->marks;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &adding->options.tlp);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &adding->columns);

@@ -1,5 +1,6 @@
 /* comity case: cases, and the records that the agency keeps under them for itself alone. */
 #include "node/cmd/cases/case_add.h"
+#include "node/cmd/cases/case_roles.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/file_parts.h"
@@ -68,7 +69,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
                 "case: name, state, label: tlp, text, purpose, legal basis: legal_basis, kept until (UTC): retain_until_ms, opened "
                 "(UTC): opened_ms, opened by: by");
     buf_put_format(out, "\nOwn records: %" PRIu64 "\n", records);
-    if (print_table(out, document, "records", "record: id, label: tlp, about: summary, ALERT: status", NULL) < records)
+    if (print_table(out, document, "records", "record: id, label: tlp, about: summary, role, ALERT: status", NULL) < records)
         buf_put_text(out, "and more: `comity case export` writes all\n");
     buf_put_format(out, "\nPartners' objects with the same value or person: %" PRIu64 "\n", meetings);
     if (print_table(out, document, "meetings",
@@ -84,7 +85,7 @@ static enum outcome show_run(const struct invocation *invocation) {
 }
 
 static enum err found_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "records", "case, record: id, label: tlp, match, about: summary, ALERT: status", NULL,
+    return print_list(out, document, "records", "case, record: id, label: tlp, match, about: summary, role, ALERT: status", NULL,
                       "No own record mentions it.\n");
 }
 
@@ -107,7 +108,7 @@ static enum outcome export_run(const struct invocation *invocation) {
     struct buf bundle = {0};
     if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), (struct schema_list){0}, &bundle);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), &bundle);
     if (outcome == OUTCOME_SUCCESS)
         outcome = private_file_open(&file, invocation, invocation->argument_count > 2 ? invocation->arguments[2] : "-");
     if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &bundle);
@@ -124,7 +125,8 @@ static const struct command_verb verbs[] = {{"open", "NAME", open_run},
                                             {"show", "NAME", show_run},
                                             {"find", "VALUE", find_run},
                                             {"export", "NAME [FILE]", export_run},
-                                            {"remove", "NAME RECORD", remove_run},
+                                            {"mark", "NAME RECORD", case_mark},
+{"remove", "NAME RECORD", remove_run},
                                             {"close", "NAME", close_run},
                                             {"erase", "NAME", erase_run},
                                             {0}};
@@ -136,6 +138,8 @@ static const struct command_option options[] = {
      "add: 'Anna Example 1980-03-04', '+43 660 555 0123', an IBAN, 'plate:W 12345 X', a domain ...; may be repeated"},
     {"file", NULL, "add: FILE is a photograph, a warrant or similar; `comity get ID --out FILE` retrieves it"},
     FILE_LINK_OPTIONS("add: "),
+    {"role", "ROLE[,ROLE...]", "add, mark: the person is a witness, victim or minor; mark: none takes the roles away"},
+    {"record", "RECORD[,RECORD...]", "export: also these records of witnesses, victims or minors, which are otherwise left out"},
     {"format", "FORMAT", "add: the file's format, as for publish"},
     {"dry-run", NULL, "add: show how the file is read, and which rows are refused; change nothing"},
     TABLE_OPTIONS,
@@ -148,7 +152,8 @@ const struct command cmd_case = {
     .name = "case",
     .synopsis =
         "open NAME [--purpose NAME] [--legal-basis TEXT] [--retain-until TIME] | add NAME [FILE] [--value VALUE] |\n"
-        "       list | show NAME | find VALUE | export NAME [FILE] | remove NAME RECORD | close NAME | erase NAME --reason TEXT",
+        "       list | show NAME | find VALUE | export NAME [FILE] [--record RECORD] | mark NAME RECORD --role ROLE |\n"
+        "       remove NAME RECORD | close NAME | erase NAME --reason TEXT",
     .summary = "keep records for this agency alone, and learn when a partner's object meets one",
     .details =
         "Own records are copied to this agency's other nodes, and to nobody else. They enter no feed, list, score or sighting.\n"
@@ -157,6 +162,7 @@ const struct command cmd_case = {
         "A partner's object that has the same value as a record, or the same person with a date of birth, is an open matter\n"
         "until somebody runs `show`. The partner learns nothing. `comity request show` lists the records on a request's subject,\n"
         "and `comity request answer ID --record RECORD` sends one.\n"
+        "The record of a witness, victim or minor leaves its case only if it is named with --record; hit/no-hit never lists it.\n"
         "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
         "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.",
     .prints_json = true,

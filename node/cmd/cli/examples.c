@@ -75,6 +75,8 @@ static const struct example examples[] = {
      "request send --to police.example --kind context --about evil.example --deadline 3d"},
     {"Answer a request, by the id that `comity matter` lists", "request answer request-1 values.txt --tlp amber"},
     {"Warn an agency", "alert send --kind warning --tlp amber --to police.example --text 'Phishing from evil.example' --until 3d"},
+    {"Put right whatever else has a wrong date of birth", "correct rest 'Anna Example 1980-03-04' --right 'Anna Example 1987-02-11' --reason 'a namesake'"},
+    {"Keep the record of a witness", "case add K-12 --value 'Ben Example 2012-05-06' --role witness,minor"},
     {"See who has received and seen the alerts", "alert status"},
     {"Tell the author that an indicator was seen here", "sighting evil.example --seen --count 3"},
     {"Ask the author whether an object may be passed on",

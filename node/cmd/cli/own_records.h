@@ -17,8 +17,11 @@ enum outcome own_records_after(struct client *client, uint64_t after, own_record
 /* Like own_records_each, but collects a document for each record. */
 enum outcome own_records_rows(struct client *client, struct bytes name, struct bytes value, struct document_rows *rows) MUST_USE;
 
-/* Appends a STIX bundle with all records of a case, or (`name` empty) with those whose ids are in `ids`, as MessagePack strings.
-   Files bring their parts along. Records chosen by id lose the reference to their case. */
-enum outcome own_records_bundle(struct client *client, struct bytes name, struct schema_list ids, struct buf *out) MUST_USE;
+/* Appends a STIX bundle with the records that --record names and, unless `name` is empty, with all of that case but those of
+   witnesses, victims and minors, which a note names. Files bring their parts along. Without a case, records lose the reference to
+   theirs. */
+enum outcome own_records_bundle(struct client *client, struct bytes name, struct buf *out) MUST_USE;
+/* Replaces the case's record that has the id of this encoded item. It keeps its label and marks. */
+enum outcome own_record_replace(struct client *client, struct bytes name, struct bytes encoded) MUST_USE;
 
 #endif

@@ -4,6 +4,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/publish/correct_rest.h"
 #include "node/control/requests_sharing.h"
 
 static enum err made_words(struct buf *out, struct bytes document) {
@@ -17,6 +18,7 @@ static enum err made_words(struct buf *out, struct bytes document) {
                      "An own record that differed from the published object is left as it was: `comity case add` replaces it.\n");
     if (document_flag(document, "recalled"))
         buf_put_text(out, "The wrong version is recalled as well: `comity recall status` shows who has removed it.\n");
+    correct_rest_words(out, document);
     return buf_result(out);
 }
 
@@ -24,10 +26,11 @@ static enum outcome make_run(const struct invocation *invocation) {
     const char *path = invocation->argument_count > 1 ? invocation->arguments[1] : NULL, *change;
     struct ask_correct ask = {.id = asked_text(invocation->arguments[0]),
                               .reason = asked_text(command_value(invocation, "reason"))};
-    struct buf text = {0}, changes = {0};
+    struct buf text = {0}, changes = {0}, document = {0};
     if (!path && !command_has(invocation, "set"))
         return command_usage(invocation, "say what is right: --set PROPERTY=VALUE, or a FILE with the whole object");
-    if (ask.reason.size == 0) return command_usage(invocation, "say what was wrong: --reason TEXT; the recipients read it");
+    if (command_has(invocation, "dry-run") || command_has(invocation, "right") || command_has(invocation, "keep"))
+        return command_usage(invocation, "--right, --keep and --dry-run belong to `rest`");
     if (command_has(invocation, "from")) return command_usage(invocation, "--from belongs to `show`: only the author corrects");
     for (; (change = command_value_at(invocation, "set", ask.changes.count)); ask.changes.count++)
         pack_write_str(&changes, asked_text(change));
@@ -35,8 +38,12 @@ static enum outcome make_run(const struct invocation *invocation) {
     ask.own_source = asked_text(command_value(invocation, "own-source"));
     ask.text = bytes_of_buf(&text);
     ask.changes.values = bytes_of_buf(&changes);
-    enum outcome outcome = err == OK ? client_print(invocation, QUESTION_OF(CORRECT, ask_correct, &ask), made_words)
+    enum outcome outcome = err == OK ? client_fetch(invocation, QUESTION_OF(CORRECT, ask_correct, &ask), &document)
                                      : setup_unreadable(invocation, path, err);
+    if (outcome == OUTCOME_SUCCESS && correct_rest_find(invocation, &document) != OUTCOME_SUCCESS)
+        command_fail(invocation, outcome, "note: the object is corrected, but it is NOT known what else has the wrong data");
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), made_words);
+    buf_free(&document);
     buf_free(&text);
     buf_free(&changes);
     return outcome;
@@ -44,14 +51,17 @@ static enum outcome make_run(const struct invocation *invocation) {
 
 static enum err shown_words(struct buf *out, struct bytes document) {
     print_facts(out, document, "object, corrected by: author, arrived (UTC): arrived_ms, reason");
-    (void)print_table(out, document, "changes", "property, was: before, is: after", NULL);
+    (void)print_table(out, document, "fields", "property, was: before, is: after", NULL);
     if (!document_flag(document, "compared"))
         buf_put_text(out, "The wrong version is no longer stored here: `comity get` prints the right one.\n");
     return buf_result(out);
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    if (strcmp(invocation->arguments[0], "show") != 0) return make_run(invocation);
+    const bool shows = strcmp(invocation->arguments[0], "show") == 0;
+    if (!shows && asked_text(command_value(invocation, "reason")).size == 0)
+        return command_usage(invocation, "say what was wrong: --reason TEXT; the recipients read it");
+    if (!shows) return strcmp(invocation->arguments[0], "rest") == 0 ? correct_rest(invocation) : make_run(invocation);
     if (invocation->argument_count != 2 || command_has(invocation, "set"))
         return command_usage(invocation, "which correction? comity correct show OBJECT-ID");
     const struct ask_noted ask = {asked_text("show"), asked_text(invocation->arguments[1]), dealing_value(invocation, "from")};
@@ -62,13 +72,17 @@ static const struct command_option options[] = {
     {"set", "PROPERTY=VALUE", "the right value, such as x_date_of_birth=1980-03-04; an empty value removes it; may be repeated"},
     {"reason", "TEXT", "what was wrong, for the recipients; with show, the reason for looking, for the ledger"},
     {"own-source", "TEXT", "your own source for values that this node stores under a stricter label"},
+    {"right", "DATA", "rest: the right name and date, or value; without it, all that has the wrong data is recalled"},
+    {"keep", "ID[,ID...]", "rest: leave these as they are"},
+    {"dry-run", NULL, "rest: only list what has the wrong data"},
     {"from", "NAME", "show: the object's author, if several agencies have an object with that id"},
     {0},
 };
 
 const struct command cmd_correct = {
     .name = "correct",
-    .synopsis = "OBJECT-ID [FILE] [--set PROPERTY=VALUE] --reason TEXT | show OBJECT-ID",
+    .synopsis = "OBJECT-ID [FILE] [--set PROPERTY=VALUE] --reason TEXT | show OBJECT-ID |\n"
+"       rest WRONG [--right DATA] --reason TEXT",
     .summary = "correct a published object at everybody who has it; read a partner's correction",
     .details =
         "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"
@@ -76,6 +90,8 @@ const struct command cmd_correct = {
         "corrected object in JSON. Any node of the agency that knows its recipients can correct an object.\n"
         "Of a person from a table or from MISP, --set takes the fields name, alias, date_of_birth, phone, email, iban, wallet,\n"
         "plate, vin, passport and others. It replaces all values of the field; write several as '[\"one\", \"two\"]'.\n"
+        "After the correction of a person, the command lists the alerts, tasks, requests, own records and other objects that\n"
+        "still have the wrong data. `rest` corrects this agency's own, and recalls those that it cannot correct.\n"
         "A correction of personal or police data is an open matter at each recipient, until somebody there runs `show`, which\n"
         "prints the reason and what changed. Own records are corrected by `comity case add`.",
     .arguments_min = 1,

@@ -60,19 +60,9 @@ static enum outcome objects_publish(const struct invocation *invocation, const s
 
 static enum outcome records_collect(const struct invocation *invocation, struct buf *bundle) {
     struct client client = {.link.channel.fd = -1};
-    struct buf ids = {0};
-    uint32_t count = 0;
-    const char *list;
-    for (size_t i = 0; (list = command_value_at(invocation, "record", i)); i++)
-        for (const char *at = list, *end; at; at = *end ? end + 1 : NULL, count++) {
-            end = at + strcspn(at, ",");
-            pack_write_str(&ids, bytes_of(at, (size_t)(end - at)));
-        }
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS)
-        outcome = own_records_bundle(&client, bytes_of(NULL, 0), (struct schema_list){count, bytes_of_buf(&ids)}, bundle);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, bytes_of(NULL, 0), bundle);
     client_close(&client);
-    buf_free(&ids);
     return outcome;
 }
 

@@ -1,11 +1,13 @@
 /* Requests that change cases and their records. Each is answered once the change is on disk. */
 #include "node/engine/cases/cases.h"
+#include "node/engine/cases/case_correct.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/restated.h"
+#include "node/formats/stix/roles.h"
 
 /* The table in memory already has the rows of the batch, so the batch is committed after an error too. */
 static enum err commit(struct engine *engine, struct client *client, struct store_batch *batch, enum err err) {
@@ -122,6 +124,27 @@ static enum err record_check(struct engine *engine, struct client *client, const
                          size, id, name);
 }
 
+/* Reads a record that is added. It keeps the roles of the one that it replaces, in `room`: only `case mark` takes one away. */
+static enum err record_take(const struct engine *engine, struct case_row *row, struct item *item, struct buf *room) {
+    struct buf text = {0};
+    struct case_row held;
+    struct item before;
+    enum err err = item_decode(item, row->body);
+    if (err != OK) return err;
+    own_record_key(row->key, item->id);
+    if (!case_row_find(engine, row->case_id, CASE_ROW_RECORD, row->key, &held) || item_decode(&before, held.body) != OK) return OK;
+    const unsigned had = roles_of(before.text), has = had != 0 ? roles_of(item->text) : 0;
+    if ((had & ~has) == 0) return OK;
+    err = roles_set(&text, item->text, had | has) ? OK : ERR_FORMAT;
+    item->text = bytes_of_buf(&text);
+    if (item->marks.size == 0) item->marks = before.marks;
+    buf_clear(room);
+    if (err == OK) err = item_encode(room, item);
+    buf_free(&text);
+    row->body = bytes_of_buf(room);
+    return err == OK ? item_decode(item, row->body) : err;
+}
+
 /* True if the case has this record already, or a later version of it. */
 static bool is_known(const struct engine *engine, const struct case_row *row, const struct item *item) {
     struct case_row held;
@@ -136,11 +159,11 @@ static bool is_known(const struct engine *engine, const struct case_row *row, co
 static enum err overwriting_check(struct engine *engine, struct case_row row) {
     struct case_row held;
     struct item item;
-    enum err err = item_decode(&item, row.body);
-    if (err != OK) return err;
-    own_record_key(row.key, item.id);
-    const bool overwrites = case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
-    return overwrites ? acting_destroys(engine) : OK;
+    struct buf room = {0};
+    const enum err err = record_take(engine, &row, &item, &room);
+    const bool overwrites = err == OK && case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
+    buf_free(&room);
+    return overwrites ? acting_destroys(engine) : err;
 }
 
 enum err case_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -148,6 +171,7 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     struct case_row row = {.kind = CASE_ROW_RECORD};
     struct case_file file;
     struct item item;
+    struct buf room = {0};
     uint64_t counts[3] = {0};
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
@@ -168,14 +192,46 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     items = pack_reader_of(ask->items.values);
     for (uint32_t i = 0; i < ask->items.count && err == OK; i++) {
         row.body = pack_read_bin(&items);
-        if ((err = item_decode(&item, row.body)) != OK) break;
-        own_record_key(row.key, item.id);
+        if ((err = record_take(engine, &row, &item, &room)) != OK) break;
         const bool known = is_known(engine, &row, &item);
         if (!known) err = case_row_put(engine, batch, &row);
         counts[known]++;
     }
+    buf_free(&room);
     err = commit(engine, client, batch, err);
     return err == OK ? server_counts(client, frame->tag, counts, 3) : err;
+}
+
+/* Finds the row of the record that `item` is to replace. */
+static enum err revised_find(struct engine *engine, struct client *client, const uint8_t *case_id, const struct item *item,
+                             struct case_row *row) {
+    uint8_t key[CASE_KEY_BYTES];
+    own_record_key(key, item->id);
+    if (case_row_find(engine, case_id, CASE_ROW_RECORD, key, row)) return OK;
+    return server_refuse(client, ERR_NOT_FOUND, "the case has no record with that id: `comity case show` lists the whole ids");
+}
+
+enum err case_ask_revise(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_case_add *ask = frame->record;
+    struct pack_reader items = pack_reader_of(ask->items.values);
+    struct buf body = {0};
+    struct case_file file;
+    struct case_row row, revised;
+    struct item item;
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err == OK) err = ask->items.count == 1 ? item_decode(&item, pack_read_bin(&items)) : ERR_FORMAT;
+    if (err == OK) err = revised_find(engine, client, file.id, &item, &row);
+    if (err != OK) return err;
+    err = own_record_revised(&body, &row, item);
+    revised = row;
+    revised.body = bytes_of_buf(&body);
+    if (err == OK) err = record_check(engine, client, &revised);
+    if (err == OK) err = acting_destroys(engine);
+    buf_free(&body);
+    if (err != OK) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    err = batch ? commit(engine, client, batch, own_record_revise(engine, batch, row, item)) : ERR_MEMORY;
+    return err == OK ? server_counts(client, frame->tag, (uint64_t[]){1}, 1) : err;
 }
 
 enum err case_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {

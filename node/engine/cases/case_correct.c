@@ -1,10 +1,13 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/cases/case_correct.h"
 
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/markings/stixmarks.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/mending.h"
 #include "node/formats/stix/restated.h"
+#include "node/formats/stix/roles.h"
 
 static void extension_note(void *context, struct bytes name, struct bytes one, struct bytes other) {
     bool *differs = context;
@@ -28,17 +31,54 @@ static bool says_the_same(struct bytes record, struct bytes published) {
     return restated_same(record, published, true) || (correction_changes(record, published, property_note, &differs) && !differs);
 }
 
-static enum err row_correct(struct engine *engine, struct store_batch *batch, struct case_row row, struct item right) {
-    struct buf body = {0};
+struct outdating {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *case_id;
+    enum err err;
+};
+
+/* The case's notes of hit/no-hit on the wrong data are about somebody else. */
+static void notes_remove(void *context, const struct mending *mending) {
+    struct outdating *outdating = context;
+    const struct case_entry *entry;
+    for (uint64_t after = 0; outdating->err == OK && (entry = case_entry_after(outdating->engine, after));) {
+        const struct case_row row = entry->row;
+        after = entry->number;
+        if (row.kind < CASE_ROW_NOTE || row.body.size == 0 || memcmp(row.case_id, outdating->case_id, CASE_ID_BYTES) != 0) continue;
+        if (memmem(row.body.data, row.body.size, mending->wrong.data, mending->wrong.size))
+            outdating->err = case_row_remove(outdating->engine, outdating->batch, row.case_id, row.kind, row.key);
+    }
+}
+
+enum err own_record_revised(struct buf *out, const struct case_row *row, struct item right) {
+    struct buf encoded = {0};
+    struct marks marks;
     struct item held;
-    enum err err = item_decode(&held, row.body);
+    enum err err = item_decode(&held, row->body);
+    if (err == OK) err = marks_decode(&marks, held.marks);
     if (err != OK) return err;
     if (held.tlp > right.tlp) right.tlp = held.tlp;
-    right.marks = held.marks;
-    err = item_encode(&body, &right);
+    marks.personal |= roles_of(right.text) != 0;
+    if (!marks_empty(&marks)) err = marks_write(&encoded, &marks);
+    right.marks = bytes_of_buf(&encoded);
+    if (err == OK) err = item_encode(out, &right);
+    buf_free(&encoded);
+    return err;
+}
+
+enum err own_record_revise(struct engine *engine, struct store_batch *batch, struct case_row row, struct item right) {
+    struct outdating outdating = {engine, batch, row.case_id, OK};
+    struct buf body = {0}, before = {0};
+    struct item held;
+    buf_put(&before, row.body);
+    enum err err = own_record_revised(&body, &row, right);
     row.body = bytes_of_buf(&body);
+    if (err == OK) err = item_decode(&held, bytes_of_buf(&before));
     if (err == OK) err = case_row_put(engine, batch, &row);
+    if (err == OK) err = mendings_of(&held, &right, notes_remove, &outdating) ? outdating.err : ERR_MEMORY;
     buf_free(&body);
+    buf_free(&before);
     return err;
 }
 
@@ -59,7 +99,7 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
         const bool same = says_the_same(record.item.text, wrong);
         document_row(rows, KEY("case", record.file.name), KEY("corrected", same));
         if (same && !batch) batch = store_batch_new(engine->store);
-        if (same) err = batch ? row_correct(engine, batch, row, *right) : ERR_MEMORY;
+        if (same) err = batch ? own_record_revise(engine, batch, row, *right) : ERR_MEMORY;
     }
     if (batch) store_commit(engine->store, batch, 0);
     engine_settle(engine);

@@ -9,5 +9,9 @@
    than was published, and stays. So does one that the client may not see. Adds a row for each record that it may see. */
 enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
                              struct document_rows *rows) MUST_USE;
+/* Replaces the record of this row by a corrected one, which keeps its label and marks. The notes on data that it no longer has are
+   removed. own_record_revised only appends the new body. */
+enum err own_record_revise(struct engine *engine, struct store_batch *batch, struct case_row row, struct item right) MUST_USE;
+enum err own_record_revised(struct buf *out, const struct case_row *row, struct item right) MUST_USE;
 
 #endif

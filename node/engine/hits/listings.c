@@ -4,6 +4,7 @@
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/nations.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/roles.h"
 
 #include <stdlib.h>
 
@@ -25,7 +26,7 @@ struct listed_case *listed_case_of(const struct engine *engine, const uint8_t ca
 /* The record's own end of validity does not count: it is listed as long as its case keeps it. */
 static void hit_decide(struct verdict *out, const struct own_record *record, const struct policy_facts *facts) {
     const struct policy_object object = {
-        .tlp = record->item.tlp, .id = record->item.id, .type = record->item.type, .marks = &record->marks, .hit = true};
+        .tlp = record->item.tlp, .id = record->item.id, .type = record->item.type, .marks = &record->marks, .text = record->item.text, .hit = true};
     policy_decide(out, &object, &facts->reader, &facts->context);
 }
 
@@ -71,10 +72,11 @@ bool listing_refusal(struct verdict *out, struct engine *engine, const struct li
     return !out->allow;
 }
 
-/* The last decision, which holds for the next record too if that has the same case, label and marks, as most have. */
+/* The last decision, which holds for the next record too if that has the same case, label, marks and roles, as most have. */
 struct last_decision {
     const struct listed_case *listed;
     struct item item;
+    unsigned roles;
     bool allowed;
     bool *refusing;
 };
@@ -84,11 +86,13 @@ static void record_count(struct engine *engine, struct listed_case *listed, cons
     struct own_record record;
     struct item item;
     if (item_decode(&item, row->body) != OK) return;
-    if (listed != last->listed || item.tlp != last->item.tlp || !bytes_equal(item.marks, last->item.marks)) {
+    const unsigned roles = roles_of(item.text);
+    if (listed != last->listed || roles != last->roles || item.tlp != last->item.tlp || !bytes_equal(item.marks, last->item.marks)) {
         memset(last->refusing, 0, listed->partner_count);
         last->allowed = own_record_of(engine, row, &record) && record_allowed(engine, listed, &record, last->refusing);
         last->listed = listed;
         last->item = item;
+        last->roles = roles;
     }
     if (last->allowed) return;
     const uint64_t mixed = number * 0x9e3779b97f4a7c15u;

@@ -156,6 +156,12 @@ static void accreditation_write(struct json_out *json, const void *row, bool yam
     json_out_keys(json, KEY(held->authority, held->level));
 }
 
+const char *policy_role_problem(const char *text) {
+    for (enum policy_role role = 0; role < POLICY_ROLES; role++)
+        if (strcmp(text, policy_role_name(role)) == 0) return NULL;
+    return "this is none of witness, victim and minor";
+}
+
 #define OF_ANY_AGENCY                                                                                                              \
     TEXT("nation", nation, .read = nation_read), FLAG("police", police, "no", "yes"),                                              \
         OWNS("accreditations", accreditations, accreditation_count, .read = accreditation_read, .each = YAML_MAP,                  \
@@ -173,6 +179,7 @@ static YAML_TABLE(agency_table, policy_agency, "setting of an agency", NULL,
                       LABEL("label_max", label_max),
                       FLAG("ml_kem", ml_kem, "no", "yes"),
                       FLAG("pre_shared_key", preshared, "no", "yes", .said_at = offsetof(record, preshared_said)),
+NAMES("protected_persons", roles, .problem = policy_role_problem, .such = "witness", .said_at = offsetof(record, roles_said)),
                       OWN("hit_no_hit", hits, .read = hit_budgets_read, .write = hit_budgets_write, .any = true),
                   });
 

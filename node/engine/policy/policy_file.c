@@ -156,6 +156,22 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
                       DURATION("within", days, 1000, 30 * DAY_MS, .unit = DAY_MS, .json = "within_days"),
                   });
 
+/* --- preservation: deploy/manual/LAW.md has the sources of the defaults --- */
+
+static const struct policy_preservation preservation_defaults = {
+    .period_ms = 60 * DAY_MS, .reminder_ms = 14 * DAY_MS, .production_ms = 10 * DAY_MS};
+
+const struct policy_preservation *policy_preservation_of(const struct policy_settings *settings) {
+    return settings->preservation.given ? &settings->preservation : &preservation_defaults;
+}
+
+static YAML_TABLE(preservation_table, policy_preservation, "period of preservation", NULL,
+                  {
+                      DURATION("period", period_ms, 1000, 366 * DAY_MS, .json = "period_ms"),
+                      DURATION("reminder", reminder_ms, 1000, 366 * DAY_MS, .json = "reminder_ms"),
+                      DURATION("production", production_ms, 1000, 366 * DAY_MS, .json = "production_ms"),
+                  });
+
 /* --- never_block: which MISP warninglists keep values out of blocklists (read by node/neverblock/collect.h) --- */
 
 static const char *folder_problem(const char *text) {
@@ -311,6 +327,8 @@ YAML_TABLE(
         NAMES("trust_rules", trust_rules, .said_at = offsetof(record, trust_rules_said)),
         NAMES("two_persons", two_persons),
         FLAG("reason_for_looking", reason_for_looking, "no", "yes"),
+        NAMES("protected_persons", protected_roles, .problem = policy_role_problem, .such = "witness", .said_at = offsetof(record, protected_said)),
+        TABLE("preservation", preservation, preservation_table, .said_at = offsetof(record, preservation.given), .defaults = &preservation_defaults),
         NAMES("catalogues", catalogues, .problem = identity_problem, .such = POLICY_MITRE),
         NAMES("own_identities", own_identities, .problem = identity_problem, .such = POLICY_MITRE),
         SPREAD("own_sources", .read = source_read, .each = YAML_MAP, .write = sources_write),
@@ -355,7 +373,10 @@ const char *policy_file_beyond(const struct policy_settings *settings, uint32_t 
     for (size_t i = 0; i < settings->agency_count; i++) {
         if (settings->agencies[i].preshared_said && !(features & FEATURE_STRENGTH)) return "pre_shared_key";
         if (settings->agencies[i].hits.said && !(features & FEATURE_HITS)) return "hit_no_hit";
+        if (settings->agencies[i].roles_said && !(features & FEATURE_PROTECTION)) return "protected_persons";
     }
+    if (settings->protected_said && !(features & FEATURE_PROTECTION)) return "protected_persons";
+    if (settings->preservation.given && !(features & FEATURE_PRESERVATION)) return "preservation";
     for (size_t exit = 0; exit < POLICY_EXIT_END; exit++)
         if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
     if (settings->trust_rules_said && !(features & FEATURE_RULES)) return "trust_rules";

@@ -23,6 +23,7 @@ const char *policy_file_beyond(const struct policy_settings *settings, uint32_t 
 
 /* The limits for sources with false reports: from the file, or the defaults. */
 const struct policy_errors *policy_errors_of(const struct policy_settings *settings);
+const struct policy_preservation *policy_preservation_of(const struct policy_settings *settings);
 
 /* Reads a policy file. As policy_file_parse, and ERR_DENIED, ERR_TOO_BIG, ERR_IO; ERR_NOT_FOUND leaves the defaults. Every error
    sets a human-readable message. */

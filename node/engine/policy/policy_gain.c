@@ -152,6 +152,7 @@ static void agency_back(const struct policy_settings *settings, struct policy_ag
     BACK(requirement, ml_kem);
     BACK(requirement, preshared);
     BACK(hits_back, hits);
+    BACK(permissions, roles);
     now->preshared_said |= now->preshared;
     if (after->nation[0]) RESTORE(nation);
     accreditations_back(settings, now, before, after);
@@ -257,6 +258,9 @@ enum err policy_take_back(struct policy_settings *now, const struct policy_setti
     BACK(warninglists_back, warninglists);
     RESTORE(score);
     RESTORE(errors);
+    RESTORE(preservation);
+    BACK(requirements, protected_roles);
+    now->protected_said |= now->protected_roles.count > 0;
     RESTORE(stale);
     if (memcmp(&before->own_sources, &after->own_sources, sizeof now->own_sources) != 0 ||
         memcmp(&before->own_source_texts, &after->own_source_texts, sizeof now->own_source_texts) != 0) {

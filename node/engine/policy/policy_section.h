@@ -9,6 +9,8 @@
 /* Declares a YAML setting that is a list of unique names. */
 #define NAMES(key, m, ...) TEXTS(key, m.names, m.count, .unique = true, __VA_ARGS__)
 
+const char *policy_role_problem(const char *text);
+
 typedef bool policy_reader(struct yaml_tree *tree, const struct yaml_node *node, void *settings);
 typedef void policy_writer(struct json_out *json, const void *settings, bool yaml);
 

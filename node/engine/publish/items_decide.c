@@ -82,14 +82,15 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     struct decision *decision = &publication->decision;
     uint64_t now_ms = engine_wall_ms(engine);
     struct policy_object object = {
-        .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = &marks};
+        .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = &marks, .text = item->text};
     /* The client must merge --tlp into the item; otherwise the item's label is not trusted. */
     if (publication->tlp > item->tlp && item->tlp != TLP_NONE) object.tlp = TLP_NONE;
     /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
     if (!readers_support_item(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
-    if (decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
+    const bool by_text = engine->policy.protected_roles.count > 0 && item->marks.size > 0;
+    if (!by_text && decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
     if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* cannot happen: the item was decoded */
     if (item->marks.size == 0) object.marks = NULL;
     decide_each(engine, publication, &object, &facts, &decision->verdict);

@@ -25,6 +25,7 @@
 #include "node/engine/sharing/topic.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/mending.h"
 #include "node/formats/stix/restated.h"
 
 #include <stdio.h>
@@ -273,21 +274,29 @@ static enum err permissions_renew(struct engine *engine, const struct item *item
 
 /* --- the request --- */
 
+static void mending_put(void *rows, const struct mending *mending) {
+    document_row((struct document_rows *)rows, KEY("right", mending->right), KEY("wrong", mending->wrong));
+}
+
 static enum err finish(struct engine *engine, struct client *client) {
     struct correcting *correcting = correcting_of(client);
-    struct document_rows onward = {0}, records = {0};
+    struct document_rows onward = {0}, records = {0}, replaced = {0};
     struct buf document = {0};
-    struct item item;
+    struct item item, before;
     const bool recalled = correcting->recalls;
     engine_settle(engine);
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
     if (err == OK) err = permissions_renew(engine, &item, &onward);
-    if (err == OK) err = own_records_correct(engine, client, bytes_of_buf(&correcting->before), &item, &records);
+    if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->before));
+    if (err == OK) err = own_records_correct(engine, client, before.text, &item, &records);
+    if (err == OK && !mendings_of(&before, &item, mending_put, &replaced)) err = ERR_MEMORY;
+    if (err == OK) corrections_left_behind(engine, &before, &item);
     if (err == OK)
         document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
-                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers));
+                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers), KEY("replaced", &replaced));
     buf_free(&onward.values);
     buf_free(&records.values);
+    buf_free(&replaced.values);
     if (err == OK) return server_document(client, client->tag, &document);
     return server_refuse(client, err, "the correction is published, but its permissions or own records were not renewed: %s",
                          err_text(err));
@@ -406,7 +415,7 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
         err = server_refuse(client, ERR_EXISTS, "the object has changed since you read it; " NOTHING);
     if (err == OK) err = sender_set(client, &user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
-    if (err == OK) buf_put(&correcting->before, before.text);
+    if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));
     if (err == OK) err = forms_make(engine, client, &user, &before, node);
     buf_free(&encoded);
     if (err != OK) {

@@ -5,13 +5,16 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/blocking/egress.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/reshare.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/mending.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/policy/groups.h"
@@ -22,7 +25,7 @@
 #define CHANGES_SHOWN_MAX 64
 #define VALUE_SHOWN_BYTES 2048
 
-SCHEMA(correction_row, IS(1), UINT(kind, CORRECTION_ARRIVED, CORRECTION_ONWARD), UINT(cursor), UINT(since_ms), FIXED(author),
+SCHEMA(correction_row, IS(1), UINT(kind, CORRECTION_ARRIVED, CORRECTION_LEFT), UINT(cursor), UINT(since_ms), FIXED(author),
        FIXED(reader), STR(id, 1, ITEM_ID_BYTES_MAX), RECORD(secrecy, secrecy), BOOL(corrected), BOOL(permitted), BOOL(taken_back));
 
 static bool row_at(const struct engine *engine, size_t index, struct correction_row *out) {
@@ -161,7 +164,7 @@ static void rows_look(struct engine *engine, struct store_batch *batch) {
     struct correction_row row;
     uint8_t id[ITEM_ID_BYTES_MAX];
     for (size_t i = 0; i < rows->count;) {
-        if (!row_at(engine, i, &row) || row.kind == CORRECTION_UNREAD) {
+        if (!row_at(engine, i, &row) || row.kind == CORRECTION_UNREAD || row.kind == CORRECTION_LEFT) {
             i++;
             continue;
         }
@@ -209,7 +212,57 @@ enum err corrections_load(struct engine *engine) {
 
 void corrections_free(struct engine *engine) { records_free(&corrections_of(engine)->rows); }
 
+/* --- what an own correction leaves behind --- */
+
+struct leaving {
+    struct engine *engine;
+    struct store_batch *batch;
+    const struct mending *mending;
+};
+
+static void left_under(void *context, struct bytes term) {
+    const struct leaving *leaving = context;
+    struct engine *engine = leaving->engine;
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .past_damage = true};
+    struct object_view view;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    walk_find(&walk, (struct observable){OBSERVABLE_TEXT, term});
+    while (walk_next(&walk, &view)) {
+        struct correction_row row = {.kind = CORRECTION_LEFT, .cursor = view.cursor, .since_ms = engine_wall_ms(engine), .id = view.item.id};
+        if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) != 0 || view.item.revoked) continue;
+        if (!mending_needed(leaving->mending, about_text(&view.item, room))) continue;
+        row.secrecy = object_secrecy(engine, &view);
+        row_renew(engine, leaving->batch, engine->agency_id, row);
+    }
+    walk_leave(&walk);
+}
+
+static void left_about(void *leaving, const struct particular *particular) { about_particular_terms(particular, left_under, leaving); }
+
+static void left_with(void *context, const struct mending *mending) {
+    ((struct leaving *)context)->mending = mending;
+    (void)!particulars_of_text(mending->wrong, left_about, context);
+}
+
+void corrections_left_behind(struct engine *engine, const struct item *before, const struct item *after) {
+    struct leaving leaving = {engine, store_batch_new(engine->store), NULL};
+    if (!leaving.batch || !mendings_of(before, after, left_with, &leaving)) engine_fail(engine, "out of memory for a correction");
+    if (leaving.batch) store_commit(engine->store, leaving.batch, 0);
+}
+
 /* --- matters --- */
+
+/* False: the object has been corrected since. */
+static bool left_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
+    struct object_view view;
+    matter->urgent = true;
+    matter_cause(matter, "correction.left",
+                 "an alert or task of this agency is still about data that were corrected in the person's record: correct it too, "
+                 "or recall it");
+    matter_command(matter, "comity get %.*s", (int)row->id.size, (const char *)row->id.data);
+    return object_view_at(engine, &view, row->cursor) != OK || !versions_superseded(engine, &view);
+}
+
 
 static void onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     const char *author = AGENCY(engine, row->author), *reader = AGENCY(engine, row->reader);
@@ -240,6 +293,7 @@ void corrections_matters(struct engine *engine, const struct matter_visitor *vis
                      AGENCY(engine, row.author));
         matter_command(&matter, "comity correct show %.*s", (int)row.id.size, (const char *)row.id.data);
         if (row.kind == CORRECTION_ONWARD) onward_words(engine, &matter, &row);
+        if (row.kind == CORRECTION_LEFT && !left_words(engine, &matter, &row)) continue;
         if (!matter_word_good(row.id) || strlen(matter.command) + 1 == sizeof matter.command)
             matter_command(&matter, "comity matter acknowledge %s", matter.id);
         visitor->visit(visitor->context, &matter);
@@ -302,7 +356,7 @@ static bool version_find(struct engine *engine, const struct client *client, con
 enum err correction_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     struct stored_version correction = {0}, before = {0};
-    struct document_rows changes = {0};
+    struct document_rows changes = {0}, fields = {0};
     struct correction_row like = {.kind = CORRECTION_UNREAD, .id = ask->name}, row;
     uint8_t room[CORRECTION_REASON_BYTES_MAX];
     if (!version_find(engine, client, ask, NULL, &correction)) {
@@ -311,6 +365,10 @@ enum err correction_ask_show(struct engine *engine, struct client *client, const
     }
     const bool compared = version_find(engine, client, ask, &correction, &before) &&
                           correction_changes(bytes_of_buf(&before.text), bytes_of_buf(&correction.text), change_put, &changes);
+    if (compared)
+        (void)correction_fields(bytes_of_buf(&before.text), bytes_of_buf(&correction.text), change_put, &fields);
+    else
+        (void)correction_fields_said(bytes_of_buf(&correction.text), change_put, &fields);
     memcpy(like.author, correction.author, AGENCY_ID_BYTES);
     const size_t at = row_find(engine, &like, &row);
     struct store_batch *batch = at != SIZE_MAX ? store_batch_new(engine->store) : NULL;
@@ -322,9 +380,10 @@ enum err correction_ask_show(struct engine *engine, struct client *client, const
     ledger_access_asked(engine, client, 0, ask->name);
     ledger_client_of(client)->look.shown++;
     reply(client, frame, KEY("arrived_ms", correction.arrived_ms), KEY("author", AGENCY(engine, correction.author)),
-          KEY("changes", &changes), KEY("compared", compared), KEY("object", ask->name),
+          KEY("changes", &changes), KEY("compared", compared), KEY("fields", &fields), KEY("object", ask->name),
           KEY("reason", correction_reason(bytes_of_buf(&correction.text), room)));
     buf_free(&changes.values);
+    buf_free(&fields.values);
     buf_free(&correction.text);
     buf_free(&before.text);
     return OK;

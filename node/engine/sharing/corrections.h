@@ -21,7 +21,8 @@ struct correction_row {
     enum {
         CORRECTION_ARRIVED = 1, /* the version has yet to be looked at */
         CORRECTION_UNREAD = 2,  /* no person has read this correction of personal data */
-        CORRECTION_ONWARD = 3   /* this node passed an earlier version on to `reader`, who may now need the new one */
+        CORRECTION_ONWARD = 3,   /* this node passed an earlier version on to `reader`, who may now need the new one */
+        CORRECTION_LEFT = 4 /* this agency's alert or task at `cursor` still has data that it corrected in a record */
     } kind;
     uint64_t cursor, since_ms;
     uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];
@@ -55,7 +56,7 @@ struct correcting {
     struct correction_form *forms; /* the current form is the last */
     size_t form_count;
     struct buf item;   /* the corrected object in the current form, encoded */
-    struct buf before; /* the text of the version that is corrected */
+    struct buf before; /* the version that is corrected, encoded */
     struct document_rows readers;
     bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
 };
@@ -67,6 +68,8 @@ void corrections_work(struct engine *engine);
 void corrections_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void corrections_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void corrections_matters(struct engine *engine, const struct matter_visitor *visitor);
+/* Call when this agency has corrected an object: its alerts and tasks that still have the wrong data become open matters. */
+void corrections_left_behind(struct engine *engine, const struct item *before, const struct item *after);
 void correcting_left(struct engine *engine, struct client *client);
 
 #endif

@@ -8,13 +8,14 @@
 
 #define REASON_KEY  "x_comity_correction"
 #define TIME_KEY    "x_comity_corrected"
+#define FIELDS_KEY "x_comity_changed"
 #define TIME_BYTES  40
 #define CHANGES_MAX 64
 
 /* The properties that a correction takes from the earlier version, and those that it sets by itself. */
 static const char *const KEPT[] = {
     "type", "spec_version", "id", "created", "created_by_ref", "object_marking_refs", "granular_markings", NULL};
-static const char *const SET[] = {"modified", REASON_KEY, TIME_KEY, NULL};
+static const char *const SET[] = {"modified", REASON_KEY, TIME_KEY, FIELDS_KEY, NULL};
 
 static bool among(const char *const *keys, struct bytes key) {
     while (*keys && !bytes_equal_text(key, *keys)) keys++;
@@ -258,17 +259,32 @@ static const char *members_put(struct buf *out, struct jsontree *tree, const str
     return why || person.fields == 0 ? why : person_put(out, tree, base, &person);
 }
 
-static void change_count(void *context, struct bytes property, struct bytes before, struct bytes after) {
-    (void)property;
+static void field_name_put(void *json, struct bytes field, struct bytes before, struct bytes after) {
     (void)before;
     (void)after;
-    ++*(size_t *)context;
+    json_out_string(json, field);
+}
+
+/* The names stay with the correction, because a recipient may have lost the wrong version by the time somebody reads it. */
+static const char *fields_put(struct buf *out, size_t start, struct bytes before) {
+    struct buf names = {0};
+    struct json_out json = json_out_of(&names);
+    json_out_array(&json);
+    const bool compared = correction_fields(before, bytes_of(out->data + start, out->size - start), field_name_put, &json);
+    const bool differs = names.size > 1;
+    json_out_array_end(&json);
+    out->size--;
+    buf_put_text(out, ",\"" FIELDS_KEY "\":");
+    buf_put(out, bytes_of_buf(&names));
+    buf_put_u8(out, '}');
+    out->failed |= names.failed;
+    buf_free(&names);
+    return !compared ? "the corrected object is nested too deeply" : differs ? NULL : "nothing differs from the published version";
 }
 
 const char *correction_write(struct buf *out, const struct correction *correction) {
     const size_t start = out->size;
     struct jsontree tree;
-    size_t count = 0;
     if (correction->reason.size == 0 || correction->reason.size > CORRECTION_REASON_BYTES_MAX)
         return "a correction needs a reason of 1 to 512 bytes, which the recipients read";
     if (jsontree_init(&tree) != OK) return err_text(ERR_MEMORY);
@@ -284,9 +300,27 @@ const char *correction_write(struct buf *out, const struct correction *correctio
     json_out_string(&json, correction->reason);
     buf_put_u8(out, '}');
     if (why || out->failed) return why ? why : err_text(ERR_MEMORY);
-    if (!correction_changes(correction->before, bytes_of(out->data + start, out->size - start), change_count, &count))
-        return "the corrected object is nested too deeply";
-    return count > 0 ? NULL : "nothing differs from the published version";
+    return fields_put(out, start, correction->before);
+}
+
+bool correction_member_set(struct buf *out, struct bytes text, const char *key, struct bytes value) {
+    struct jsontree tree;
+    uint32_t root;
+    if (jsontree_init(&tree) != OK) return false;
+    const bool good = object_add(&tree, text, &root);
+    const size_t start = out->size;
+    for (uint32_t at = good ? jsontree_at(&tree, root)->child : 0; at; at = jsontree_at(&tree, at)->next) {
+        if (bytes_equal_text(jsontree_at(&tree, at)->key, key)) continue;
+        if (out->size == start) buf_put_u8(out, '{');
+        member_put(out, &tree, at);
+    }
+    jsontree_free(&tree);
+    if (out->size == start || out->failed) return false;
+    if (value.size > 0) key_put(out, bytes_of_text(key));
+    buf_put(out, value);
+    out->size -= value.size == 0;
+    buf_put_u8(out, '}');
+    return !out->failed;
 }
 
 /* --- reading corrections --- */
@@ -322,4 +356,89 @@ bool correction_changes(struct bytes before, struct bytes after, correction_visi
     buf_free(&values[0]);
     buf_free(&values[1]);
     return good;
+}
+
+bool correction_without_reason(struct buf *out, struct bytes text) { return correction_member_set(out, text, REASON_KEY, bytes_of(NULL, 0)); }
+
+/* --- fields, as people read them --- */
+
+static void plain_put(struct buf *out, const struct jsontree *tree, uint32_t at) {
+    const struct jsontree_node *node = jsontree_at(tree, at);
+    const bool list = node->kind == JSONTREE_ARRAY;
+    for (uint32_t one = list ? node->child : at; one; one = list ? jsontree_at(tree, one)->next : 0) {
+        if (out->size > 0) buf_put_text(out, "; ");
+        if (jsontree_at(tree, one)->kind == JSONTREE_STRING)
+            buf_put(out, jsontree_at(tree, one)->text);
+        else
+            value_put(out, tree, one);
+    }
+}
+
+/* Appends the field's value in the object; nothing if it has none. The fields of a person's record come first. */
+static void field_put(struct buf *out, struct bytes text, struct bytes field) {
+    struct jsontree tree;
+    uint32_t root, at = 0;
+    if (jsontree_init(&tree) != OK) {
+        out->failed = true;
+        return;
+    }
+    if (object_add(&tree, text, &root)) {
+        at = jsontree_member(&tree, root, bytes_of_text("extensions"));
+        if (at) at = jsontree_member(&tree, at, bytes_of_text(PERSON_EXTENSION));
+        if (at) at = jsontree_member(&tree, at, field);
+        if (!at) at = jsontree_member(&tree, root, field);
+    }
+    if (at) plain_put(out, &tree, at);
+    jsontree_free(&tree);
+}
+
+struct fields {
+    struct bytes before, after;
+    correction_visit *visit;
+    void *context;
+    bool good;
+};
+
+static void field_visit(void *context, struct bytes field, struct bytes before, struct bytes after) {
+    struct fields *fields = context;
+    struct buf values[2] = {0};
+    (void)before;
+    (void)after;
+    field_put(&values[0], fields->before, field);
+    field_put(&values[1], fields->after, field);
+    fields->good &= !values[0].failed && !values[1].failed;
+    fields->visit(fields->context, field, bytes_of_buf(&values[0]), bytes_of_buf(&values[1]));
+    buf_free(&values[0]);
+    buf_free(&values[1]);
+}
+
+static struct bytes or_empty(struct bytes object) { return object.size > 0 ? object : bytes_of_text("{}"); }
+
+static void extension_visit(void *context, struct bytes name, struct bytes before, struct bytes after) {
+    struct fields *fields = context;
+    if (!bytes_equal_text(name, PERSON_EXTENSION) || !correction_changes(or_empty(before), or_empty(after), field_visit, fields))
+        fields->visit(fields->context, name, before, after);
+}
+
+static void property_visit(void *context, struct bytes name, struct bytes before, struct bytes after) {
+    if (!bytes_equal_text(name, "extensions") || !correction_changes(or_empty(before), or_empty(after), extension_visit, context))
+        field_visit(context, name, before, after);
+}
+
+bool correction_fields(struct bytes before, struct bytes after, correction_visit *visit, void *context) {
+    struct fields fields = {before, after, visit, context, true};
+    return correction_changes(before, after, property_visit, &fields) && fields.good;
+}
+
+bool correction_fields_said(struct bytes text, correction_visit *visit, void *context) {
+    struct fields fields = {.after = text, .visit = visit, .context = context, .good = true};
+    struct jsontree tree;
+    uint32_t root;
+    if (jsontree_init(&tree) != OK) return false;
+    const uint32_t list = object_add(&tree, text, &root) ? jsontree_member(&tree, root, bytes_of_text(FIELDS_KEY)) : 0;
+    size_t count = 0;
+    for (uint32_t at = list ? jsontree_at(&tree, list)->child : 0; at && count++ < CHANGES_MAX; at = jsontree_at(&tree, at)->next)
+        if (jsontree_at(&tree, at)->kind == JSONTREE_STRING) field_visit(&fields, jsontree_at(&tree, at)->text, text, text);
+    jsontree_free(&tree);
+    return list != 0 && fields.good;
 }

@@ -1,6 +1,6 @@
 /* correction: a version of a STIX object by which its author says that the earlier ones were wrong. It gives the reason in
    `x_comity_correction`, and repeats its `modified` in `x_comity_corrected`, so that a later version which copies both is no
-   correction. Pure. */
+   correction. `x_comity_changed` lists the fields that it changes. Pure. */
 #ifndef NODE_CORRECTION_H
 #define NODE_CORRECTION_H
 
@@ -27,5 +27,15 @@ struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION
    JSON object, or memory ran out. */
 typedef void correction_visit(void *context, struct bytes property, struct bytes before, struct bytes after);
 bool correction_changes(struct bytes before, struct bytes after, correction_visit *visit, void *context);
+/* The same for people: a person's record field by field, and values as plain text. */
+bool correction_fields(struct bytes before, struct bytes after, correction_visit *visit, void *context);
+/* Visits the fields that the correction itself names, without their earlier values. False: it names none. */
+bool correction_fields_said(struct bytes text, correction_visit *visit, void *context);
+
+/* Appends the object with this member set to `value`, which is JSON, or without it if that is empty. False: the text is no
+   object, or memory ran out. */
+bool correction_member_set(struct buf *out, struct bytes text, const char *key, struct bytes value) MUST_USE;
+/* Likewise without a correction's reason, which may quote the wrong value. */
+bool correction_without_reason(struct buf *out, struct bytes text) MUST_USE;
 
 #endif

@@ -1,6 +1,7 @@
 #include "node/formats/stix/person_record.h"
 
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/roles.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/observable.h"
@@ -33,10 +34,28 @@ static const char *normalise(struct bytes *text, enum person_field field, enum d
     return text->size > 0 ? NULL : "out of memory";
 }
 
+static unsigned roles_held(const struct person_record *record) {
+    unsigned roles = 0;
+    for (size_t i = 0; i < record->count; i++)
+        if (record->values[i].field == PERSON_ROLE) roles |= roles_of_words(record->values[i].text, &(bool){false});
+    return roles;
+}
+
+const char *person_record_roles(struct person_record *record, unsigned roles) {
+    roles &= ~roles_held(record);
+    for (enum policy_role role = 0; role < POLICY_ROLES; role++) {
+        if (!(roles >> role & 1)) continue;
+        if (record->count == PERSON_RECORD_VALUES_MAX) return "one person may have at most 128 values";
+        record->values[record->count++] = (struct person_value){PERSON_ROLE, bytes_of_text(policy_role_name(role))};
+    }
+    return NULL;
+}
+
 const char *person_record_add(struct person_record *record, enum person_field field, struct bytes text, enum date_order order,
                               struct arena *arena) {
     text = blanks_off(text);
     if (text.size == 0) return NULL;
+    if (field == PERSON_ROLE) return person_record_roles(record, roles_of_words(text, &(bool){false}));
     if (text.size > TEXT_BYTES_MAX) return "is longer than 256 bytes";
     const char *fault = normalise(&text, field, order, arena);
     if (fault) return fault;
@@ -83,13 +102,14 @@ void person_record_members(struct json_out *json, const struct person_record *re
     if (text.size > 0) json_out_keys(json, KEY("contact_information", bytes_of_buf(&text)));
     json->out->failed |= text.failed;
     buf_free(&text);
+    roles_member(json, roles_held(record));
 }
 
 void person_record_extension(struct json_out *json, const struct person_record *record) {
     json_out_key(json, PERSON_EXTENSION);
     json_out_object(json);
     json_out_keys(json, KEY("extension_type", "property-extension"));
-    for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++) {
+    for (enum person_field field = 1; field < PERSON_ROLE; field++) {
         if (person_record_first(record, field).size == 0) continue;
         json_out_key(json, person_field_word(field));
         json_out_array(json);
@@ -107,7 +127,7 @@ bool person_record_read(struct person_record *out, const struct item *item, stru
     if (!bytes_equal_text(item->type, "identity") || jsontree_add(tree, item->text, &node, &fault) != OK) return false;
     if ((node = jsontree_member(tree, node, bytes_of_text("extensions"))) == 0) return false;
     if ((node = jsontree_member(tree, node, bytes_of_text(PERSON_EXTENSION))) == 0) return false;
-    for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++) {
+    for (enum person_field field = 1; field < PERSON_ROLE; field++) {
         const uint32_t list = jsontree_member(tree, node, bytes_of_text(person_field_word(field)));
         /* A partner may have written anything: what is no value of its field is passed over. */
         for (uint32_t at = list ? jsontree_at(tree, list)->child : 0; at != 0; at = jsontree_at(tree, at)->next)

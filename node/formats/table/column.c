@@ -66,7 +66,7 @@ const char column_words[] =
     "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, ja3, ja3s, ja4, x509, type, netmask, "
     "range_end, path, marking, valid_until, description, labels, confidence, to_ids, action, status and none; for people: "
     "name, first_name, middle_name, last_name, alias, date_of_birth, place_of_birth, nationality, gender, phone, person_email, "
-    "iban, wallet, plate, vin, passport and id_document";
+    "iban, wallet, plate, vin, passport, id_document and role";
 
 bool column_of_word(struct bytes word, struct column *out) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
@@ -75,6 +75,7 @@ bool column_of_word(struct bytes word, struct column *out) {
             return true;
         }
     *out = (struct column){COLUMN_PERSON, 0, true, bytes_equal_text(word, "name") ? PERSON_FULL_NAME : person_field_of(word)};
+    if (bytes_equal_text(word, "role")) out->field = PERSON_ROLE;
     return out->field != PERSON_FIELD_NONE;
 }
 

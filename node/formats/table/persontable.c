@@ -1,8 +1,10 @@
 #include "node/formats/table/persontable.h"
 
+#include "node/formats/stix/roles.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
+#include "node/formats/text/fold.h"
 
 #include <stdio.h>
 
@@ -37,6 +39,23 @@ static void records_settle(struct table *table, const struct intake_options *opt
         column->doubt = "a person's record has no end of validity; --retain-until says how long it is kept";
         column->told = true;
         if (options->note) options->note(options->context, place, column->doubt);
+    }
+}
+
+/* That somebody is a witness is itself a disclosure, so a publication has it only if the operator says so. */
+static void roles_settle(struct table *table, const struct intake_options *options, const struct intake_place *place) {
+    for (struct table_column *column = table->columns; column < table->columns + table->count; column++) {
+        bool only;
+        if (column->column.use != COLUMN_LEFT_OUT || column->by == TABLE_BY_OPERATOR) continue;
+        if (!roles_column(column->name) && !(roles_of_words(column->name, &only) && only)) continue;
+        if (options->own_records) {
+            column->column = (struct column){.use = COLUMN_PERSON, .field = PERSON_ROLE};
+            column->doubt = NULL;
+        } else {
+            column->doubt = "a column that says who is a witness, victim or minor is published only with --column NAME=role";
+            column->told = true;
+            if (options->note) options->note(options->context, place, column->doubt);
+        }
     }
 }
 
@@ -85,6 +104,7 @@ bool persontable_settle(struct table *table, const struct intake_options *option
     const bool persons = named(table);
     bool emails = false;
     if (intake_personal(options) && persons) records_settle(table, options, place);
+    if (intake_personal(options) && persons) roles_settle(table, options, place);
     if (intake_personal(options)) return persons || !names_lost(table, options, place);
     impersonal_settle(table, names, sizeof names);
     if (!names[0]) return true;
@@ -120,15 +140,30 @@ static bool nothing(struct bytes cell, enum person_field field) {
            !(person_field_names(field) && cell.size >= 2 && cell.size <= 3 && cell.data[0] == 'N' && cell.data[1] >= 'a');
 }
 
+/* A column of roles has them in its cells, or has one as its name and says yes. In a case, any cell that is only roles counts. */
+static unsigned cell_roles(const struct csvsource *reader, const struct table_column *column, struct bytes cell) {
+    char folded[16];
+    bool only;
+    const bool of_roles = column->column.use == COLUMN_PERSON && column->column.field == PERSON_ROLE;
+    if (!of_roles && (!reader->options->own_records || column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR)) return 0;
+    const unsigned roles = roles_of_words(cell, &only);
+    if (!of_roles) return only ? roles : 0;
+    const bool yes = fold_scripts(folded, sizeof folded, cell, false) && folded[0] &&
+                     fold_find("yes y x 1 true ja oui sí si sim tak ναι да так نعم", folded);
+    return yes ? roles_of_words(column->name, &only) : roles;
+}
+
 enum err persontable_row(struct generate *generate, struct csvsource *reader, const struct csvrow *row,
                          const struct generate_source *source, struct intake_place place, bool *any) {
     const struct table *table = reader->table;
     struct person_record record;
+    unsigned roles = 0;
     record.count = 0;
     for (size_t i = 0; i < table->count; i++) {
         const enum person_field field = table->columns[i].column.field;
         struct bytes cell = csvrow_field(row, i);
-        if (table->columns[i].column.use != COLUMN_PERSON || nothing(cell, field)) continue;
+        roles |= cell_roles(reader, &table->columns[i], cell);
+        if (table->columns[i].column.use != COLUMN_PERSON || field == PERSON_ROLE || nothing(cell, field)) continue;
         for (*any = true; cell.size > 0;) {
             const struct bytes part = part_next(&cell, field);
             const char *fault = person_record_add(&record, field, part, table->dates, &reader->arena);
@@ -139,7 +174,9 @@ enum err persontable_row(struct generate *generate, struct csvsource *reader, co
             return OK;
         }
     }
-    return record.count > 0 ? generate_person(generate, source, &record, place) : OK;
+    const char *fault = record.count > 0 ? person_record_roles(&record, roles) : NULL;
+    if (fault) reader->options->refuse(reader->options->context, &place, NULL, fault);
+    return record.count > 0 && !fault ? generate_person(generate, source, &record, place) : OK;
 }
 
 enum person_field persontable_field(const struct csvsource *reader, const struct csvrow *row, struct bytes cell) {

@@ -79,6 +79,7 @@ struct intake_options {
     enum tlp tlp;
     /* markings from --pap and similar options, added to each object's own; not owned; null: none */
     const struct marks *marks;
+    bool own_records; /* the objects stay with this agency, so a table's witnesses, victims and minors are marked unasked */
     /* size limit of one object; 0: ITEM_TEXT_BYTES_MAX, which is also the highest allowed */
     size_t object_bytes_max;
     const struct answers *answers;        /* the operator's definitions of markings, borrowed; null: none */

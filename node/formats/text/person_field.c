@@ -56,6 +56,7 @@ static const struct {
                             "|nacionalidade|nazionalità|cittadinanza|nationaliteit|obywatelstwo|"},
     [PERSON_GENDER] = {"gender", "genders", "gender", "|gender|sex|geschlecht|sexe|sexo|sesso|geslacht|płeć|"},
     [PERSON_EMAIL] = {"person_email", "e-mail addresses of persons", "e-mail", "|person email|"},
+    [PERSON_ROLE] = {"role", "who is a witness, victim or minor", "role", NULL},
 };
 
 /* Names as fold_scripts() writes them: Greek, Bulgarian, Ukrainian, Russian and Arabic. */

@@ -19,6 +19,7 @@ enum person_field {
     PERSON_NATIONALITY,
     PERSON_GENDER,
     PERSON_EMAIL,
+    PERSON_ROLE, /* no property or column is taken for it by its name alone (node/formats/stix/roles.h) */
     PERSON_FIELD_COUNT
 };
 

@@ -125,6 +125,12 @@ static bool word_of_iep(struct policy_case *c, const char *key, char *value) {
     return false;
 }
 
+static unsigned role_named(struct bytes text) {
+    for (enum policy_role role = 0; role < POLICY_ROLES; role++)
+        if (bytes_equal_text(text, policy_role_name(role))) return 1u << role;
+    return 0;
+}
+
 static bool word_of_reader(struct policy_case *c, const char *key, char *value) {
     struct policy_agency *agency = &c->agency;
     if (WORD("all")) THEN(c->reader.named = false);
@@ -139,6 +145,12 @@ static bool word_of_reader(struct policy_case *c, const char *key, char *value) 
     if (WORD("client")) THEN(agency->client = true);
     if (WORD("police")) THEN(agency->police = true);
     if (WORD("nation")) THEN(snprintf(agency->nation, sizeof agency->nation, "%s", value));
+    if (WORD("protected")) THEN(names_of(&c->settings.protected_roles, value));
+    if (WORD("may-have")) THEN(names_of(&agency->roles, value));
+    if (WORD("role")) {
+        c->context.roles_of = role_named;
+        THEN(c->object.text = bytes_of_text(value));
+    }
     if (WORD("holds")) THEN(names_of(&agency->caveats, value));
     if (WORD("works-for")) THEN(names_of(&agency->purposes, value));
     if (WORD("accredited")) {

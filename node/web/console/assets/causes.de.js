@@ -68,6 +68,9 @@ export const sentences = {
     "Die Uhr dieses Knotens geht vielleicht falsch: Seit dem Start haben erst {3} Partner ihre Zeit gemeldet. Abgelaufenes " +
     "wird erst gelöscht, wenn die falsche Uhr gestellt ist",
   "correction.changed": "{1} hat ein Objekt geändert, das diese Behörde an {2} weitergab; dort liegt noch die frühere Fassung",
+  "correction.left":
+    "Ein Alarm oder eine Aufgabe dieser Behörde nennt noch Daten, die im Datensatz der Person berichtigt wurden. " +
+    "Berichtigen Sie auch dort, oder rufen Sie zurück",
   "correction.personal":
     "{1} hat personenbezogene Daten berichtigt: Berichtigen Sie alles, was diese Behörde daraus übernommen oder gefolgert hat",
   "correction.recalled":
