@@ -12,7 +12,7 @@ struct policy_object {
     uint64_t valid_until_ms;   /* 0: no end */
     struct bytes id, type;     /* STIX id and type */
     const struct marks *marks; /* null: none */
-    struct bytes text; /* read only by the context's `roles_of`; may be empty */
+    struct bytes text;         /* read only by the context's `roles_of`; may be empty */
     bool foreign;              /* another agency is its author */
     bool author_removed;       /* from its group, before the object came */
     bool reply;                /* a report on the reader's own object, without any text: a sighting */

@@ -150,7 +150,7 @@ struct policy_settings {
     struct policy_names trust_rules;      /* agencies whose detection rules need no release */
     struct policy_names two_persons;      /* acts that a second person confirms: sign, close, erase */
     bool reason_for_looking;              /* a user at the command line says why */
-    struct policy_names protected_roles; /* their records go only to people here, and to the agencies that may have them */
+    struct policy_names protected_roles;  /* their records go only to people here, and to the agencies that may have them */
     bool protected_said;
     struct policy_preservation preservation;
     struct policy_introductions introductions;

@@ -65,7 +65,8 @@ bool rule_person_role(struct policy_question *question) {
     const struct policy_names *protected = &question->settings->protected_roles;
     const enum policy_exit exit = question->reader->exit;
     const bool hit = question->object->hit;
-    if (exit == POLICY_LOCAL || exit == POLICY_CONSOLE || (protected->count == 0 && !hit) || !question->context->roles_of) return false;
+    if (exit == POLICY_LOCAL || exit == POLICY_CONSOLE || (protected->count == 0 && !hit) || !question->context->roles_of)
+        return false;
     const unsigned roles = question->object->text.size > 0 ? question->context->roles_of(question->object->text) : 0;
     for (enum policy_role role = 0; role < POLICY_ROLES; role++) {
         const char *name = policy_role_name(role);
@@ -73,8 +74,8 @@ bool rule_person_role(struct policy_question *question) {
         if (hit) return policy_deny(question, "it is the record of a %s, which is never listed with its case", name);
         if (!policy_names_has(protected, bytes_of_text(name))) continue;
         if (!policy_to_agency(question) || !policy_names_has(&question->agency->roles, bytes_of_text(name)))
-            return policy_deny(question, "it is the record of a %s, and %s is not declared for such persons (protected_persons)", name,
-                               policy_reader_name(question));
+            return policy_deny(question, "it is the record of a %s, and %s is not declared for such persons (protected_persons)",
+                               name, policy_reader_name(question));
     }
     return false;
 }

@@ -18,7 +18,9 @@ static const char *const KIND_NAMES[] = {[1] = "sample",
                                          "document",
                                          "location",
                                          "wanted",
-                                         "missing"};
+                                         "missing",
+                                         "preservation",
+                                         "production"};
 static const char *const URGENCY_NAMES[] = {
     [INQUIRY_NORMAL] = "normal", [INQUIRY_URGENT] = "urgent", [INQUIRY_IMMEDIATE] = "immediate"};
 
@@ -35,6 +37,7 @@ uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms) {
 
 static bool inquiry_sound(const void *record) {
     const struct inquiry *inquiry = record;
+    if (inquiry->attached.count > INQUIRY_ATTACHED_MAX || inquiry->follows.size % INQUIRY_ID_BYTES != 0) return false;
     return inquiry->deadline_ms > inquiry->asked_ms && (inquiry->about == INQUIRY_ABOUT_NOTHING) == (inquiry->about_text.size == 0);
 }
 
@@ -52,8 +55,9 @@ SCHEMA_OF(inquiry_cancel, inquiry_news, IS(1), FIXED(id), UINT(state, INQUIRY_CA
 SCHEMA_TABLE(inquiry_term, inquiry_news, SCHEMA_ARRAY, 0, news_sound, IS(1), FIXED(id), UINT(at_ms, 1), UINT(seen_ms),
              UINT(until_ms), STR(reason, 0, INQUIRY_WORD_BYTES_MAX));
 
-SCHEMA_WITH(inquiry, 0, inquiry_sound, IS(1), FIXED(id), UINT(kind, 1, INQUIRY_KIND_LAST),
-            UINT(urgency, INQUIRY_NORMAL, INQUIRY_IMMEDIATE), UINT(asked_ms, 1), UINT(deadline_ms),
-            UINT(about, 0, INQUIRY_ABOUT_VALUE), STR(about_text, 0, ITEM_VALUE_BYTES_MAX),
-            STR(legal_basis, 0, INQUIRY_WORD_BYTES_MAX), STR(purpose, 0, INQUIRY_WORD_BYTES_MAX),
-            STR(text, 0, INQUIRY_TEXT_BYTES_MAX), FIXED(asked));
+SCHEMA_SHORT(inquiry, 12, inquiry_sound, IS(1), FIXED(id), UINT(kind, 1, INQUIRY_KIND_LAST),
+             UINT(urgency, INQUIRY_NORMAL, INQUIRY_IMMEDIATE), UINT(asked_ms, 1), UINT(deadline_ms),
+             UINT(about, 0, INQUIRY_ABOUT_VALUE), STR(about_text, 0, ITEM_VALUE_BYTES_MAX),
+             STR(legal_basis, 0, INQUIRY_WORD_BYTES_MAX), STR(purpose, 0, INQUIRY_WORD_BYTES_MAX),
+             STR(text, 0, INQUIRY_TEXT_BYTES_MAX), FIXED(asked), BOOL(movable), UINT(period_ms, 0, INQUIRY_PERIOD_MS_MAX),
+             BIN(follows, 0, INQUIRY_ID_BYTES), NAMES(attached, 1, ITEM_ID_BYTES_MAX));

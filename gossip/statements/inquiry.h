@@ -10,6 +10,9 @@
 #define INQUIRY_STATE_TYPE     "comity-request-state"
 #define INQUIRY_CANCEL_TYPE    "comity-request-cancel"
 #define INQUIRY_TERM_TYPE      "comity-request-term"
+#define INQUIRY_LONGER_TYPE    "comity-request-longer"
+#define INQUIRY_ATTACHED_MAX   4
+#define INQUIRY_PERIOD_MS_MAX  (366ull * 24 * 3600 * 1000)
 #define INQUIRY_ID_BYTES       16
 #define INQUIRY_TEXT_BYTES_MAX 8192
 #define INQUIRY_WORD_BYTES_MAX 512 /* legal basis, purpose, reason */
@@ -18,7 +21,9 @@
 #define INQUIRY_NO_RECORD "No record."
 
 /* What is asked for, as a number that is part of the protocol: inquiry_kind_name. */
-#define INQUIRY_KIND_LAST 16
+#define INQUIRY_KIND_PRESERVATION 17
+#define INQUIRY_KIND_PRODUCTION   18
+#define INQUIRY_KIND_LAST         18
 #define INQUIRY_KIND_PERSON                                                                                                        \
     10 /* from here on about persons: such a request holds personal and police data. Only nodes that announced it know them */
 
@@ -54,6 +59,11 @@ struct inquiry {
     struct bytes purpose;
     struct bytes text;
     uint8_t asked[AGENCY_ID_BYTES];
+    /* These go only to nodes that announced FEATURE_PRESERVATION. */
+    bool movable;                /* nobody chose its retention, so the asker moves that with the deadline */
+    uint64_t period_ms;          /* for how long data are to be preserved */
+    struct bytes follows;        /* the id of the request under which the data to be produced were preserved; may be empty */
+    struct schema_list attached; /* the ids of files that were published with it, such as an order */
 };
 SCHEMA_FOR(inquiry);
 

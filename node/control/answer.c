@@ -26,7 +26,7 @@
 
 enum { EXPECT_NONE, EXPECT_ID, EXPECT_TYPE };
 
-struct agreement {
+struct agreeing {
     const struct item *item;
     struct blockable_reader *blockable;
     unsigned depth;
@@ -36,56 +36,56 @@ struct agreement {
 };
 
 static void on_open(void *context, bool object) {
-    struct agreement *agreement = context;
-    blockable_open(agreement->blockable, object);
-    agreement->depth++;
-    agreement->expect = EXPECT_NONE;
+    struct agreeing *agreeing = context;
+    blockable_open(agreeing->blockable, object);
+    agreeing->depth++;
+    agreeing->expect = EXPECT_NONE;
 }
 
 static void on_close(void *context, bool object) {
-    struct agreement *agreement = context;
+    struct agreeing *agreeing = context;
     (void)object;
-    blockable_close(agreement->blockable);
-    agreement->depth--;
+    blockable_close(agreeing->blockable);
+    agreeing->depth--;
 }
 
 static void on_key(void *context, struct bytes key) {
-    struct agreement *agreement = context;
-    blockable_key(agreement->blockable, key);
-    agreement->expect = EXPECT_NONE;
-    if (agreement->depth == 1) markrefs_key(agreement->places, agreement->item->text, key);
-    if (agreement->depth != 1 || key.size < 2 || key.size > 4) return;
-    if (bytes_equal_text(key, "id")) agreement->expect = EXPECT_ID;
-    if (bytes_equal_text(key, "type")) agreement->expect = EXPECT_TYPE;
+    struct agreeing *agreeing = context;
+    blockable_key(agreeing->blockable, key);
+    agreeing->expect = EXPECT_NONE;
+    if (agreeing->depth == 1) markrefs_key(agreeing->places, agreeing->item->text, key);
+    if (agreeing->depth != 1 || key.size < 2 || key.size > 4) return;
+    if (bytes_equal_text(key, "id")) agreeing->expect = EXPECT_ID;
+    if (bytes_equal_text(key, "type")) agreeing->expect = EXPECT_TYPE;
 }
 
 static void on_string(void *context, struct bytes value) {
-    struct agreement *agreement = context;
-    blockable_string(agreement->blockable, value);
-    if (agreement->depth == 1) markrefs_value(agreement->places, value);
-    if (agreement->expect == EXPECT_ID) agreement->id_agrees = bytes_equal(value, agreement->item->id);
-    if (agreement->expect == EXPECT_TYPE) agreement->type_agrees = bytes_equal(value, agreement->item->type);
-    agreement->expect = EXPECT_NONE;
+    struct agreeing *agreeing = context;
+    blockable_string(agreeing->blockable, value);
+    if (agreeing->depth == 1) markrefs_value(agreeing->places, value);
+    if (agreeing->expect == EXPECT_ID) agreeing->id_agrees = bytes_equal(value, agreeing->item->id);
+    if (agreeing->expect == EXPECT_TYPE) agreeing->type_agrees = bytes_equal(value, agreeing->item->type);
+    agreeing->expect = EXPECT_NONE;
 }
 
 static void on_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes number) {
-    struct agreement *agreement = context;
-    blockable_scalar(agreement->blockable, scalar, number);
-    agreement->expect = EXPECT_NONE;
+    struct agreeing *agreeing = context;
+    blockable_scalar(agreeing->blockable, scalar, number);
+    agreeing->expect = EXPECT_NONE;
 }
 
 static const struct jsonwalk_events events = {on_open, on_close, on_key, on_string, on_scalar};
 
 static const char *text_problem(struct answer_reader *reader, const struct item *item, struct blockable *blockable) {
-    struct agreement agreement = {.item = item, .blockable = reader->blockable, .places = &reader->answer.places};
+    struct agreeing agreeing = {.item = item, .blockable = reader->blockable, .places = &reader->answer.places};
     struct jsonwalk_fault fault;
     reader->answer.places = (struct markrefs_places){.known = true};
     blockable_begin(reader->blockable, item, blockable);
-    enum err err = jsonwalk_run(reader->walk, item->text, &agreement, &fault);
+    enum err err = jsonwalk_run(reader->walk, item->text, &agreeing, &fault);
     blockable_end(reader->blockable);
     if (err != OK) return TEXT_NOT_JSON;
-    if (!agreement.id_agrees) return "its text has a different id than its author indexed";
-    return agreement.type_agrees ? NULL : "its text has a different type than its author indexed";
+    if (!agreeing.id_agrees) return "its text has a different id than its author indexed";
+    return agreeing.type_agrees ? NULL : "its text has a different type than its author indexed";
 }
 
 /* --- reading --- */

@@ -11,7 +11,8 @@ VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME
 /* Adds all of the records or none. Reply, once they are on disk: [added, known, the case's label]. */
 VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_add)
 /* Replaces one record by the item with its id; label and marks stay. Reply, once it is on disk: [1]. */
-VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_revise)
+VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE,
+     case_ask_revise)
 /* The note is a record's id. Reply: a document {name, removed}. */
 VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME | DESTROYS | OF_CASE, case_ask_remove)
 /* Reply: a document {cases: [...]}. */

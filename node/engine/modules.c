@@ -7,9 +7,11 @@
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/admin/root_keys.h"
 #include "node/engine/admin/scrub.h"
+#include "node/engine/cases/case_holds.h"
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/meetings.h"
 #include "node/engine/editions/edition.h"
+#include "node/engine/evidence/evidence.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/asking.h"
@@ -19,6 +21,8 @@
 #include "node/engine/hits/keyless.h"
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
+#include "node/engine/recall/standing_holds.h"
+#include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/lapses.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/recall/left.h"
@@ -123,6 +127,7 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_SOURCE_ENDED, traces_learned},
     {FACT_LIST, list_facts_learned},
     {FACT_LIST_BLOCK, list_facts_learned},
+    {FACT_STANDING_HOLD, standing_holds_learned},
     {FACT_PUBLICATION, register_learned},
     {FACT_PUBLICATION_PARTS, register_learned},
     {FACT_PUBLICATION_RECALLED, register_learned},
@@ -158,6 +163,14 @@ static const struct module list[] = {
      .stored = withdraw_stored,
      .free = recalls_free,
      CLIENT(recall_asked)},
+    {.name = "index of holds", STATE(hold_index), .free = hold_index_free},
+    {.name = "standing holds",
+     STATE(standing_holds),
+     .load = standing_holds_load,
+     .free = standing_holds_free,
+     .work = standing_holds_work,
+     .busy = standing_holds_busy,
+     .matters = hold_matters},
     {.name = "ends of objects", STATE(end_table), .load = ends_load, .free = ends_free},
     {.name = "held versions", STATE(held_cache), .free = held_cache_free, .work = held_cache_age, .stored = held_cache_stored},
     {.name = "recalls of lost nodes' objects", .load = lost_recall_load, .work = lost_recall_work},
@@ -306,6 +319,7 @@ static const struct module list[] = {
      .matters = retro_matters},
     {.name = "retention of cases", STATE(case_expiry), .work = cases_expire, .matters = cases_expiry_matters},
     {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
+    {.name = "holds on own records", .work = case_holds_work, .busy = case_holds_busy},
     {.name = "cases at all nodes",
      STATE(case_sync),
      .load = case_sync_load,
@@ -402,6 +416,7 @@ static const struct module list[] = {
      .arrived = lapses_arrived,
      .withdrawn = lapses_withdrawn,
      .matters = lapses_matters},
+    {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "words about requests", .work = inquiry_words_pump},
     {.name = "trust", STATE(foreign_records), .load = foreign_records_load, .free = foreign_records_free, .matters = trust_matters},
     {.name = "introductions",
@@ -468,6 +483,7 @@ static const struct message_type messages[] = {
     {INQUIRY_STATE_TYPE, topic_hear, true},
     {INQUIRY_CANCEL_TYPE, topic_hear, true},
     {INQUIRY_TERM_TYPE, topic_hear, true},
+    {INQUIRY_LONGER_TYPE, topic_hear, false},
     {ALERT_RECEIPT_TYPE, topic_hear, true},
     {RECALL_RECEIPT_TYPE, recall_receipt_take, true},
     {LOST_RECALL_TYPE, lost_recall_take, false},

@@ -197,6 +197,8 @@
 #define META_HOLD              "secret/hold/"
 /* per number of an evidence hold and an object's arrival number (cursor): the hold's copy of that object */
 #define META_HOLD_COPY         "secret/evidence/"
+/* per standing hold: how far this node has looked; by itself: until when holds were set by a release without standing ones */
+#define META_HOLD_AT "hold-at/"
 /* per number of an evidence hold and an object's arrival number (cursor): when and why that object was removed from the store */
 #define META_HOLD_REMOVAL      "secret/gone/"
 /* per node id, block number and an item's index in that block: the evidence hold that keeps a copy of that removed item */

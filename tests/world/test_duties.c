@@ -104,7 +104,7 @@ static void test_consent_and_letters(void **state) {
     world_must(world, B, "ledger subject 'Anna Beispiel' --answer %s", letter);
     assert_true(strstr(police_read(letter), "<th>given to<td><mark>c<") && !strstr(police_read(letter), "<h2>2."));
     world_must(world, C, "ledger subject 'Anna Beispiel' --answer %s", letter);
-    assert_true(strstr(police_read(letter), "<h2>1. identity") && strstr(police_read(letter), "order 7"));
+    assert_true(strstr(police_read(letter), "<h2>1. A record about a person") && strstr(police_read(letter), "order 7"));
     assert_true(police_says(world, A, "permission grant " ANNA " --json", "\"codes_in_force\":\"H2\""));
     world_close(world);
 }
@@ -177,9 +177,219 @@ static void test_tasks_under_an_agreement(void **state) {
     world_close(world);
 }
 
+/* --- standing holds, and requests to preserve and to produce data --- */
+
+#define WHY "--purpose investigation --legal-basis 'order 7'"
+
+static bool exported(struct world *world, size_t node, const char *id) {
+    (void)world_ask(world, node, "evidence export %s", id);
+    return strstr(world_said(world), "\"versions\"") != NULL;
+}
+
+static void id_keep(char out[static 100], const char *id) { snprintf(out, 100, "%s", id); }
+
+static void days_pass(struct world *world, unsigned days) {
+    world_run(world, 10 * SECOND);
+    world_sleep(world, days * DAY);
+    world_run(world, 10 * MINUTE);
+}
+
+static void test_hold_covers_what_comes_later(void **state) {
+    struct world *world = world_open(2, 61);
+    char later[100], other[100], both[100];
+    (void)state;
+    const size_t sibling = police_sibling(world, B);
+    world_must(world, A, "group create heath");
+    world_must(world, A, "group add heath b");
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "evidence hold --group heath --order 'court 4/26'");
+    world_must(world, B, "evidence hold --filter 'value = both.example' --order 'court 5/26'");
+    world_run(world, 10 * SECOND);
+    world_publish(world, A, "later.example", "amber", "group:heath");
+    world_publish(world, A, "both.example", "amber", "group:heath");
+    world_publish(world, A, "other.example", "amber", "b");
+    world_run(world, 10 * SECOND);
+    id_keep(later, world_id(world, B, "later.example"));
+    id_keep(both, world_id(world, B, "both.example"));
+    id_keep(other, world_id(world, B, "other.example"));
+    world_stop(world, B);
+    world_start(world, B);
+    world_must(world, A, "recall %s --reason mistake", other);
+    world_must(world, A, "group close heath");
+    world_run(world, 2 * MINUTE);
+    assert_true(!world_finds(world, B, "later.example") && !exported(world, B, other));
+    assert_true(exported(world, B, later) && exported(world, sibling, later) && !police_offer(world, B, "hold"));
+
+    world_must(world, sibling, "evidence release --group heath --reason acquitted");
+    world_run(world, MINUTE);
+    assert_true(!exported(world, B, later) && !exported(world, sibling, later) && exported(world, B, both));
+    world_must(world, B, "evidence release %s --reason 'not needed'", both);
+    world_run(world, MINUTE);
+    assert_true(!exported(world, B, both) && !exported(world, sibling, both));
+    world_close(world);
+}
+
+static void test_own_records_stay_for_the_court(void **state) {
+    struct world *world = world_open(2, 62);
+    char photo[300], copy[300];
+    (void)state;
+    snprintf(photo, sizeof photo, "%s", police_photograph(world, 200000));
+    snprintf(copy, sizeof copy, "%s", world_file(world, "copy.jpg", ""));
+    world_must(world, A, "case open Wren " GROUNDS);
+    world_must(world, A, "evidence hold --case Wren --order 'court 6/26'");
+    world_must(world, A, "case add Wren %s --file --about 'Mila Musterkind'", photo);
+    world_must(world, A, "case find Musterkind --json");
+    const char *file = police_string(world, "id");
+    world_must(world, A, "case open Teal " GROUNDS);
+    world_must(world, A, "case add Teal --value 'Jonas Probemann 1979-06-21'");
+    world_must(world, A, "case find Probemann --json");
+    const char *person = police_string(world, "id");
+    world_must(world, A, "evidence hold %s --order 'court 7/26'", person);
+
+    world_must(world, A, "case erase Wren --reason done");
+    assert_non_null(strstr(world_must(world, A, "ledger erase 'Jonas Probemann 1979-06-21' --reason asked"), "1 stay as evidence"));
+    assert_true(!police_says(world, A, "case find Probemann", person) && exported(world, A, person));
+    world_must(world, A, "evidence export %s --out %s", file, copy);
+    assert_true(police_same_files(photo, copy));
+    assert_true(police_says(world, A, "ledger subject 'Mila Musterkind'", "KEPT BY A COURT'S ORDER"));
+    world_must(world, A, "evidence release --case Wren --reason acquitted");
+    assert_true(!exported(world, A, file) && exported(world, A, person));
+    world_close(world);
+}
+
+static struct world *police_open(uint64_t seed, const char *more) {
+    struct world *world = world_open(2, seed);
+    char policy[300];
+    snprintf(policy, sizeof policy, "own: {police: yes}\nagencies: {b: {police: yes}}\n%s", more);
+    police_policy(world, A, policy);
+    police_policy(world, B, "own: {police: yes}\nagencies: {a: {police: yes}}\n");
+    return world;
+}
+
+static void request_send(struct world *world, char id[static 100], const char *how) {
+    world_must(world, A, "request send --to b " WHY " --json %s", how);
+    id_keep(id, police_string(world, "id"));
+    world_run(world, 10 * SECOND);
+}
+
+static void test_preservation_and_production(void **state) {
+    struct world *world = police_open(63, "");
+    char id[100], production[100], data[100], how[600], order[300];
+    (void)state;
+    world_publish(world, B, "198.51.100.77", "amber", "a");
+    id_keep(data, world_id(world, B, "198.51.100.77"));
+    world_refused(world, A, "--text", "request send --to b --kind preservation --about 198.51.100.77 " WHY);
+    snprintf(order, sizeof order, "%s", world_file(world, "order.txt", "By order of the court"));
+    snprintf(how, sizeof how, "--kind preservation --about 198.51.100.77 --text Fraud --attach %s", order);
+    request_send(world, id, how);
+    const char *shown = strstr(world_must(world, B, "request show %s", id), "file--");
+    assert_non_null(shown);
+    snprintf(how, sizeof how, "get %.42s --out %s", shown, world_file(world, "got.txt", ""));
+    world_must(world, B, "%s", how);
+    assert_true(police_same_files(order, strrchr(how, ' ') + 1));
+    world_refused(world, B, "request preserve", "request take %s", id);
+    assert_false(police_says(world, B, "evidence list", data));
+
+    world_must(world, B, "%s", police_offer(world, B, "request"));
+    world_must(world, B, "recall %s --reason 'too old'", data);
+    world_run(world, 10 * SECOND);
+    assert_true(exported(world, B, data) && police_says(world, A, "request list", "preserved"));
+    assert_true(!police_offer(world, A, "request") && !police_offer(world, B, "request"));
+
+    days_pass(world, 50);
+    assert_true(police_says(world, A, "matter", "preserves data only until"));
+    world_must(world, A, "request extend %s --by 60d --reason 'the court is slow'", id);
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "%s", police_offer(world, B, "request"));
+    days_pass(world, 65);
+    assert_true(police_says(world, B, "request list", "preserved") && !police_offer(world, B, "hold"));
+
+    snprintf(how, sizeof how, "--kind production --follows %.12s --text Fraud", id);
+    request_send(world, production, how);
+    assert_false(police_says(world, A, "matter", "preserves data only until"));
+    days_pass(world, 8);
+    assert_null(police_offer(world, B, "hold"));
+    assert_non_null(strstr(world_must(world, B, "request show %s", production), "198.51.100.77"));
+    world_must(world, B, "request answer %s --text 'Sent by courier.'", production);
+    assert_true(exported(world, B, data));
+    world_must(world, B, "%s", police_offer(world, B, "hold"));
+    assert_false(exported(world, B, data));
+    world_close(world);
+}
+
+static void test_extension_moves_the_retention(void **state) {
+    struct world *world = police_open(64, "labels: {'TLP:GREEN': {retention_max: 50 days}}\n");
+    char moved[100], chosen[100], capped[100];
+    (void)state;
+    request_send(world, moved, "--kind subscriber --about moved.example");
+    request_send(world, chosen, "--kind subscriber --about chosen.example --retain-until 40d");
+    request_send(world, capped, "--kind subscriber --about capped.example --tlp green");
+    assert_null(strstr(world_must(world, B, "request extend %s --by 60d --reason slow", moved), "erased"));
+    assert_non_null(strstr(world_must(world, B, "request extend %s --by 60d --reason slow", chosen), "erased"));
+    world_must(world, B, "request extend %s --by 60d --reason slow", capped);
+    days_pass(world, 45);
+    for (size_t node = A; node <= B; node++) {
+        assert_true(police_says(world, node, "request list", "moved.example") && strstr(world_said(world), "capped.example"));
+        assert_null(strstr(world_said(world), "chosen.example"));
+        assert_true(police_says(world, node, "matter", "before its extended deadline"));
+    }
+    days_pass(world, 10);
+    assert_true(police_says(world, B, "request list", "moved.example") && !strstr(world_said(world), "capped.example"));
+    days_pass(world, 45);
+    assert_true(!police_says(world, A, "request list", "moved.example") && !world_holds(world, B, "moved.example"));
+    world_close(world);
+}
+
+/* --- the letter to a citizen --- */
+
+static size_t times_in(const char *text, const char *part) {
+    size_t count = 0;
+    for (const char *at = text; (at = strstr(at, part)); at++) count++;
+    return count;
+}
+
+static void test_letter_is_plain_and_whole(void **state) {
+    struct world *world = world_open(3, 65);
+    char letter[300], known[4000];
+    (void)state;
+    snprintf(letter, sizeof letter, "%s", world_file(world, "letter.html", ""));
+    world_must(world, A, "group create heath --history all");
+    world_must(world, A, "group add heath b");
+    world_must(world, A, "publish %s --tlp amber --to group:heath --personal " GROUNDS,
+               world_file(world, "list.csv", "full name,date of birth,identity card\nJonas Probemann,1979-06-21,L01X00T47\n"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "group add heath c");
+    world_must(world, A, "request send --to b --kind context --about L01X00T47 --text 'Whose card is it?'");
+    world_must(world, A, "search L01X00T47 --json");
+    world_must(world, A, "alert send --kind missing --about %s --text 'Last seen in May' --tlp amber --to b",
+               police_string(world, "id"));
+    world_run(world, MINUTE);
+    world_must(world, A, "ledger subject 'Jonas Probemann 1979-06-21' --answer %s", letter);
+    const char *text = police_read(letter);
+    assert_true(times_in(text, "<th>date of birth") == 1 && times_in(text, "Whose card is it?") == 1 &&
+                strstr(text, "Last seen in May"));
+    assert_true(!strstr(text, "identity_class") && !strstr(text, "x-comity") && !strstr(text, "identity--"));
+    assert_true(strstr(text, "<th>given to<td>b, c") || strstr(text, "<th>given to<td>c, b"));
+
+    world_must(world, A, "ledger subject 'Jonas Probemann' --answer %s --neutral", letter);
+    snprintf(known, sizeof known, "%s", police_read(letter));
+    assert_true(strstr(known, "neither confirm nor deny") && !strstr(known, "1979"));
+    assert_int_equal(world_ask(world, A, "ledger subject 'Jonas Niemandes' --answer %s --neutral", letter), 1);
+    memcpy(strstr(known, "Probemann"), "Niemandes", 9);
+    assert_string_equal(known, police_read(letter));
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_answers), world_test(test_answer_from_a_case),
-                                       world_test(test_consent_and_letters), world_test(test_held_photograph),
+    const struct CMUnitTest tests[] = {world_test(test_hold_covers_what_comes_later),
+                                       world_test(test_own_records_stay_for_the_court),
+                                       world_test(test_preservation_and_production),
+                                       world_test(test_extension_moves_the_retention),
+                                       world_test(test_letter_is_plain_and_whole),
+                                       world_test(test_answers),
+                                       world_test(test_answer_from_a_case),
+                                       world_test(test_consent_and_letters),
+                                       world_test(test_held_photograph),
                                        world_test(test_tasks_under_an_agreement)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

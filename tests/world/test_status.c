@@ -123,7 +123,8 @@ static void test_correction_names_and_mends_the_rest(void **state) {
     world_must(world, A, "case add Wren --value '" NAME " 1979-06-21'");
     world_run(world, 5 * SECOND);
     world_must(world, A, "correct " RECORD " --set x_date_of_birth=1984-10-02 --reason 'not the one of 1979-06-21' --json");
-    assert_true(strstr(world_said(world), alert) && strstr(world_said(world), "comity-request--") && strstr(world_said(world), "Wren"));
+    assert_true(strstr(world_said(world), alert) && strstr(world_said(world), "comity-request--") &&
+                strstr(world_said(world), "Wren"));
     const char *command = police_string(world, "command") + strlen("comity ");
     assert_non_null(strstr(police_offer(world, A, "correction"), alert));
 
@@ -147,7 +148,8 @@ static void test_correction_names_its_fields(void **state) {
     world_must(world, A, "publish %s --tlp amber --to group:heath --personal " GROUNDS,
                world_file(world, "list.csv", "full name,date of birth,passport\n" NAME ",1979-06-21,C7720415\n"));
     world_run(world, 5 * SECOND);
-    const char *id = world_id(world, A, "C7720415");
+    world_must(world, A, "search C7720415 --json");
+    const char *id = police_string(world, "id");
     world_must(world, A, "correct %s --set passport=C7720451 --reason swapped", id);
     world_run(world, MINUTE);
     world_must(world, B, "%s --json", police_offer(world, B, "correction"));
@@ -161,7 +163,8 @@ static void test_witnesses_stay_in_their_case(void **state) {
     (void)state;
     police_policy(world, A, "protected_persons: [witness]\nagencies: {c: {protected_persons: [witness]}}\n");
     world_must(world, A, "case open Wren " GROUNDS);
-    const char *table = "full name,date of birth,Rolle\n" NAME ",1979-06-21,suspect\nMila Musterkind,2014-02-03,\"Zeugin, minor\"\n";
+    const char *table =
+        "full name,date of birth,Rolle\n" NAME ",1979-06-21,suspect\nMila Musterkind,2014-02-03,\"Zeugin, minor\"\n";
     world_must(world, A, "case add Wren %s --personal", world_file(world, "list.csv", table));
     world_must(world, A, "case find Musterkind --json");
     const char *witness = police_string(world, "id");
@@ -172,7 +175,7 @@ static void test_witnesses_stay_in_their_case(void **state) {
     snprintf(path, sizeof path, "%s", world_file(world, "records.json", ""));
     world_must(world, A, "case export Wren %s --record %s", path, witness);
     assert_int_equal(world_ask(world, A, "publish %s --to b --tlp amber", path), 3);
-    assert_non_null(strstr(world_blamed(world), "person.role"));
+    assert_non_null(strstr(world_said(world), "person.role"));
     world_must(world, A, "publish %s --to c --tlp amber", path);
     world_run(world, 5 * SECOND);
     assert_true(!world_holds(world, B, "Musterkind") && police_says(world, C, "search 'Mila Musterkind'", "witness, minor"));
@@ -204,7 +207,10 @@ static void test_case_warns_before_it_ends(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
-                                       world_test(test_tasks_and_requests), world_test(test_correction_names_and_mends_the_rest), world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case), world_test(test_case_warns_before_it_ends)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
+        world_test(test_tasks_and_requests),          world_test(test_correction_names_and_mends_the_rest),
+        world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case),
+        world_test(test_case_warns_before_it_ends)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -263,7 +263,7 @@ static enum outcome options_read(struct adding *adding) {
     if (!pack_utf8_valid(dealing_value(invocation, "text"))) return command_usage(invocation, "--text is not UTF-8");
     adding->options = (struct intake_options){.now_ms = clock_wall_ms(),
                                               .columns = &adding->columns,
-.own_records = true,
+                                              .own_records = true,
                                               .context = adding,
                                               .accept = on_accept,
                                               .refuse = on_refuse,

@@ -55,11 +55,13 @@ static enum outcome one_mark(struct client *client, struct marking *marking, str
     const struct bytes name = asked_text(client->invocation->arguments[1]);
     marking->id = id;
     buf_clear(&marking->marked);
-    const enum outcome outcome = id.size > 0 && name.size > 0 ? own_records_each(client, name, id, record_mark, marking) : OUTCOME_SUCCESS;
+    const enum outcome outcome =
+        id.size > 0 && name.size > 0 ? own_records_each(client, name, id, record_mark, marking) : OUTCOME_SUCCESS;
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (marking->marked.size > 0) return own_record_replace(client, name, bytes_of_buf(&marking->marked));
-    return command_fail(client->invocation, OUTCOME_NOT_FOUND, "the case has no record '%.*s': `comity case show` lists the whole ids",
-                        (int)id.size, (const char *)id.data);
+    return command_fail(client->invocation, OUTCOME_NOT_FOUND,
+                        "the case has no record '%.*s': `comity case show` lists the whole ids", (int)id.size,
+                        (const char *)id.data);
 }
 
 enum outcome case_mark(const struct invocation *invocation) {
@@ -76,7 +78,8 @@ enum outcome case_mark(const struct invocation *invocation) {
     for (uint32_t left = marking.part_count; outcome == OUTCOME_SUCCESS && left > 0; left--)
         outcome = one_mark(&client, &marking, pack_read_str(&ids));
     roles_text(&words, marking.roles);
-    document_map(&document, KEY("record", invocation->arguments[2]), KEY("role", words.size > 0 ? bytes_of_buf(&words) : bytes_of_text("none")));
+    document_map(&document, KEY("record", invocation->arguments[2]),
+                 KEY("role", words.size > 0 ? bytes_of_buf(&words) : bytes_of_text("none")));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
     client_close(&client);
     struct buf *const buffers[] = {&words, &document, &parts, &marking.parts, &marking.marked};

@@ -126,7 +126,7 @@ static const struct command_verb verbs[] = {{"open", "NAME", open_run},
                                             {"find", "VALUE", find_run},
                                             {"export", "NAME [FILE]", export_run},
                                             {"mark", "NAME RECORD", case_mark},
-{"remove", "NAME RECORD", remove_run},
+                                            {"remove", "NAME RECORD", remove_run},
                                             {"close", "NAME", close_run},
                                             {"erase", "NAME", erase_run},
                                             {0}};
@@ -150,10 +150,9 @@ static const struct command_option options[] = {
 
 const struct command cmd_case = {
     .name = "case",
-    .synopsis =
-        "open NAME [--purpose NAME] [--legal-basis TEXT] [--retain-until TIME] | add NAME [FILE] [--value VALUE] |\n"
-        "       list | show NAME | find VALUE | export NAME [FILE] [--record RECORD] | mark NAME RECORD --role ROLE |\n"
-        "       remove NAME RECORD | close NAME | erase NAME --reason TEXT",
+    .synopsis = "open NAME [--purpose NAME] [--legal-basis TEXT] [--retain-until TIME] | add NAME [FILE] [--value VALUE] |\n"
+                "       list | show NAME | find VALUE | export NAME [FILE] [--record RECORD] | mark NAME RECORD --role ROLE |\n"
+                "       remove NAME RECORD | close NAME | erase NAME --reason TEXT",
     .summary = "keep records for this agency alone, and learn when a partner's object meets one",
     .details =
         "Own records are copied to this agency's other nodes, and to nobody else. They enter no feed, list, score or sighting.\n"

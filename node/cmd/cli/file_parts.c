@@ -76,9 +76,10 @@ static void link_put(struct json_out *json, const char *file_id, const char *oth
     json_out_object_end(json);
 }
 
-static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, struct bytes content) {
+static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, struct bytes content,
+                       char id[static FILE_ID_BYTES]) {
     const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
-    char ids[FILE_OBJECT_PARTS_MAX][64], id[64];
+    char ids[FILE_OBJECT_PARTS_MAX][64];
     const char *slash = strrchr(path, '/');
     struct json_out json = json_out_of(out);
     size_t count = 0;
@@ -119,7 +120,8 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
     json_out_object_end(&json);
 }
 
-static enum outcome file_read(const struct invocation *invocation, const char *path, struct buf *out) {
+enum outcome file_parts_read(const struct invocation *invocation, const char *path, struct buf *out,
+                             char id[static FILE_ID_BYTES]) {
     struct buf content = {0};
     const int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
     enum outcome outcome = OUTCOME_SUCCESS;
@@ -137,7 +139,7 @@ static enum outcome file_read(const struct invocation *invocation, const char *p
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
     else
-        bundle_put(invocation, out, path, bytes_of_buf(&content));
+        bundle_put(invocation, out, path, bytes_of_buf(&content), id);
     if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
@@ -159,7 +161,7 @@ enum outcome file_parts_option(const struct invocation *invocation, const char *
     if (!file && (command_has(invocation, "about") || command_has(invocation, "linked-to")))
         return command_usage(invocation, "--about and --linked-to describe a photograph or document: give --file too");
     enum outcome outcome = file_parts_links_check(invocation);
-    if (outcome == OUTCOME_SUCCESS && file) outcome = file_read(invocation, path, out);
+    if (outcome == OUTCOME_SUCCESS && file) outcome = file_parts_read(invocation, path, out, (char[FILE_ID_BYTES]){0});
     if (outcome != OUTCOME_SUCCESS) buf_free(out);
     return outcome;
 }

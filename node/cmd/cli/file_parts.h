@@ -21,6 +21,10 @@ enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
 
 /* Checks the values of --about and --linked-to. */
 enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
+/* Appends a STIX bundle with the objects that represent the file at `path`, and gives the id of the one that names it. */
+#define FILE_ID_BYTES 64
+enum outcome file_parts_read(const struct invocation *invocation, const char *path, struct buf *out,
+                             char id[static FILE_ID_BYTES]) MUST_USE;
 /* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the
    reason and appends nothing. */
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) MUST_USE;

@@ -152,10 +152,14 @@ static struct schema_list chosen_read(const struct invocation *invocation, struc
 enum outcome own_records_bundle(struct client *client, struct bytes name, struct buf *out) {
     const struct export_options options = {.format = &export_stix, .sink = {out, text_begin, text_take}, .now_ms = clock_wall_ms()};
     struct buf ids = {0};
-    struct bundling bundling = {.work = export_new(&options), .invocation = client->invocation, .name = name, .chosen = chosen_read(client->invocation, &ids)};
+    struct bundling bundling = {.work = export_new(&options),
+                                .invocation = client->invocation,
+                                .name = name,
+                                .chosen = chosen_read(client->invocation, &ids)};
     enum outcome outcome =
         bundling.work && answer_reader_init(&bundling.reader) == OK ? OUTCOME_SUCCESS : client_lost(client, ERR_MEMORY);
-    if (outcome == OUTCOME_SUCCESS && name.size > 0) outcome = own_records_each(client, name, bytes_of(NULL, 0), bundle_add, &bundling);
+    if (outcome == OUTCOME_SUCCESS && name.size > 0)
+        outcome = own_records_each(client, name, bytes_of(NULL, 0), bundle_add, &bundling);
     if (outcome == OUTCOME_SUCCESS) outcome = chosen_add(client, &bundling, bundling.chosen);
     struct buf parts = bundling.parts;
     bundling.parts = (struct buf){0};

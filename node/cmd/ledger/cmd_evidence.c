@@ -8,11 +8,13 @@
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/cli/recall_notice.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/ledger/standing_hold.h"
 #include "node/control/evidence_file.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/values/stixid.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -101,9 +103,15 @@ static enum outcome export_object(const struct invocation *invocation) {
 /* Asks the node to place or lift an evidence hold on the object, as `verb` says, and prints the result. */
 static enum outcome tell(const struct invocation *invocation, struct client *client, const char *verb, struct bytes id,
                          const char *text) {
+    const size_t prefix = strlen(STANDING_PREFIX);
+    uint64_t done = 1;
+    if (strcmp(verb, "hold") != 0 && id.size > prefix && memcmp(id.data, STANDING_PREFIX, prefix) == 0 && stixid_type(id).size == 0)
+        return standing_hold_end(client, id);
     enum outcome outcome =
-        client_exchange(client, QUESTION(EVIDENCE, ask_noted, asked_text(verb), id, asked_text(text)), NULL, NULL, NULL);
-    if (outcome == OUTCOME_SUCCESS) {
+        client_counts(client, QUESTION(EVIDENCE, ask_noted, asked_text(verb), id, asked_text(text)), NULL, NULL, &done, 1);
+    if (outcome == OUTCOME_SUCCESS && !done) {
+        command_fail(invocation, outcome, "note: a standing hold still keeps %.*s", (int)id.size, (const char *)id.data);
+    } else if (outcome == OUTCOME_SUCCESS) {
         struct buf out = {0};
         buf_put_format(&out, strcmp(verb, "hold") == 0 ? "%.*s is kept as evidence\n" : "%.*s is no longer kept\n", (int)id.size,
                        (const char *)id.data);
@@ -158,19 +166,37 @@ static enum outcome parts_add(struct client *client, struct finding *finding) {
     return outcome;
 }
 
+/* Sets or releases the standing hold. *done false: the objects that match the filter now are meant, one by one. */
+static enum outcome standing_change(struct client *client, const struct ask_standing_hold *standing, bool hold, bool *done) {
+    uint64_t count = 0;
+    *done = hold && standing_possible(standing);
+    if (*done) return standing_hold_set(client, standing);
+    if (hold) return command_fail(client->invocation, OUTCOME_SUCCESS, "note: such a filter keeps nothing that comes later");
+    const enum outcome outcome = standing_holds_release(client, standing, &count);
+    *done = count > 0 || standing->scope != HOLD_FILTER;
+    if (outcome != OUTCOME_SUCCESS || count > 0 || !*done) return outcome;
+    return command_fail(client->invocation, OUTCOME_NOT_FOUND,
+                        "no standing hold covers just that: `comity evidence list` shows them");
+}
+
 static enum outcome holds_change(const struct invocation *invocation) {
     const char *verb = invocation->arguments[0], *filter = command_value(invocation, "filter");
     const bool hold = strcmp(verb, "hold") == 0;
     const char *text = command_value(invocation, hold ? "order" : "reason");
     struct client client = {.link.channel.fd = -1};
     struct finding finding = {0};
-    if ((filter != NULL) == (invocation->argument_count > 1))
+    struct ask_standing_hold standing;
+    bool done = false;
+    enum outcome worst = standing_options(invocation, &standing);
+    if (worst != OUTCOME_SUCCESS) return worst;
+    if ((standing.what.size > 0) == (invocation->argument_count > 1))
         return command_usage(invocation, "which object? Give its id, as `comity search` shows it");
     if (!text || !*text)
         return command_usage(invocation, hold ? "name the court's order: --order TEXT; the ledger records it"
                                               : "give a reason: --reason TEXT; the ledger records it");
-    enum outcome worst = client_open(&client, invocation);
-    if (worst == OUTCOME_SUCCESS && filter) worst = ids_find(invocation, &client, filter, &finding);
+    worst = client_open(&client, invocation);
+    if (worst == OUTCOME_SUCCESS && standing.what.size > 0) worst = standing_change(&client, &standing, hold, &done);
+    if (worst == OUTCOME_SUCCESS && filter && !done) worst = ids_find(invocation, &client, filter, &finding);
     for (size_t i = 1; i < invocation->argument_count; i++, finding.count++)
         pack_write_str(&finding.ids, bytes_of_text(invocation->arguments[i]));
     if (worst == OUTCOME_SUCCESS) worst = parts_add(&client, &finding);
@@ -186,9 +212,16 @@ static enum outcome holds_change(const struct invocation *invocation) {
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "holds",
-                      "OBJECT: object, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by", NULL,
-                      "Nothing is kept as evidence.\n");
+    if (print_table(out, document, "standing",
+                    "STANDING HOLD: hold, ON: scope, WHAT: what, OBJECTS: objects, SINCE: since_ms, ORDER: order, BY: by",
+                    NULL) > 0)
+        buf_put_text(out, "\n");
+    const enum err err = print_list(
+        out, document, "holds", "OBJECT: object, SINCE: since_ms, VERSIONS: versions, WITHDRAWN: withdrawn, ORDER: order, BY: by",
+        NULL, "Nothing is kept as evidence.\n");
+    const uint64_t more = document_number(document, "count") - document_count(document, "holds");
+    if (more > 0) buf_put_format(out, "and %" PRIu64 " more\n", more);
+    return err;
 }
 
 static enum outcome holds_list(const struct invocation *invocation) {
@@ -208,12 +241,16 @@ static const struct command_option options[] = {
     {"order", "TEXT", "hold: the court order, such as its file number"},
     {"reason", "TEXT", "export, release: the reason for the export, or why the hold ends"},
     {"filter", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},
+    {"group", "NAME", "hold, release: all objects of this group"},
+    {"case", "NAME", "hold, release: the own records of this case, and the objects that name it"},
+    {"about", "VALUE|NAME", "hold, release: all objects and own records that have this value or person"},
     {0},
 };
 
 const struct command cmd_evidence = {
     .name = "evidence",
     .synopsis = "export OBJECT-ID [FILE] [--out FILE] | hold OBJECT-ID... --order TEXT | hold --filter FILTER --order TEXT |\n"
+                "                hold --group NAME --order TEXT | hold --case NAME --order TEXT |\n"
                 "                release OBJECT-ID... --reason TEXT | list",
     .summary = "keep objects for a court, and export them with their authors' signatures",
     .details =
@@ -224,7 +261,9 @@ const struct command cmd_evidence = {
         "`hold` keeps a sealed copy until `release`. If the author recalls the object, if it expires, if its group ends or if it\n"
         "is erased here, nobody can find it any more, but `export` still writes it. The author is notified that the object is\n"
         "kept under a court order. Anyone who may use this node's commands may set and release holds; the ledger records each\n"
-        "such action.",
+        "such action. An own record can be held like an object.\n"
+        "A hold with --filter, --group, --case or --about is standing: it also covers what comes later. `release` takes the same\n"
+        "option, or the hold's name from `list`.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

@@ -201,6 +201,7 @@ static const struct command_option options[] = {
     {"reason", "TEXT", "erase, subject, show, transfers: the reason, which the ledger records"},
     {"similar", NULL, "erase: also objects that have the name only in another spelling, on this node; read them first"},
     {"answer", "FILE", "subject: write the answer to the person as HTML; passages that may have to be withheld are marked"},
+    {"neutral", NULL, "subject: with --answer, write a letter that neither confirms nor denies that data are held"},
     {"passphrase-file", "FILE", "for a stopped node: take the passphrase from FILE instead of the terminal"},
     {0},
 };
@@ -208,7 +209,7 @@ static const struct command_option options[] = {
 const struct command cmd_ledger = {
     .name = "ledger",
     .synopsis = "show [--since T] [--until T] [--kind K] [--to NAME] [--objects] | verify |\n"
-                "              export FILE [--since T] [--until T] | subject VALUE [--answer FILE] |\n"
+                "              export FILE [--since T] [--until T] | subject VALUE [--answer FILE [--neutral]] |\n"
                 "              erase VALUE --reason TEXT [--similar] | transfers [--since T] [--until T] [--to NAME]",
     .summary = "show, verify and export the record of disclosures, received objects, queries and actions",
     .details =

@@ -3,16 +3,21 @@
 #include "node/cmd/ledger/cmd_ledger.h"
 
 #include "gossip/records/marks.h"
+#include "gossip/statements/inquiry.h"
 #include "gossip/statements/share.h"
 #include "node/base/clock.h"
+#include "node/cmd/ledger/plain_words.h"
 #include "node/control/requests_sharing.h"
 #include "node/formats/json/document.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/ledger/subject.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/runtime/records.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
+#include "node/formats/stix/person_record.h"
+#include "node/formats/stix/references.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -23,8 +28,11 @@ struct letter {
     struct jsonwalk *walk;
     struct buf out;
     struct buf permissions; /* the node's list of permissions to pass objects on */
-    char key[64];           /* the key of the JSON value that comes next */
-    bool passed_over;       /* the current JSON key is a technical one, so its value is left out of the answer to the person */
+    struct buf key;         /* the plain name of the JSON value that comes next */
+    bool passed_over;       /* that value is technical, and left out of the answer to the person */
+    bool earlier;           /* it belongs to an earlier version */
+    bool fields;            /* the object has a person's fields one by one, so its contact details say nothing more */
+    struct buf lines;       /* hashes of the lines that the object has so far */
     const char *reason;     /* why the object's content may have to be withheld; null: no reason */
 };
 
@@ -60,34 +68,34 @@ static void moment_put(struct buf *out, const char *name, uint64_t ms) {
 
 /* --- the object's properties that mean something to a lay reader --- */
 
-static void on_key(void *context, struct bytes key) {
-    static const char *const technical[] = {"id",
-                                            "type",
-                                            "spec_version",
-                                            "created_by_ref",
-                                            "object_marking_refs",
-                                            "pattern_type",
-                                            "pattern_version",
-                                            "lang",
-                                            "revoked",
-                                            "extension_type",
-                                            "x_comity_parts",
-                                            "x_comity_corrected",
-                                            NULL};
-    struct letter *letter = context;
-    letter->passed_over = false;
-    for (size_t i = 0; technical[i]; i++) letter->passed_over |= bytes_equal_text(key, technical[i]);
-    snprintf(letter->key, sizeof letter->key, "%.*s", (int)(key.size < sizeof letter->key ? key.size : sizeof letter->key - 1),
-             (const char *)key.data);
+static void key_set(struct letter *letter, struct bytes key) {
+    buf_clear(&letter->key);
+    letter->passed_over = !plain_property(&letter->key, key) || (letter->fields && bytes_equal_text(key, "contact_information"));
+}
+
+static void on_key(void *letter, struct bytes key) { key_set(letter, key); }
+
+static bool said_before(struct letter *letter, struct bytes value) {
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity-letter", bytes_of_buf(&letter->key), value);
+    for (size_t at = 0; at < letter->lines.size; at += HASH_BYTES)
+        if (memcmp(letter->lines.data + at, hash, HASH_BYTES) == 0) return true;
+    buf_put_raw(&letter->lines, hash, HASH_BYTES);
+    return false;
 }
 
 static void on_string(void *context, struct bytes value) {
     struct letter *letter = context;
     struct buf name = {0};
-    if (letter->passed_over) return;
-    text_put(&name, bytes_of_text(letter->key));
+    uint64_t ms;
+    if (moment_parse(&ms, value)) value.size = sizeof "2026-01-31" - 1;
+    if (references_is_id(value)) value = bytes_of_text("another record");
+    if (letter->passed_over || said_before(letter, value)) return;
+    if (letter->earlier) buf_put_text(&name, "earlier: ");
+    text_put(&name, bytes_of_buf(&letter->key));
     buf_put_u8(&name, 0);
     if (!name.failed) line_put(&letter->out, (const char *)name.data, value, letter->reason);
+    letter->out.failed |= name.failed;
     buf_free(&name);
 }
 
@@ -100,16 +108,26 @@ static void on_bracket(void *context, bool object) {
     (void)object;
 }
 
+static void member_put(struct letter *letter, const char *key, struct bytes value) {
+    key_set(letter, bytes_of_text(key));
+    if (value.size > 0) on_string(letter, value);
+}
+
 static void words_put(struct letter *letter, const struct item *item) {
     struct jsonwalk_fault fault;
+    struct inquiry inquiry;
     struct buf scratch = {0};
     const size_t before = letter->out.size;
     const struct bytes words = ledger_words(item, &scratch);
-    letter->passed_over = false;
-    letter->key[0] = 0;
-    if (statement_is(item->type) || jsonwalk_run(letter->walk, words, letter, &fault) != OK) {
+    letter->fields = jsonpick_exists(words, "extensions." PERSON_EXTENSION);
+    key_set(letter, bytes_of_text("description"));
+    if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
+        member_put(letter, "request_kind", bytes_of_text(inquiry_kind_name(inquiry.kind)));
+        member_put(letter, "about", inquiry.about_text);
+        member_put(letter, "question", inquiry.text);
+    } else if (statement_is(item->type) || jsonwalk_run(letter->walk, words, letter, &fault) != OK) {
         letter->out.size = before;
-        line_put(&letter->out, "text", words, letter->reason);
+        member_put(letter, "description", words);
     }
     buf_free(&scratch);
 }
@@ -119,6 +137,7 @@ static void words_put(struct letter *letter, const struct item *item) {
 static const char *reason_of(const struct letter *letter, const struct held *held, const struct item *item,
                              const struct marks *marks) {
     if (strcmp(held->author, letter->subject->source.own.card.agency.name) != 0) return "another agency's: ask it first";
+    if (held->linked) return "it names this person's record or number, and not the name: is it about this person?";
     if (held->own_record) return "an own record of a case: could disclosure harm the investigation?";
     if (marks->level_count > 0) return "classified";
     if (marks->police) return "police data: could disclosure harm an investigation, a prosecution or somebody's safety?";
@@ -143,6 +162,22 @@ static bool passes_on(const struct letter *letter, const struct held *other, con
     bool passed_on;
     return is_ours(letter, other) && object_of(other, &item, &passed_on) && passed_on && bytes_equal(item.id, object->id) &&
            item.modified_ms == object->modified_ms;
+}
+
+/* Are both versions or copies of one object, or the same own record? */
+static bool same_thing(const struct held *one, const struct held *other) {
+    struct item first, second;
+    bool passed_on[2];
+    if (one->thing != other->thing || one->own_record != other->own_record || strcmp(one->author, other->author) != 0) return false;
+    if (!object_of(one, &first, &passed_on[0]) || !object_of(other, &second, &passed_on[1])) return false;
+    return passed_on[0] == passed_on[1] && bytes_equal(first.id, second.id) &&
+           (!one->own_record || bytes_equal(first.marks, second.marks));
+}
+
+static uint64_t version_ms(const struct held *held) {
+    struct item item;
+    bool passed_on;
+    return object_of(held, &item, &passed_on) ? item.modified_ms : 0;
 }
 
 static void names_add(const struct letter *letter, struct buf *names, struct buf *ids, struct bytes readers) {
@@ -189,7 +224,8 @@ static void readers_put(struct letter *letter, const struct held *held, const st
     struct buf readers = {0}, ids = {0};
     names_add(letter, &readers, &ids, bytes_of_buf(&held->readers));
     for (size_t i = 0; i < subject->held_count && !held->own_record; i++)
-        if (subject->held[i].readers.size > 0 && passes_on(letter, &subject->held[i], item))
+        if (subject->held[i].readers.size > 0 &&
+            (same_thing(held, &subject->held[i]) || passes_on(letter, &subject->held[i], item)))
             names_add(letter, &readers, &ids, bytes_of_buf(&subject->held[i].readers));
     /* An own record gets the line "given to" only if no agency got any data on the subject. What was sent from the record is a
        separate object, which is listed with its own recipients, or has been erased. */
@@ -209,16 +245,31 @@ static void readers_put(struct letter *letter, const struct held *held, const st
     buf_free(&onward.words);
 }
 
-/* The message by which this agency passed an object on is listed with that object, if the object is still held. */
+/* An object is listed once, by its newest version. The message by which this agency passed an object on is listed with that object, if the object is still held. */
 static bool is_listed(const struct letter *letter, const struct held *held) {
     struct item item, other;
     bool passed_on, other_passed_on;
     if (!object_of(held, &item, &passed_on)) return false;
+    for (const struct held *one = letter->subject->held; one < letter->subject->held + letter->subject->held_count; one++) {
+        if (one == held || one->named != held->named || !same_thing(one, held)) continue;
+        if (version_ms(one) > item.modified_ms || (version_ms(one) == item.modified_ms && one < held)) return false;
+    }
     for (size_t i = 0; passed_on && is_ours(letter, held) && i < letter->subject->held_count; i++) {
         const struct held *one = &letter->subject->held[i];
         if (!is_ours(letter, one) && object_of(one, &other, &other_passed_on) && passes_on(letter, held, &other)) return false;
     }
     return true;
+}
+
+/* What only the other stored versions say. */
+static void earlier_put(struct letter *letter, const struct held *held) {
+    struct item item;
+    bool passed_on;
+    letter->earlier = true;
+    for (const struct held *one = letter->subject->held; one < letter->subject->held + letter->subject->held_count; one++)
+        if (one != held && one->named == held->named && same_thing(one, held) && object_of(one, &item, &passed_on))
+            words_put(letter, &item);
+    letter->earlier = false;
 }
 
 static void object_put(struct letter *letter, const struct held *held, unsigned number) {
@@ -229,9 +280,11 @@ static void object_put(struct letter *letter, const struct held *held, unsigned 
     if (!object_of(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);
     buf_put_format(&letter->out, "<h2>%u. ", number);
-    text_put(&letter->out, statement_is(item.type) ? bytes_of_text("request for information") : item.type);
+    text_put(&letter->out, bytes_of_text(plain_type(item.type)));
     buf_put_text(&letter->out, "</h2>\n<table>\n");
+    buf_clear(&letter->lines);
     words_put(letter, &item);
+    earlier_put(letter, held);
     line_put(&letter->out, "from", bytes_of_text(held->author), letter->reason);
     moment_put(&letter->out, "held since", held->arrived_ms);
     for (size_t i = 0; i < marks.purposes.count; i++) {
@@ -300,17 +353,32 @@ static void gone_put(struct letter *letter) {
     buf_free(&ids);
 }
 
+static void head_put(struct buf *out, const struct subject *subject) {
+    buf_put_text(out, "<table>\n");
+    line_put(out, "from", bytes_of_text(subject->source.own.card.agency.name), NULL);
+    line_put(out, "asked about", bytes_of_text(subject->value), NULL);
+    moment_put(out, "date", clock_wall_ms());
+    buf_put_text(out, "</table>\n");
+}
+
+/* The file is the same whatever is stored, down to its last byte: a frame for the officer could be sent along by mistake. */
+static void neutral_put(struct buf *out, const struct subject *subject) {
+    buf_put_text(out, HEAD);
+    head_put(out, subject);
+    buf_put_text(out,
+                 "<p>We can neither confirm nor deny that we hold data about you. This answer does not mean that we do, nor that "
+                 "we do not. The law allows it: <mark>(name the provision)</mark>.</p>\n"
+                 "<p>You may ask the supervisory authority to check for you whether data about you are handled lawfully, and you "
+                 "may complain to it: <mark>(its name and address)</mark>. You may also go to court.</p>\n");
+}
+
 static void letter_put(struct letter *letter) {
     const struct subject *subject = letter->subject;
     struct buf *out = &letter->out;
     char place[SUBJECT_PLACE_BYTES];
     buf_put_text(out, HEAD);
     buf_put_text(out, BEFORE);
-    buf_put_text(out, "<table>\n");
-    line_put(out, "from", bytes_of_text(subject->source.own.card.agency.name), NULL);
-    line_put(out, "asked about", bytes_of_text(subject->value), NULL);
-    moment_put(out, "date", clock_wall_ms());
-    buf_put_text(out, "</table>\n");
+    head_put(out, subject);
     if (objects_put(letter, true) == 0) buf_put_text(out, "<p>No data about you were found.</p>\n");
     gone_put(letter);
     buf_put_text(out, BEHIND);
@@ -335,12 +403,17 @@ enum outcome ledger_answer(const struct subject *subject, const char *path) {
         client_fetch(subject->invocation, QUESTION(PERMISSION, ask_number, VERB_PERMISSION_LIST), &letter.permissions);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, subject->invocation, path);
     if (outcome == OUTCOME_SUCCESS) {
-        letter_put(&letter);
+        if (command_has(subject->invocation, "neutral"))
+            neutral_put(&letter.out, subject);
+        else
+            letter_put(&letter);
         private_file_write(&file, &letter.out);
     }
     outcome = private_file_finish(&file, outcome);
     jsonwalk_free(letter.walk);
     buf_free(&letter.out);
     buf_free(&letter.permissions);
+    buf_free(&letter.key);
+    buf_free(&letter.lines);
     return outcome;
 }

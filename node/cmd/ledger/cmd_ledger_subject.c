@@ -159,8 +159,10 @@ enum outcome ledger_subject(const struct invocation *invocation, const char *val
     struct subject subject;
     struct buf out = {0};
     const char *path = command_value(invocation, "answer");
+    if (!path && command_has(invocation, "neutral")) return command_usage(invocation, "--neutral is a form of --answer FILE");
     enum outcome outcome = subject_open(&subject, invocation, value, path != NULL);
     if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&subject);
+    if (outcome == OUTCOME_SUCCESS && path) outcome = subject_links(&subject);
     if (outcome == OUTCOME_SUCCESS && path) outcome = ledger_answer(&subject, path);
     if (outcome == OUTCOME_SUCCESS) {
         (invocation->json ? answer_put_json : answer_put_text)(&out, &subject);

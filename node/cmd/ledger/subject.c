@@ -2,6 +2,7 @@
 
 #include "gossip/records/marks.h"
 #include "gossip/records/proof.h"
+#include "gossip/statements/share.h"
 #include "node/control/requests_ledger.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/control/answer.h"
@@ -12,6 +13,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/base/moment.h"
 #include "node/formats/json/document.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/text/person.h"
 
 #include <stdio.h>
@@ -162,6 +164,7 @@ static enum outcome kept_ask(struct subject *subject) {
     struct buf document = {0};
     enum outcome outcome = client_document(client, QUESTION(EVIDENCE, ask_verb, asked_text("list")), &document);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "holds", hold_note, &keeping);
+    subject->more |= document_number(bytes_of_buf(&document), "count") > document_count(bytes_of_buf(&document), "holds");
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&keeping.ids));
     for (uint32_t i = 0; i < keeping.count && outcome == OUTCOME_SUCCESS; i++)
         outcome = client_exchange(client, QUESTION(EVIDENCE, ask_named, asked_text("export"), pack_read_str(&ids)), kept_take,
@@ -202,9 +205,9 @@ static enum outcome held_ask(struct subject *subject) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     subject->more = counts[1] != 0;
     outcome = texts_ask(subject);
-    if (outcome == OUTCOME_SUCCESS) outcome = kept_ask(subject);
     if (outcome == OUTCOME_SUCCESS && asked_text(subject->value).size > 0)
         outcome = own_records_each(&subject->source.client, bytes_of(NULL, 0), asked_text(subject->value), record_take, subject);
+    if (outcome == OUTCOME_SUCCESS) outcome = kept_ask(subject);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
     return OUTCOME_SUCCESS;
@@ -376,6 +379,83 @@ enum outcome subject_nodes(struct subject *subject) {
     if (subject->held_count > 1) qsort(subject->held, subject->held_count, sizeof *subject->held, held_compare);
     if (outcome == OUTCOME_SUCCESS && subject->memory_failed)
         outcome = command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    return outcome;
+}
+
+/* --- what is about the person without the name --- */
+
+#define LINKS_MAX 32 /* ids and identifiers that are searched for */
+
+struct links {
+    struct buf texts; /* each with a zero byte behind it */
+    size_t count;
+};
+
+static void link_add(struct links *links, struct bytes text) {
+    for (size_t at = 0; at < links->texts.size; at += strlen((const char *)links->texts.data + at) + 1)
+        if (bytes_equal_text(text, (const char *)links->texts.data + at)) return;
+    if (memchr(text.data, 0, text.size) || links->count++ >= LINKS_MAX) return;
+    buf_put(&links->texts, text);
+    buf_put_u8(&links->texts, 0);
+}
+
+static void identifier_link(void *links, const struct particular *particular) {
+    struct buf text = {0};
+    if (particular->kind != PARTICULAR_PERSON) particular_text(&text, particular);
+    if (text.size > 0) link_add(links, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static bool original_of(const struct held *held, struct item *item) {
+    struct share_facts facts;
+    if (item_decode(item, bytes_of_buf(&held->encoded)) != OK) return false;
+    return !bytes_equal_text(item->type, SHARE_TYPE) || share_read(&facts, item, item->text) == OK;
+}
+
+static void linked_take(struct subject *subject, struct held *found) {
+    struct item item;
+    if (!found->named || !original_of(found, &item) || !(about_is_notice(item.type) || statement_is(item.type))) return;
+    for (struct held *known = subject->held; known < subject->held + subject->held_count; known++) {
+        if (!bytes_equal(bytes_of_buf(&known->encoded), bytes_of_buf(&found->encoded))) continue;
+        known->linked |= !known->named;
+        known->named = true;
+        return;
+    }
+    struct held *place = held_new(subject);
+    if (!place) return;
+    *place = *found;
+    place->linked = true;
+    found->encoded = found->readers = (struct buf){0};
+    subject->held_count++;
+}
+
+enum outcome subject_links(struct subject *subject) {
+    struct links links = {0};
+    struct subject other;
+    struct item item;
+    uint8_t hash[HASH_BYTES];
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (const struct held *held = subject->held; held < subject->held + subject->held_count; held++) {
+        if (!held->named || !original_of(held, &item) || !person_record_type(item.type)) continue;
+        link_add(&links, item.id);
+        links.texts.failed |= !particulars_of_item(&item, identifier_link, &links);
+    }
+    subject->more |= links.count > LINKS_MAX;
+    for (size_t at = 0; outcome == OUTCOME_SUCCESS && at < links.texts.size;
+         at += strlen((const char *)links.texts.data + at) + 1) {
+        outcome = subject_open(&other, subject->invocation, (const char *)links.texts.data + at, subject->readers_wanted);
+        if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&other);
+        for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < other.held_count; i++) linked_take(subject, &other.held[i]);
+        subject->more |= other.more;
+        subject_close(&other);
+    }
+    for (struct held *held = subject->held; held < subject->held + subject->held_count; held++) {
+        hash_of(hash, "comity-letter", original_of(held, &item) ? item.id : bytes_of(NULL, 0), bytes_of(NULL, 0));
+        held->thing = get_be64(hash);
+    }
+    if (outcome == OUTCOME_SUCCESS && (links.texts.failed || subject->memory_failed))
+        outcome = command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    buf_free(&links.texts);
     return outcome;
 }
 

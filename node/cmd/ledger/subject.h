@@ -22,6 +22,8 @@ struct held {
     struct particular_match match; /* how closely the object matches the searched value or name, if the text scan found it */
     bool on_hold;                  /* a court order will keep a copy even after an erasure */
     bool kept;                     /* no longer searchable, but kept under a court order */
+    bool linked;                   /* it was found by the id or an identifier of the person's record */
+    uint64_t thing;                /* set by subject_links: a hash of the object's id */
     bool own_record;               /* it is kept under a case, and has no log entry */
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
@@ -68,6 +70,8 @@ struct subject {
 enum outcome subject_open(struct subject *subject, const struct invocation *invocation, const char *value, bool readers) MUST_USE;
 /* Adds the objects and ledger rows of this agency's other nodes. A node that does not answer is listed as not searched. */
 enum outcome subject_nodes(struct subject *subject) MUST_USE;
+/* Adds the requests, alerts and tasks that name one of the person's records by its id, or have one of its identifiers. */
+enum outcome subject_links(struct subject *subject) MUST_USE;
 void subject_close(struct subject *subject);
 
 /* Buffer size for the description of a data source that may contain personal data and was not searched. The function below iterates

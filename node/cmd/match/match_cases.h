@@ -4,7 +4,7 @@
 #define NODE_MATCH_CASES_H
 
 #include "node/cmd/cli/client.h"
-#include "node/engine/cases/multimap.h"
+#include "node/engine/runtime/multimap.h"
 #include "node/formats/values/logscan.h"
 
 /* Set `client`, and zero the rest. */

@@ -82,7 +82,7 @@ static const struct command_option options[] = {
 const struct command cmd_correct = {
     .name = "correct",
     .synopsis = "OBJECT-ID [FILE] [--set PROPERTY=VALUE] --reason TEXT | show OBJECT-ID |\n"
-"       rest WRONG [--right DATA] --reason TEXT",
+                "       rest WRONG [--right DATA] --reason TEXT",
     .summary = "correct a published object at everybody who has it; read a partner's correction",
     .details =
         "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"

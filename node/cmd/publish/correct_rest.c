@@ -52,7 +52,9 @@ struct rest {
 };
 
 static size_t carrier_count(const struct rest *rest) { return rest->carriers.size / sizeof(struct carrier); }
-static struct carrier *carrier_at(const struct rest *rest, size_t index) { return (struct carrier *)(void *)rest->carriers.data + index; }
+static struct carrier *carrier_at(const struct rest *rest, size_t index) {
+    return (struct carrier *)(void *)rest->carriers.data + index;
+}
 
 static void carriers_free(struct rest *rest) {
     for (size_t i = 0; i < carrier_count(rest); i++) {
@@ -153,8 +155,12 @@ static void record_make(struct buf *out, const struct rest *rest, const struct i
                                           .text = mended,
                                           .reason = dealing_value(rest->client.invocation, "reason"),
                                           .modified_ms = MAX(clock_wall_ms(), item->modified_ms + 1)};
-    const struct intake_options options = {
-        .format = INTAKE_STIX, .now_ms = clock_wall_ms(), .tlp = item->tlp, .context = out, .accept = item_keep, .refuse = refusal_pass};
+    const struct intake_options options = {.format = INTAKE_STIX,
+                                           .now_ms = clock_wall_ms(),
+                                           .tlp = item->tlp,
+                                           .context = out,
+                                           .accept = item_keep,
+                                           .refuse = refusal_pass};
     struct buf text = {0};
     if (!correction_write(&text, &correction)) mended = bytes_of_buf(&text);
     struct intake *intake = intake_new(&options);
@@ -190,7 +196,8 @@ static enum outcome carriers_find(struct rest *rest) {
     (void)!particulars_of_text(rest->mending.wrong, sought_put, &sought);
     const struct bytes value = sought.size > 0 ? bytes_of_buf(&sought) : rest->mending.wrong;
     enum outcome outcome = objects_find(rest, value);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_document(&rest->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &requests);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = client_document(&rest->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &requests);
     if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&requests), "requests", request_take, rest);
     if (outcome == OUTCOME_SUCCESS) outcome = own_records_each(&rest->client, bytes_of(NULL, 0), value, record_take, rest);
     buf_free(&sought);
@@ -215,7 +222,8 @@ static void rest_close(struct rest *rest) {
 
 static void row_put(struct rest *rest, const struct carrier *carrier, bool done) {
     document_row(&rest->rows, KEY("done", done), KEY("id", carrier->id), KEY("remedy", remedies[carrier->remedy].name),
-                 KEY("remedy_text", remedies[carrier->remedy].text), KEY("where", carrier->where), KEY("wrong", rest->mending.wrong));
+                 KEY("remedy_text", remedies[carrier->remedy].text), KEY("where", carrier->where),
+                 KEY("wrong", rest->mending.wrong));
 }
 
 /* --- after a correction --- */
@@ -280,7 +288,8 @@ static enum outcome remedy_apply(struct rest *rest, struct carrier *carrier) {
     const struct bytes reason = dealing_value(rest->client.invocation, "reason"), id = bytes_of_text(carrier->id);
     struct buf document = {0};
     enum outcome outcome = OUTCOME_REFUSED;
-    if (carrier->remedy == REMEDY_REVISE) return own_record_replace(&rest->client, bytes_of_text(carrier->where), bytes_of_buf(&carrier->mended));
+    if (carrier->remedy == REMEDY_REVISE)
+        return own_record_replace(&rest->client, bytes_of_text(carrier->where), bytes_of_buf(&carrier->mended));
     if (carrier->remedy == REMEDY_CORRECT) {
         const struct ask_correct ask = {.id = id,
                                         .reason = reason,

@@ -7,6 +7,7 @@
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/sharing/request_answer.h"
 #include "node/cmd/sharing/request_copy.h"
+#include "node/cmd/sharing/request_preserve.h"
 #include "node/control/requests_sharing.h"
 #include "node/formats/text/person.h"
 #include "node/formats/text/uuid.h"
@@ -58,10 +59,12 @@ static enum outcome send_read(const struct invocation *invocation, struct ask_re
     if (ask->asked.size == 0 || memchr(ask->asked.data, ',', ask->asked.size))
         return command_usage(invocation, "a request goes to one agency: --to NAME");
     enum outcome outcome = dealing_word(invocation, "kind", inquiry_kind_name, &kind);
+    if (kind == INQUIRY_KIND_PRESERVATION) urgency = INQUIRY_IMMEDIATE;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_word(invocation, "urgency", inquiry_urgency_name, &urgency);
     inquiry->kind = (uint8_t)kind, inquiry->urgency = (enum inquiry_urgency)urgency;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_moment(invocation, "deadline", true, &inquiry->deadline_ms);
-    if (inquiry->deadline_ms == 0) inquiry->deadline_ms = clock_wall_ms() + INQUIRY_SPAN_MS(inquiry->urgency);
+    if (inquiry->deadline_ms == 0 && (kind != INQUIRY_KIND_PRODUCTION || command_has(invocation, "copy")))
+        inquiry->deadline_ms = clock_wall_ms() + INQUIRY_SPAN_MS(inquiry->urgency);
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof texts / sizeof *texts; i++)
         outcome = text_option(invocation, texts[i].option, texts[i].bytes_max, texts[i].out);
     inquiry->about = about_of(command_value(invocation, "about"));
@@ -81,10 +84,15 @@ static enum err sent_words(struct buf *out, struct bytes document) {
 static enum outcome send_run(const struct invocation *invocation) {
     struct ask_request_send ask = {0};
     struct buf marks = {0}, document = {0};
+    struct attachments files = {0};
     enum outcome outcome = send_read(invocation, &ask, &marks);
+    if (outcome == OUTCOME_SUCCESS) outcome = request_options_read(invocation, &ask.inquiry, &files);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy")) outcome = request_copy_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
+    if (outcome == OUTCOME_SUCCESS && files.count > 0)
+        outcome = attachments_send(invocation, &files, ask.tlp, bytes_of_buf(&document));
+    attachments_free(&files);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))
         outcome = request_copy(invocation, document_string(bytes_of_buf(&document), "id"), &ask.inquiry);
     buf_free(&marks), buf_free(&document);
@@ -97,7 +105,9 @@ static enum outcome send_run(const struct invocation *invocation) {
 static void state_cell(struct buf *out, struct bytes row, struct bytes document) {
     struct bytes state = document_string(row, "state");
     (void)document;
-    if (bytes_equal_text(state, "acknowledged"))
+    if (document_number(row, "preserved_until_ms") != 0)
+        buf_put_text(out, document_number(row, "preserved_until_ms") < clock_wall_ms() ? "preservation ended" : "preserved");
+    else if (bytes_equal_text(state, "acknowledged"))
         buf_put_text(out, document_number(row, "seen_ms") ? "seen by a person" : "received");
     else
         buf_put(out, state);
@@ -126,6 +136,10 @@ static enum err one_words(struct buf *out, struct bytes document) {
                 "conditions, id, agency, asked: direction, kind, urgency, asked (UTC): asked_ms, received (UTC): received_ms, seen "
                 "(UTC): seen_ms, deadline (UTC): deadline_ms, takes longer: delay, about, question: text, purpose, legal basis: "
                 "legal_basis, state, answer: reason, objects");
+    print_facts(out, document,
+                "attached, follows, days to preserve: period_days, preserved until (UTC): preserved_until_ms, wished until (UTC): "
+                "wished_until_ms");
+    if (document_count(document, "attached") > 0) buf_put_text(out, "`comity get ID --out FILE` saves an attachment.\n");
     const struct bytes about = document_string(document, "about");
     if (!bytes_equal_text(document_string(document, "direction"), "asked of us")) return buf_result(out);
     if (about.size == 0) {
@@ -198,14 +212,26 @@ static enum outcome cancel_run(const struct invocation *invocation) { return tel
 
 /* --- the command --- */
 
-static const struct command_verb verbs[] = {
-    {"send", "", send_run},       {"list", "", list_run},       {"show", "ID", show_run},
-    {"take", "ID", take_run},     {"extend", "ID", extend_run}, {"answer", "ID [FILE]", answer_run},
-    {"refuse", "ID", refuse_run}, {"cancel", "ID", cancel_run}, {0}};
+static const struct command_verb verbs[] = {{"send", "", send_run},
+                                            {"list", "", list_run},
+                                            {"show", "ID", show_run},
+                                            {"take", "ID", take_run},
+                                            {"extend", "ID", extend_run},
+                                            {"answer", "ID [FILE]", answer_run},
+                                            {"refuse", "ID", refuse_run},
+                                            {"cancel", "ID", cancel_run},
+                                            {"preserve", "ID", request_preserve},
+                                            {0}};
 
 static const struct command_option options[] = {
     {"to", "NAME", "send: the agency to ask"},
-    {"kind", "KIND", "send: the kind of request: sample, context, subscriber, record-check, wanted, ..."},
+    {"kind", "KIND", "send: the kind of request: sample, context, subscriber, record-check, wanted, preservation, production, ..."},
+    {"attach", "FILE", "send: an order or another file that goes with the request; may be repeated"},
+    {"for", "SPAN", "send, preserve: for how long data are preserved; by default as the policy or the request says"},
+    {"follows", "ID", "send: of a request to produce data, the request under which they were preserved"},
+    {"filter", "FILTER", "preserve: hold what matches, instead of the request's subject; --group, --case and --about likewise"},
+    {"group", "NAME", "preserve: hold the objects of this group"},
+    {"order", "TEXT", "preserve: the domestic order for the hold; by default the request"},
     {"deadline", "TIME", "send: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now; by default the urgency sets it"},
     {"urgency", "URGENCY", "send: normal (7 days), urgent (3 days) or immediate (8 hours)"},
     {"about", "OBJECT-ID|VALUE", "send: the subject of the request"},
@@ -232,7 +258,7 @@ const struct command cmd_request = {
     .name = "request",
     .synopsis = "send --to NAME --kind KIND [--deadline TIME] [--copy NAME] | list | show ID | take ID |\n"
                 "       extend ID --by SPAN --reason TEXT | answer ID [FILE] [--text TEXT] [--record RECORD] [--none] |\n"
-                "       refuse ID --reason TEXT | cancel ID",
+                "       refuse ID --reason TEXT | cancel ID | preserve ID",
     .summary = "ask another agency for information, and answer other agencies' requests",
     .details =
         "The time limit of an urgency (8 hours, 3 days, 7 days) starts when the request is received; a deadline given as a date\n"
@@ -241,6 +267,12 @@ const struct command cmd_request = {
         "An answer is words, \"no record\", own records, a file with objects, or any other file (--file).\n"
         "The objects of an answer are published to the requester, who sees them with the request. Requests past their deadline\n"
         "are shown as overdue, and answers after the deadline as late.\n"
+        "An extension also moves the request's retention, unless the requester chose one, and as far as policy and agreements "
+        "allow.\n"
+        "`preserve` agrees to a request of the kind preservation: it sets a standing hold on the subject, and confirms until "
+        "when.\n"
+        "The requester is reminded before that period ends, and may ask for more with `extend`, or for the data with --kind\n"
+        "production --follows ID. Nothing is released by itself.\n"
         "States: draft (stored, not sent yet), sent, acknowledged, in-work, partly-answered, answered, refused, expired. A\n"
         "request that the requester cancels is cancel-sent, then cancelled once the other side has received the cancellation.",
     .prints_json = true,

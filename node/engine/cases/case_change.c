@@ -161,7 +161,8 @@ static enum err overwriting_check(struct engine *engine, struct case_row row) {
     struct item item;
     struct buf room = {0};
     const enum err err = record_take(engine, &row, &item, &room);
-    const bool overwrites = err == OK && case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
+    const bool overwrites =
+        err == OK && case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
     buf_free(&room);
     return overwrites ? acting_destroys(engine) : err;
 }

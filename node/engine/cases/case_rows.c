@@ -1,6 +1,7 @@
 #include "node/engine/cases/case_rows.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/cases/case_holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/acting.h"
@@ -178,6 +179,7 @@ static enum err row_store(struct engine *engine, struct store_batch *batch, cons
     if (err == OK && ((!held && row->kind != CASE_ROW_ERASURE && rows->live >= CASE_ROWS_MAX) ||
                       (grows && rows->bytes + encoded.size > CASE_ROWS_BYTES_MAX)))
         err = ERR_FULL;
+    if (err == OK && held) case_holds_keep(engine, batch, held, row->body.size > 0 ? TOMBSTONE_NEWER : TOMBSTONE_ERASURE);
     if (err == OK) err = entry_add(engine, number, bytes_of_buf(&encoded), from);
     if (err == OK) {
         name_of(name, number);
@@ -221,11 +223,17 @@ static void erased_drop(struct engine *engine, struct store_batch *batch, const 
     struct case_rows *rows = case_rows_of(engine);
     const struct case_entry *file = case_entry_find(engine, erasure->case_id, CASE_ROW_CASE, NULL);
     const uint64_t until_ms = file && file->row.changed_ms > erasure->changed_ms ? erasure->changed_ms : UINT64_MAX;
-    for (size_t i = 0; i < rows->count; i++) {
-        struct case_entry *entry = &rows->entries[i];
-        if (!entry->encoded || entry->row.kind == CASE_ROW_ERASURE || !of_case(&entry->row, erasure->case_id)) continue;
-        if (entry->row.changed_ms <= until_ms) entry_drop(rows, batch, entry);
-    }
+    /* Holds copy the records first, while they still have their case; the latest first, because a file follows its parts. */
+    for (int dropping = 0; dropping <= 1; dropping++)
+        for (size_t i = rows->count; i-- > 0;) {
+            struct case_entry *entry = &rows->entries[i];
+            if (!entry->encoded || entry->row.kind == CASE_ROW_ERASURE || !of_case(&entry->row, erasure->case_id)) continue;
+            if (entry->row.changed_ms > until_ms) continue;
+            if (dropping)
+                entry_drop(rows, batch, entry);
+            else
+                case_holds_keep(engine, batch, entry, TOMBSTONE_ERASURE);
+        }
 }
 
 static uint64_t erased_ms(const struct engine *engine, const uint8_t *case_id) {

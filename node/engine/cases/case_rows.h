@@ -8,7 +8,7 @@
 #define NODE_CASE_ROWS_H
 
 #include "gossip/codec/schema.h"
-#include "node/engine/cases/multimap.h"
+#include "node/engine/runtime/multimap.h"
 #include "node/engine/runtime/state.h"
 
 #define CASE_ID_BYTES       16

@@ -62,7 +62,7 @@ static void status_shown_free(struct status_shown *shown) {
 /* Appends an own record as a map for a reply. `match` says how it matches the value that was searched for; SUBJECT_ABSENT if there
    was no search. */
 static void record_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
- enum subject_match match, bool whole) {
+                       enum subject_match match, bool whole) {
     struct buf summary = {0}, conditions = {0}, roles = {0};
     struct status_shown status = {0};
     const struct item *item = &record->item;
@@ -72,7 +72,8 @@ static void record_put(struct buf *out, const struct sight *sight, const struct 
     roles_text(&roles, roles_of(item->text));
     document_map(out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
                  KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
-                 KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))), KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))), KEY("summary", bytes_of_buf(&summary)),
+                 KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))),
+                 KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))), KEY("summary", bytes_of_buf(&summary)),
                  KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
                  KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type));
     out->failed |= summary.failed || conditions.failed;

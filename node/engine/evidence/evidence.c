@@ -1,4 +1,6 @@
 #include "node/control/bodies.h"
+#include "node/control/requests_cases.h"
+#include "node/engine/cases/case_holds.h"
 #include "node/engine/evidence/evidence.h"
 
 #include "node/engine/blocking/sight.h"
@@ -7,6 +9,7 @@
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/notices.h"
+#include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
@@ -162,6 +165,7 @@ static void kept_answer(void *context, uint64_t cursor, const struct evidence_co
     struct exporting *exporting = context;
     for (size_t at = 0; at < exporting->live.size; at += 8)
         if (get_be64(exporting->live.data + at) == cursor) return;
+    if ((cursor & CASE_CURSOR) && exporting->client->principal.role != BY_LOGIN) return;
     if (kept_shown(exporting, copy)) version_answer(exporting, copy, gone_ms, cause);
 }
 
@@ -173,6 +177,7 @@ enum err evidence_export_ask(struct engine *engine, struct client *client, const
     ledger_access(engine, client, "evidence");
     ledger_access_asked(engine, client, 0, id);
     enum err err = live_answer(&exporting, id);
+    if (err == OK && exporting.count == 0) (void)case_holds_copies(engine, id, kept_answer, &exporting);
     if (err == OK && hold_find(engine, id, &hold, &number)) err = hold_copies(engine, number, kept_answer, &exporting);
     buf_free(&exporting.live);
     ledger_client_of(client)->look.shown += exporting.count;
@@ -194,7 +199,7 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     engine_settle(engine);
     struct found found = {0};
     enum err err = found_add(&found, engine, found_id(id));
-    if (err == OK && found.count == 0) err = ERR_NOT_FOUND;
+    if (err == OK && found.count == 0 && case_holds_copies(engine, id, NULL, NULL) == 0) err = ERR_NOT_FOUND;
     found_free(&found);
     if (err == OK) err = hold_set_here(engine, &hold);
     if (err != OK)
@@ -210,9 +215,11 @@ enum err evidence_lift_ask(struct engine *engine, struct client *client, const s
     const struct bytes id = ((const struct ask_noted *)frame->record)->name;
     struct hold hold;
     uint64_t number;
+    /* The other nodes hear of the end of a hold only if they were told of it. */
+    if (hold_find(engine, id, &hold, &number) && hold.derived) hold_told(engine, &hold);
     if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);
     enum err err = hold_lift_here(engine, id);
-    if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){1}, 1);
+    if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){!hold_find(engine, id, &hold, &number)}, 1);
     return server_refuse(client, err, "%.*s %s", (int)id.size, (const char *)id.data,
                          err == ERR_NOT_FOUND ? "is not on hold" : "cannot be released now: ask again");
 }
@@ -230,17 +237,30 @@ static void copy_count(void *context, uint64_t cursor, const struct evidence_cop
 enum err evidence_list_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct records *records = &recalls_of(engine)->holds;
     struct buf rows = {0};
+    struct document_rows standing_rows = {0};
     uint32_t count = 0;
-    for (size_t i = 0; i < records->count && rows.size < FRAME_BODY_BYTES_MAX - 128 * 1024; i++) {
+    standing_list(engine, &standing_rows);
+    for (size_t i = 0; i < records->count && rows.size + standing_rows.values.size < FRAME_BODY_BYTES_MAX - 128 * 1024; i++) {
         struct hold hold;
         uint64_t copies[2] = {0};
         if (!hold_read(&hold, records_at(records, i))) continue;
         if (hold_copies(engine, records->rows[i].number, copy_count, copies) != OK) continue;
-        document_map(&rows, KEY("by", hold.by), KEY("object", hold.id), KEY("order", hold.order), KEY("since_ms", hold.since_ms),
-                     KEY("versions", copies[0]), KEY("withdrawn", copies[1]));
+        char name[STANDING_NAME_BYTES];
+        const struct standing_row *standing =
+            hold.under.size >= STANDING_ID_BYTES ? standing_hold_find(engine, hold.under.data) : NULL;
+        if (standing && hold.derived) {
+            hold.by = standing->hold.by;
+            hold.order = standing->hold.order;
+        }
+        if (copies[0] == 0) copies[0] = case_holds_copies(engine, hold.id, NULL, NULL);
+        document_map(&rows, KEY("by", hold.by), KEY_IF(standing != NULL, KEY("hold", standing_hold_name(name, hold.under.data))),
+                     KEY("object", hold.id), KEY("order", hold.order), KEY("since_ms", hold.since_ms), KEY("versions", copies[0]),
+                     KEY("withdrawn", copies[1]));
         count++;
     }
-    reply(client, frame, KEY("count", records->count), KEY("holds", ((struct schema_list){count, bytes_of_buf(&rows)})));
+    reply(client, frame, KEY("count", records->count), KEY("holds", ((struct schema_list){count, bytes_of_buf(&rows)})),
+          KEY("standing", &standing_rows));
+    buf_free(&standing_rows.values);
     buf_free(&rows);
     return OK;
 }

@@ -10,6 +10,19 @@ struct client;
 struct engine;
 struct frame;
 
+/* --- standing_ask.c, hold_matters.c: standing holds --- */
+
+struct ask_standing_hold;
+struct document_rows;
+struct matter_visitor;
+struct standing_hold;
+
+/* Sets the hold that a client asks for; `hold` has the fields that do not follow from `ask`. An error comes with its message. */
+enum err standing_set(struct engine *engine, struct client *client, const struct ask_standing_hold *ask, struct standing_hold hold,
+                      uint8_t *id) MUST_USE;
+void standing_list(struct engine *engine, struct document_rows *rows);
+void hold_matters(struct engine *engine, const struct matter_visitor *visitor);
+
 /* --- hold_share.c: holds at all nodes of the agency --- */
 struct hold;
 /* hold_told notifies the agency's other nodes that an evidence hold was set at this node; hold_lift_told notifies them that a hold

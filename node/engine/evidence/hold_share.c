@@ -11,7 +11,7 @@
 
 void hold_told(struct engine *engine, const struct hold *hold) {
     struct buf text = {0};
-    hold_write(&text, hold);
+    hold_write(&text, &(struct hold){hold->id, hold->order, hold->by, .since_ms = hold->since_ms});
     if (!text.failed) access_say(engine, ACCESS_HOLD, hold->id, bytes_of_buf(&text), false);
     buf_free(&text);
 }
@@ -65,7 +65,7 @@ static void unfinished_do(struct engine *engine) {
     struct access_line line;
     struct hold hold;
     for (size_t i = records->count; i-- > 0;) {
-        if (!hold_read(&hold, records_at(records, i))) continue;
+        if (!hold_read(&hold, records_at(records, i)) || hold.derived) continue;
         if (!access_said(engine, ACCESS_HOLD, hold.id, &line))
             hold_told(engine, &hold);
         else if (line.text.size == 0 && hold_lift_here(engine, line.key) != OK)

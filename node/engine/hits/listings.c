@@ -25,8 +25,12 @@ struct listed_case *listed_case_of(const struct engine *engine, const uint8_t ca
 
 /* The record's own end of validity does not count: it is listed as long as its case keeps it. */
 static void hit_decide(struct verdict *out, const struct own_record *record, const struct policy_facts *facts) {
-    const struct policy_object object = {
-        .tlp = record->item.tlp, .id = record->item.id, .type = record->item.type, .marks = &record->marks, .text = record->item.text, .hit = true};
+    const struct policy_object object = {.tlp = record->item.tlp,
+                                         .id = record->item.id,
+                                         .type = record->item.type,
+                                         .marks = &record->marks,
+                                         .text = record->item.text,
+                                         .hit = true};
     policy_decide(out, &object, &facts->reader, &facts->context);
 }
 
@@ -87,7 +91,8 @@ static void record_count(struct engine *engine, struct listed_case *listed, cons
     struct item item;
     if (item_decode(&item, row->body) != OK) return;
     const unsigned roles = roles_of(item.text);
-    if (listed != last->listed || roles != last->roles || item.tlp != last->item.tlp || !bytes_equal(item.marks, last->item.marks)) {
+    if (listed != last->listed || roles != last->roles || item.tlp != last->item.tlp ||
+        !bytes_equal(item.marks, last->item.marks)) {
         memset(last->refusing, 0, listed->partner_count);
         last->allowed = own_record_of(engine, row, &record) && record_allowed(engine, listed, &record, last->refusing);
         last->listed = listed;

@@ -82,7 +82,7 @@ enum err announced_load(struct engine *engine) { return store_meta_each(engine->
 bool announced_agency(const struct engine *engine, const struct agency *agency, uint32_t needed) {
     uint32_t features;
     for (size_t i = 0; i < agency->node_count; i++) {
-        if (agency->nodes[i].revoked) continue;
+        if (agency->nodes[i].revoked || memcmp(agency->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         (void)announced_find(announced_of(engine), agency->nodes[i].id, &features);
         if (needed & ~features) return false;
     }

@@ -72,6 +72,7 @@ enum err statement_item(struct engine *engine, struct buf *out, const struct sta
     item = (struct item){
         .type = bytes_of_text(statement->type), .id = bytes_of_text(id), .tlp = statement->tlp, .text = statement->text};
     item.valid_until_ms = statement->valid_until_ms;
+    item.modified_ms = statement->modified_ms;
     item.marks = statement->marks;
     return item_encode(out, &item);
 }

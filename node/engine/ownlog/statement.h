@@ -41,6 +41,7 @@ struct statement {
     enum tlp tlp;
     enum carriage carriage;  /* delivery mode: through relaying nodes, or only directly */
     uint64_t valid_until_ms; /* when the message expires; 0: never */
+    uint64_t modified_ms;    /* of a later issue under the same UUID; otherwise 0 */
     struct bytes marks;      /* handling markings, encoded like an object's; empty: none. The first release ignores them */
     const uint8_t *uuid;     /* the UUID (16 bytes) in the id of the item that carries the statement; null: a random UUID is used */
     /* send the message directly over links (say.h) instead of through the log, if the recipients support that; for messages that

@@ -31,7 +31,8 @@ static uint64_t serials;
 
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id) {
     struct policy_reader *reader = &out->reader;
-    *out = (struct policy_facts){.context = {.settings = &engine->policy, .now_ms = engine_wall_ms(engine), .roles_of = roles_of}, .serial = ++serials};
+    *out = (struct policy_facts){.context = {.settings = &engine->policy, .now_ms = engine_wall_ms(engine), .roles_of = roles_of},
+                                 .serial = ++serials};
     *reader = (struct policy_reader){.exit = exit, .recipients = 1, .named = true, .agency = &engine->policy.own};
     if (agency_id) {
         memcpy(reader->agency_id, agency_id, AGENCY_ID_BYTES);
@@ -69,8 +70,12 @@ void policy_context_author(struct policy_facts *facts, struct engine *engine, co
 }
 
 bool policy_object_of(struct policy_object *out, struct marks *marks, const struct item *item) {
-    *out = (struct policy_object){
-        .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = marks, .text = item->text};
+    *out = (struct policy_object){.tlp = item->tlp,
+                                  .valid_until_ms = item->valid_until_ms,
+                                  .id = item->id,
+                                  .type = item->type,
+                                  .marks = marks,
+                                  .text = item->text};
     if (marks_decode(marks, item->marks) != OK) return false;
     if (item->marks.size == 0) out->marks = NULL;
     return true;

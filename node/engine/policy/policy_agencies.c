@@ -179,7 +179,8 @@ static YAML_TABLE(agency_table, policy_agency, "setting of an agency", NULL,
                       LABEL("label_max", label_max),
                       FLAG("ml_kem", ml_kem, "no", "yes"),
                       FLAG("pre_shared_key", preshared, "no", "yes", .said_at = offsetof(record, preshared_said)),
-NAMES("protected_persons", roles, .problem = policy_role_problem, .such = "witness", .said_at = offsetof(record, roles_said)),
+                      NAMES("protected_persons", roles, .problem = policy_role_problem, .such = "witness",
+                            .said_at = offsetof(record, roles_said)),
                       OWN("hit_no_hit", hits, .read = hit_budgets_read, .write = hit_budgets_write, .any = true),
                   });
 

@@ -81,8 +81,12 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     static struct verdict unreadable;
     struct decision *decision = &publication->decision;
     uint64_t now_ms = engine_wall_ms(engine);
-    struct policy_object object = {
-        .tlp = item->tlp, .valid_until_ms = item->valid_until_ms, .id = item->id, .type = item->type, .marks = &marks, .text = item->text};
+    struct policy_object object = {.tlp = item->tlp,
+                                   .valid_until_ms = item->valid_until_ms,
+                                   .id = item->id,
+                                   .type = item->type,
+                                   .marks = &marks,
+                                   .text = item->text};
     /* The client must merge --tlp into the item; otherwise the item's label is not trusted. */
     if (publication->tlp > item->tlp && item->tlp != TLP_NONE) object.tlp = TLP_NONE;
     /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
 #include "node/engine/objects/prove.h"
+#include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
@@ -12,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-SCHEMA(hold, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), STR(order, 1, HOLD_ORDER_BYTES_MAX), STR(by, 0, PRINCIPAL_TEXT_BYTES),
-       UINT(since_ms));
+SCHEMA_SHORT(hold, 5, NULL, IS(1), STR(id, 1, ITEM_ID_BYTES_MAX), STR(order, 1, HOLD_ORDER_BYTES_MAX),
+             STR(by, 0, PRINCIPAL_TEXT_BYTES), UINT(since_ms), BIN(under), BOOL(derived));
 SCHEMA(evidence_copy, IS(1), FIXED(agency_id), FIXED(via), UINT(received_ms), BIN(proof), STR(problem), BIN(item), BIN(permission));
 
 static struct records *holds(const struct engine *engine) { return (struct records *)(uintptr_t)&recalls_of(engine)->holds; }
@@ -87,25 +88,47 @@ static enum err copy_keep(struct engine *engine, struct store_batch *batch, uint
 
 /* --- the table of legal holds --- */
 
-static void marks_set(struct engine *engine) {
-    struct records *records = holds(engine);
+void hold_index_free(struct engine *engine) { multimap_free(&hold_index_of(engine)->numbers); }
+
+static enum err row_index(struct engine *engine, size_t at) {
     struct hold hold;
-    for (size_t i = 0; i < records->count; i++)
-        if (hold_read(&hold, records_at(records, i))) records->rows[i].mark = store_id_mark(engine->store, hold.id);
+    if (!hold_read(&hold, records_at(holds(engine), at))) return OK;
+    const uint64_t mark = store_id_mark(engine->store, hold.id);
+    return multimap_add(&hold_index_of(engine)->numbers, mark, holds(engine)->rows[at].number) ? OK : ERR_MEMORY;
+}
+
+static enum err rows_index(struct engine *engine) {
+    enum err err = OK;
+    hold_index_free(engine);
+    for (size_t i = 0; err == OK && i < holds(engine)->count; i++) err = row_index(engine, i);
+    return err;
 }
 
 enum err holds_load(struct engine *engine) {
-    enum err err = records_load(holds(engine), engine->store, META_HOLD, engine->agency_id);
-    marks_set(engine);
-    return err;
+    holds(engine)->max = HOLDS_MAX;
+    const enum err err = records_load(holds(engine), engine->store, META_HOLD, engine->agency_id);
+    return err == OK ? rows_index(engine) : err;
+}
+
+static int number_compare(const void *number, const void *other) {
+    const uint64_t one = *(const uint64_t *)number, its = *(const uint64_t *)other;
+    return (one > its) - (one < its);
 }
 
 static size_t hold_index(const struct engine *engine, struct bytes id, struct hold *out) {
     const struct records *records = holds(engine);
     const uint64_t mark = records->count > 0 ? store_id_mark(engine->store, id) : 0;
-    for (size_t i = 0; i < records->count; i++)
-        if (records->rows[i].mark == mark && hold_read(out, records_at(records, i)) && bytes_equal(out->id, id)) return i;
+    uint64_t number;
+    static_assert(offsetof(struct records_row, number) == 0, "rows are compared as numbers");
+    for (uint32_t at = 0; records->count > 0 && multimap_next(&hold_index_of(engine)->numbers, mark, &at, &number);) {
+        const struct records_row *row = bsearch(&number, records->rows, records->count, sizeof *row, number_compare);
+        if (row && hold_read(out, bytes_of_buf(&row->value)) && bytes_equal(out->id, id)) return (size_t)(row - records->rows);
+    }
     return SIZE_MAX;
+}
+
+static enum err row_keep(struct engine *engine, struct store_batch *batch, size_t at, const struct hold *hold) {
+    return records_keep(holds(engine), batch, at, hold_schema(), hold, &(struct records_cause){engine->agency_id, NULL, NULL});
 }
 
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number) {
@@ -127,11 +150,13 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
     struct hold known;
     uint64_t *cursors = NULL;
     size_t count = 0;
-    if (hold_index(engine, hold->id, &known) != SIZE_MAX) return ERR_EXISTS;
-    enum err err =
-        records_keep(holds(engine), batch, SIZE_MAX, hold_schema(), hold, &(struct records_cause){engine->agency_id, NULL, NULL});
+    const size_t at = hold_index(engine, hold->id, &known);
+    if (at != SIZE_MAX && !known.derived) return ERR_EXISTS;
+    if (at != SIZE_MAX)
+        return row_keep(engine, batch, at, &(struct hold){hold->id, hold->order, hold->by, hold->since_ms, known.under, false});
+    enum err err = row_keep(engine, batch, SIZE_MAX, hold);
+    if (err == OK) err = row_index(engine, holds(engine)->count - 1);
     if (err != OK) return err;
-    marks_set(engine);
     const uint64_t number = holds(engine)->rows[holds(engine)->count - 1].number;
     err = store_find_id_all(engine->store, hold->id, &cursors, &count);
     for (size_t i = 0; i < count && err == OK; i++) {
@@ -141,6 +166,48 @@ enum err hold_set(struct engine *engine, struct store_batch *batch, const struct
             err = copy_keep(engine, batch, number, cursors[i]);
     }
     free(cursors);
+    return err;
+}
+
+enum err hold_cover(struct engine *engine, struct store_batch *batch, struct bytes id,
+                    const uint8_t standing[static STANDING_ID_BYTES], uint64_t cursor) {
+    struct hold hold;
+    struct buf under = {0};
+    const size_t at = hold_index(engine, id, &hold);
+    if (at == SIZE_MAX)
+        return hold_set(engine, batch,
+                        &(struct hold){id, bytes_of_text("a standing hold"), .since_ms = engine_wall_ms(engine),
+                                       .under = bytes_of(standing, STANDING_ID_BYTES), .derived = true});
+    bool covered = false;
+    for (size_t i = 0; i + STANDING_ID_BYTES <= hold.under.size; i += STANDING_ID_BYTES)
+        covered |= memcmp(hold.under.data + i, standing, STANDING_ID_BYTES) == 0;
+    buf_put(&under, hold.under);
+    buf_put_raw(&under, standing, STANDING_ID_BYTES);
+    hold.under = bytes_of_buf(&under);
+    enum err err = buf_result(&under);
+    if (err == OK && !covered) err = row_keep(engine, batch, at, &hold);
+    buf_free(&under);
+    return err == OK && cursor != 0 ? copy_keep(engine, batch, holds(engine)->rows[at].number, cursor) : err;
+}
+
+static void gone_put(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t cursor,
+                     enum tombstone_cause cause) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    uint8_t gone[9] = {(uint8_t)cause};
+    put_be64(gone + 1, engine_wall_ms(engine));
+    copy_name(name, META_HOLD_REMOVAL, number, cursor);
+    store_batch_meta(batch, name, bytes_of(gone, sizeof gone));
+}
+
+enum err hold_copy_put(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t place,
+                       const struct evidence_copy *copy, enum tombstone_cause cause) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    const enum err err = evidence_copy_write(&value, copy);
+    copy_name(name, META_HOLD_COPY, number, place);
+    if (err == OK) store_batch_meta(batch, name, bytes_of_buf(&value));
+    if (err == OK) gone_put(engine, batch, number, place, cause);
+    buf_free(&value);
     return err;
 }
 
@@ -179,19 +246,18 @@ void holds_keep(struct engine *engine, struct store_batch *batch, const struct r
     struct buf *keeping = &recalls_of(engine)->keeping;
     struct page_head head;
     buf_clear(keeping);
+    standing_holds_leaving(engine, batch, place, marked);
     if (holds(engine)->count == 0 || store_page_head(engine->store, place->cursor, &head) != OK) return;
     leaving_find(engine, place, marked, keeping);
     for (size_t at = 0; at < keeping->size; at += sizeof(struct leaving)) {
         struct leaving leaving;
         char name[STORE_META_KEY_BYTES_MAX + 1];
-        uint8_t gone[9] = {(uint8_t)cause}, number[8];
+        uint8_t number[8];
         memcpy(&leaving, keeping->data + at, sizeof leaving);
         enum err err = copy_keep(engine, batch, leaving.number, leaving.cursor);
         if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
-        put_be64(gone + 1, engine_wall_ms(engine));
+        gone_put(engine, batch, leaving.number, leaving.cursor, cause);
         put_be64(number, leaving.number);
-        copy_name(name, META_HOLD_REMOVAL, leaving.number, leaving.cursor);
-        store_batch_meta(batch, name, bytes_of(gone, sizeof gone));
         kept_name(name, head.node_id, place->holder);
         snprintf(name + strlen(name), sizeof name - strlen(name), "%04x", (unsigned)leaving.index);
         store_batch_meta(batch, name, bytes_of(number, sizeof number));
@@ -254,8 +320,14 @@ bool holds_have(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTE
 struct lifting {
     struct engine *engine;
     struct store_batch *batch;
-    uint64_t number;
+    const uint64_t *numbers; /* of the holds, ascending */
+    size_t count;
 };
+
+static bool is_lifted(const struct lifting *lifting, const uint8_t *encoded) {
+    const uint64_t number = get_be64(encoded);
+    return bsearch(&number, lifting->numbers, lifting->count, sizeof number, number_compare) != NULL;
+}
 
 static bool copy_drop(void *context, const char *key, struct bytes value) {
     const struct lifting *lifting = context;
@@ -266,7 +338,7 @@ static bool copy_drop(void *context, const char *key, struct bytes value) {
 
 static bool kept_drop(void *context, const char *key, struct bytes value) {
     const struct lifting *lifting = context;
-    if (value.size == 8 && get_be64(value.data) == lifting->number) store_batch_meta_delete(lifting->batch, key);
+    if (value.size == 8 && is_lifted(lifting, value.data)) store_batch_meta_delete(lifting->batch, key);
     return true;
 }
 
@@ -286,7 +358,7 @@ static bool held_drop(void *context, const char *key, struct bytes value) {
     uint8_t node_id[NODE_ID_BYTES];
     struct buf left = {0};
     for (size_t at = 0; at + 8 <= value.size; at += 8)
-        if (get_be64(value.data + at) != lifting->number) buf_put_raw(&left, value.data + at, 8);
+        if (!is_lifted(lifting, value.data + at)) buf_put_raw(&left, value.data + at, 8);
     if (left.size > 0 && left.size < value.size) store_batch_meta(lifting->batch, key, bytes_of_buf(&left));
     if (left.size == 0) {
         store_batch_meta_delete(lifting->batch, key);
@@ -297,20 +369,63 @@ static bool held_drop(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) {
-    struct lifting lifting = {.engine = engine, .batch = batch};
-    struct hold hold;
+/* Deletes what the holds have kept, and their rows. */
+static enum err numbers_lift(struct lifting *lifting) {
+    struct engine *engine = lifting->engine;
+    struct records *records = holds(engine);
+    enum err err = OK;
     char prefix[64];
+    for (size_t i = 0; err == OK && i < lifting->count; i++) {
+        snprintf(prefix, sizeof prefix, META_HOLD_COPY "%016" PRIx64 "/", lifting->numbers[i]);
+        err = store_meta_each(engine->store, prefix, copy_drop, lifting);
+        snprintf(prefix, sizeof prefix, META_HOLD_REMOVAL "%016" PRIx64 "/", lifting->numbers[i]);
+        if (err == OK) err = store_meta_each(engine->store, prefix, copy_drop, lifting);
+    }
+    if (err == OK) err = store_meta_each(engine->store, META_HOLD_OF_ITEM, kept_drop, lifting);
+    if (err == OK) err = store_meta_each(engine->store, META_HOLDS_OF_BLOCK, held_drop, lifting);
+    for (size_t at = records->count, left = lifting->count; err == OK && left > 0 && at-- > 0;) {
+        if (records->rows[at].number != lifting->numbers[left - 1]) continue;
+        records_drop(records, lifting->batch, at);
+        left--;
+    }
+    return err == OK && hold_index_of(engine)->numbers.count > 2 * records->count ? rows_index(engine) : err;
+}
+
+enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) {
+    struct hold hold;
     const size_t at = hold_index(engine, id, &hold);
     if (at == SIZE_MAX) return ERR_NOT_FOUND;
-    lifting.number = holds(engine)->rows[at].number;
-    snprintf(prefix, sizeof prefix, META_HOLD_COPY "%016" PRIx64 "/", lifting.number);
-    enum err err = store_meta_each(engine->store, prefix, copy_drop, &lifting);
-    snprintf(prefix, sizeof prefix, META_HOLD_REMOVAL "%016" PRIx64 "/", lifting.number);
-    if (err == OK) err = store_meta_each(engine->store, prefix, copy_drop, &lifting);
-    if (err == OK) err = store_meta_each(engine->store, META_HOLD_OF_ITEM, kept_drop, &lifting);
-    if (err == OK) err = store_meta_each(engine->store, META_HOLDS_OF_BLOCK, held_drop, &lifting);
-    if (err == OK) records_drop(holds(engine), batch, at);
+    if (!hold.derived && hold.under.size > 0) {
+        hold.derived = true;
+        return row_keep(engine, batch, at, &hold);
+    }
+    const uint64_t number = holds(engine)->rows[at].number;
+    return numbers_lift(&(struct lifting){engine, batch, &number, 1});
+}
+
+enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) {
+    struct buf numbers = {0}, left = {0};
+    struct hold hold;
+    enum err err = OK;
+    for (size_t at = 0; err == OK && at < holds(engine)->count; at++) {
+        if (!hold_read(&hold, records_at(holds(engine), at))) continue;
+        buf_clear(&left);
+        for (size_t i = 0; i + STANDING_ID_BYTES <= hold.under.size; i += STANDING_ID_BYTES)
+            if (!ended(engine, hold.under.data + i)) buf_put_raw(&left, hold.under.data + i, STANDING_ID_BYTES);
+        if ((err = buf_result(&left)) != OK || left.size == hold.under.size) continue;
+        *changed = true;
+        hold.under = bytes_of_buf(&left);
+        if (hold.derived && left.size == 0)
+            buf_put_raw(&numbers, &holds(engine)->rows[at].number, sizeof(uint64_t));
+        else
+            err = row_keep(engine, batch, at, &hold);
+    }
+    if (err == OK) err = buf_result(&numbers);
+    if (err == OK && numbers.size > 0)
+        err =
+            numbers_lift(&(struct lifting){engine, batch, (const uint64_t *)(void *)numbers.data, numbers.size / sizeof(uint64_t)});
+    buf_free(&numbers);
+    buf_free(&left);
     return err;
 }
 

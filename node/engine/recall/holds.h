@@ -14,8 +14,12 @@
 #include "crypto/agency.h"
 #include "gossip/codec/schema.h"
 #include "node/engine/recall/tombstones.h"
+#include "node/engine/runtime/multimap.h"
+#include "node/engine/runtime/state.h"
 
 #define HOLD_ORDER_BYTES_MAX 512
+#define HOLDS_MAX            1000000
+#define STANDING_ID_BYTES    8
 
 struct engine;
 struct recall;
@@ -24,8 +28,19 @@ struct recall_place;
 struct hold {
     struct bytes id, order, by; /* the object's id; the court order, as worded by the user who set the hold; that user */
     uint64_t since_ms;
+    /* The ids of the standing holds that cover the object (standing_holds.h). `derived`: nobody has put it on hold by itself. Each
+       node works these out alone. */
+    struct bytes under;
+    bool derived;
 };
 SCHEMA_FOR(hold);
+
+/* Finds the rows of holds by the marks of their ids. */
+struct hold_index {
+    struct multimap numbers;
+};
+MODULE_STATE(hold_index);
+void hold_index_free(struct engine *engine);
 
 /* The copy of one version of an object that an evidence hold keeps, with the proofs that belong to it. */
 struct evidence_copy {
@@ -50,8 +65,18 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
 /* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
    ERR_MEMORY. */
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;
-/* Lifts a legal hold and deletes the copies kept for it; authors of recalled objects then get an "erased" receipt. Commit the batch
-   with withdraw_commit. ERR_NOT_FOUND. */
+/* Notes that a standing hold covers the object. `cursor`: a version to copy now; 0: none. ERR_FULL, or why it cannot be read. */
+enum err hold_cover(struct engine *engine, struct store_batch *batch, struct bytes id,
+                    const uint8_t standing[static STANDING_ID_BYTES], uint64_t cursor) MUST_USE;
+/* Keeps the copy of an own record that leaves its case. `place` is unique to it, and no cursor. */
+enum err hold_copy_put(struct engine *engine, struct store_batch *batch, uint64_t number, uint64_t place,
+                       const struct evidence_copy *copy, enum tombstone_cause cause) MUST_USE;
+/* Takes the standing holds that have ended off all objects, and lifts the holds that rested on them alone. Commit as below. */
+typedef bool hold_ended(const struct engine *engine, const uint8_t standing[static STANDING_ID_BYTES]);
+enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) MUST_USE;
+/* Lifts a legal hold and deletes the copies kept for it; authors of recalled objects then get an "erased" receipt. An object that
+   was put on hold by itself, and that a standing hold covers too, stays under that. Commit the batch with withdraw_commit.
+   ERR_NOT_FOUND. */
 enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) MUST_USE;
 
 /* Called for each copy kept under a legal hold. `gone_ms`: when the object itself was removed from the store; 0: it is still

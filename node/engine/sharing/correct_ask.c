@@ -293,7 +293,8 @@ static enum err finish(struct engine *engine, struct client *client) {
     if (err == OK) corrections_left_behind(engine, &before, &item);
     if (err == OK)
         document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
-                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers), KEY("replaced", &replaced));
+                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers),
+                     KEY("replaced", &replaced));
     buf_free(&onward.values);
     buf_free(&records.values);
     buf_free(&replaced.values);

@@ -228,7 +228,8 @@ static void left_under(void *context, struct bytes term) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     walk_find(&walk, (struct observable){OBSERVABLE_TEXT, term});
     while (walk_next(&walk, &view)) {
-        struct correction_row row = {.kind = CORRECTION_LEFT, .cursor = view.cursor, .since_ms = engine_wall_ms(engine), .id = view.item.id};
+        struct correction_row row = {
+            .kind = CORRECTION_LEFT, .cursor = view.cursor, .since_ms = engine_wall_ms(engine), .id = view.item.id};
         if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) != 0 || view.item.revoked) continue;
         if (!mending_needed(leaving->mending, about_text(&view.item, room))) continue;
         row.secrecy = object_secrecy(engine, &view);
@@ -237,7 +238,9 @@ static void left_under(void *context, struct bytes term) {
     walk_leave(&walk);
 }
 
-static void left_about(void *leaving, const struct particular *particular) { about_particular_terms(particular, left_under, leaving); }
+static void left_about(void *leaving, const struct particular *particular) {
+    about_particular_terms(particular, left_under, leaving);
+}
 
 static void left_with(void *context, const struct mending *mending) {
     ((struct leaving *)context)->mending = mending;
@@ -262,7 +265,6 @@ static bool left_words(struct engine *engine, struct matter *matter, const struc
     matter_command(matter, "comity get %.*s", (int)row->id.size, (const char *)row->id.data);
     return object_view_at(engine, &view, row->cursor) != OK || !versions_superseded(engine, &view);
 }
-
 
 static void onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     const char *author = AGENCY(engine, row->author), *reader = AGENCY(engine, row->reader);

@@ -21,8 +21,8 @@ struct correction_row {
     enum {
         CORRECTION_ARRIVED = 1, /* the version has yet to be looked at */
         CORRECTION_UNREAD = 2,  /* no person has read this correction of personal data */
-        CORRECTION_ONWARD = 3,   /* this node passed an earlier version on to `reader`, who may now need the new one */
-        CORRECTION_LEFT = 4 /* this agency's alert or task at `cursor` still has data that it corrected in a record */
+        CORRECTION_ONWARD = 3,  /* this node passed an earlier version on to `reader`, who may now need the new one */
+        CORRECTION_LEFT = 4     /* this agency's alert or task at `cursor` still has data that it corrected in a record */
     } kind;
     uint64_t cursor, since_ms;
     uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];

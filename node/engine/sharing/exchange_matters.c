@@ -1,4 +1,6 @@
 #include "node/engine/policy/permission_row.h"
+#include "node/base/moment.h"
+#include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
@@ -6,6 +8,7 @@
 #include "node/engine/sharing/sharing_matters.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 /* --- permissions --- */
 
@@ -74,12 +77,63 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
                      inquiry_kind_name(inquiry->kind), about.size > 0 ? " about " : "", (int)about.size,
                      about.size > 0 ? (const char *)about.data : "");
         matter_command(&matter, "comity request answer %s FILE --tlp %s", id, tlp_name(inquiry_row_tlp(row)));
+        if (inquiry->kind == INQUIRY_KIND_PRESERVATION) matter_command(&matter, "comity request preserve %s", id);
     } else {
         matter_cause(&matter, row->head.state > INQUIRY_SENT ? "request.unanswered" : "request.unreceived",
                      "%s has not %s this agency's request for information in time", other,
                      row->head.state > INQUIRY_SENT ? "answered" : "received");
         matter_command(&matter, "comity request show %s", id);
     }
+    visitor->visit(visitor->context, &matter);
+}
+
+static struct matter request_matter(struct engine *engine, const struct inquiry_row *row, const char *what,
+                                    char id[static 2 * INQUIRY_ID_BYTES + 1]) {
+    const uint64_t due_ms = inquiry_row_due_ms(row);
+    struct matter matter = {.source = topic_inquiries.secrecy(engine, row), .since_ms = row->head.at_ms, .deadline_ms = due_ms};
+    memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
+    hex_encode(id, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES));
+    /* A new deadline gives a new id, so that an earlier acknowledgement does not hide it. */
+    matter_id(&matter, MATTER_REQUEST, "%.12s-%s-%llx", id, what, (unsigned long long)((due_ms + row->wished_ms) / 1000));
+    matter_command(&matter, "comity request show %s", id);
+    return matter;
+}
+
+/* While data are preserved: the asker is reminded of the end, and the other side of a wish for more time. */
+static void preserved_tell(struct engine *engine, const struct matter_visitor *visitor, const struct inquiry_row *row) {
+    const uint64_t due_ms = inquiry_row_due_ms(row), day_ms = 24 * INQUIRY_HOUR_MS;
+    const char *other = engine_agency_name(engine, row->head.other);
+    char id[2 * INQUIRY_ID_BYTES + 1], day[MOMENT_TEXT_BYTES];
+    struct matter matter = request_matter(engine, row, "period", id);
+    moment_text(day, row->head.of_us ? row->wished_ms : due_ms);
+    if (row->head.of_us) {
+        if (row->wished_ms <= due_ms) return;
+        matter_cause(&matter, "request.preserve.longer", "%s asks to go on preserving data until %.10s", other, day);
+        matter_command(&matter, "comity request extend %s --by %llud --reason 'as requested'", id,
+                       (unsigned long long)MIN((row->wished_ms - due_ms + day_ms - 1) / day_ms, 366));
+    } else {
+        if (due_ms > visitor->now_ms + policy_preservation_of(&engine->policy)->reminder_ms) return;
+        if (inquiry_production_follows(engine, row->inquiry.id, false)) return;
+        matter_cause(&matter, "request.preserve.ends",
+                     "%s preserves data only until %.10s: ask for them (--kind production --follows), ask for more time (`comity "
+                     "request extend`), or cancel the request",
+                     other, day);
+    }
+    visitor->visit(visitor->context, &matter);
+}
+
+static void cut_short_tell(struct engine *engine, const struct matter_visitor *visitor, const struct inquiry_row *row) {
+    const uint64_t kept_ms = row->until_ms != 0 ? inquiry_retention_ms(row->marks) : 0;
+    char id[2 * INQUIRY_ID_BYTES + 1], day[MOMENT_TEXT_BYTES];
+    if (kept_ms == 0 || kept_ms >= row->until_ms) return;
+    struct matter matter = request_matter(engine, row, "kept", id);
+    matter.deadline_ms = kept_ms;
+    moment_text(day, kept_ms);
+    matter_cause(
+        &matter, "request.cut-short",
+        "a request between this agency and %s will be erased on %.10s, before its extended deadline: its retention has not "
+        "moved, so it takes a new request",
+        engine_agency_name(engine, row->head.other), day);
     visitor->visit(visitor->context, &matter);
 }
 
@@ -91,7 +145,12 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
     for (size_t i = 0; (i = topic_next(engine, permissions, i, NULL, 0, &asked)) != SIZE_MAX; i++)
         if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms))
             permission_tell(engine, visitor, topic_records(engine, permissions)->rows[i].number, &asked);
-    for (size_t i = 0; (i = topic_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++)
-        if (row.head.of_us ? topic_open(inquiries, &row, visitor->now_ms) : topic_overdue(inquiries, &row, visitor->now_ms))
+    for (size_t i = 0; (i = topic_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (!topic_open(inquiries, &row, visitor->now_ms)) continue;
+        if (inquiry_row_preserved(&row))
+            preserved_tell(engine, visitor, &row);
+        else if (row.head.of_us || topic_overdue(inquiries, &row, visitor->now_ms))
             request_tell(engine, visitor, topic_records(engine, inquiries)->rows[i].number, &row);
+        cut_short_tell(engine, visitor, &row);
+    }
 }

@@ -18,12 +18,13 @@
 /* Requests for information, sent and received, and their progress. The asked node acknowledges a request automatically; people do
    everything else. A request carries marks as an object does, and the policy checks it. */
 
+#define DAY_MS                  (24 * INQUIRY_HOUR_MS)
 #define ROW_FIELDS_BEFORE_MARKS 8
 
 SCHEMA_SHORT(inquiry_row, ROW_FIELDS_BEFORE_MARKS, NULL, BOOL(head.of_us), FIXED(head.other),
              UINT(head.state, 0, INQUIRY_STATES - 1), UINT(head.at_ms), STR(reason), UINT(objects.count), BIN(objects.values),
              PACKED(inquiry, inquiry), BIN(marks, 0, MARKS_BYTES_MAX), UINT(tlp, 0, TLP_RED), UINT(received_ms), UINT(seen_ms),
-             UINT(term_ms), UINT(until_ms), STR(delay));
+             UINT(term_ms), UINT(until_ms), STR(delay), UINT(wished_ms));
 
 /* --- the topic --- */
 
@@ -65,6 +66,26 @@ static bool term_take(struct topic_heard *heard, void *out) {
     return true;
 }
 
+static bool longer_take(struct topic_heard *heard, void *out) {
+    const struct inquiry_news *wish = heard->message;
+    struct inquiry_row *row = out;
+    memcpy(row->inquiry.id, wish->id, INQUIRY_ID_BYTES);
+    if (row->inquiry.kind == INQUIRY_KIND_PRESERVATION && wish->until_ms > row->wished_ms) row->wished_ms = wish->until_ms;
+    return true;
+}
+
+/* The asker has issued its request again, with a later end of retention. */
+static void repeated(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard) {
+    struct inquiry_row row;
+    if (heard->kind->take != asked_take || !topic_at(engine, &topic_inquiries, index, &row) || !row.inquiry.movable) return;
+    const uint64_t kept_ms = inquiry_retention_ms(row.marks);
+    if (kept_ms == 0 || inquiry_retention_ms(heard->item->marks) <= kept_ms) return;
+    row.marks = heard->item->marks;
+    exchange_kept(engine, heard->agency_id, topic_keep(engine, batch, &topic_inquiries, index, heard->agency_id, &row));
+}
+
+static bool running(const void *row) { return inquiry_row_preserved(row); }
+
 enum tlp inquiry_row_tlp(const struct inquiry_row *row) { return row->tlp == TLP_NONE ? TLP_AMBER : row->tlp; }
 
 /* Acknowledges another agency's request or cancellation automatically. */
@@ -72,8 +93,11 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
     struct inquiry_row row;
     if (!topic_at(engine, &topic_inquiries, index, &row)) return;
     const char *other = engine_agency_name(engine, row.head.other);
-    if (heard->kind->take == term_take && !row.head.of_us && ((const struct inquiry_news *)heard->message)->until_ms)
-        engine_notice(engine, "%s needs more time for a request; see `comity request list`", other);
+    if (heard->kind->take == term_take && !row.head.of_us && ((const struct inquiry_news *)heard->message)->until_ms) {
+        inquiry_keeping_of(engine)->checked = false;
+        if (row.inquiry.kind != INQUIRY_KIND_PRESERVATION)
+            engine_notice(engine, "%s needs more time for a request; see `comity request list`", other);
+    }
     bool cancelled = row.head.state == INQUIRY_CANCEL_SENT;
     if (!row.head.of_us || (!heard->first && !cancelled)) return;
     struct inquiry_news news = {.state = cancelled ? INQUIRY_CANCELLED : INQUIRY_ACKNOWLEDGED};
@@ -115,20 +139,22 @@ static const struct topic_state states[INQUIRY_STATES + 1] = {
     [INQUIRY_CANCELLED] = {"cancelled", TOPIC_AFTER(INQUIRY_CANCEL_SENT), TOPIC_ASKED, .over = true},
 };
 
-static const struct topic_message messages[] = {{INQUIRY_TYPE, inquiry_schema, INQUIRY_SENT,
-                                                 .into = offsetof(struct inquiry_row, inquiry),
-                                                 .to = offsetof(struct inquiry, asked), .take = asked_take},
-                                                {INQUIRY_STATE_TYPE, inquiry_news_schema, .take = news_take},
-                                                {INQUIRY_CANCEL_TYPE, inquiry_cancel_schema, .take = news_take},
-                                                {INQUIRY_TERM_TYPE, inquiry_term_schema, .says = TOPIC_ASKED, .take = term_take},
-                                                {0}};
+static const struct topic_message messages[] = {
+    {INQUIRY_TYPE, inquiry_schema, INQUIRY_SENT, .into = offsetof(struct inquiry_row, inquiry),
+     .to = offsetof(struct inquiry, asked), .take = asked_take},
+    {INQUIRY_STATE_TYPE, inquiry_news_schema, .take = news_take},
+    {INQUIRY_CANCEL_TYPE, inquiry_cancel_schema, .take = news_take},
+    {INQUIRY_TERM_TYPE, inquiry_term_schema, .says = TOPIC_ASKED, .take = term_take},
+    {INQUIRY_LONGER_TYPE, inquiry_term_schema, .says = TOPIC_ASKER, .take = longer_take},
+    {0}};
 
 static void put(const struct engine *engine, struct buf *out, const void *from) {
     const struct inquiry_row *row = from;
     const struct inquiry *inquiry = &row->inquiry;
     const struct topic_state *state = &states[row->head.state];
     uint64_t now_ms = engine_wall_ms(engine), due_ms = inquiry_row_due_ms(row);
-    bool overdue = !state->over && now_ms > due_ms;
+    const bool preserved = inquiry_row_preserved(row);
+    bool overdue = !state->over && !preserved && now_ms > due_ms;
     bool answered = row->head.state == INQUIRY_ANSWERED || row->head.state == INQUIRY_PARTLY_ANSWERED;
     bool late = answered && row->head.at_ms > due_ms;
     struct buf conditions = {0};
@@ -137,17 +163,22 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
     if (marked) conditions_line(&conditions, &marks);
     document_map(
         out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)), KEY("asked_ms", inquiry->asked_ms),
-        KEY("changed_ms", row->head.at_ms), KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))),
-        KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
-        KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES),
-        KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late), KEY("legal_basis", inquiry->legal_basis),
+        KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)), KEY("changed_ms", row->head.at_ms),
+        KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))), KEY("deadline_ms", due_ms),
+        KEY_IF(row->delay.size > 0, KEY("delay", row->delay)), KEY("direction", row->head.of_us ? "asked of us" : "asked by us"),
+        KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
+        KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
+        KEY("legal_basis", inquiry->legal_basis),
         KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
                KEY("no_record", (bool)true)),
-        KEY("objects", row->objects), KEY("overdue", overdue), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
+        KEY("objects", row->objects), KEY("overdue", overdue),
+        KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
+        KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
         KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
         KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
         KEY("state", overdue && !topic_open(&topic_inquiries, row, now_ms) ? "expired" : state->name), KEY("text", inquiry->text),
-        KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("urgency", inquiry_urgency_name(inquiry->urgency)));
+        KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("urgency", inquiry_urgency_name(inquiry->urgency)),
+        KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
     buf_free(&conditions);
 }
 
@@ -180,6 +211,8 @@ const struct topic topic_inquiries = {
     .messages = messages,
     .kept = kept,
     .late = late,
+    .repeated = repeated,
+    .running = running,
     .source = source_of,
     .words = offsetof(struct inquiry_row, reason),
     .ended = ended,
@@ -194,8 +227,15 @@ const struct topic topic_inquiries = {
 enum err inquiry_answer(const struct engine *engine, struct client *client, const struct frame *frame, size_t index) {
     struct inquiry_row row;
     if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
-    return reply(client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
-                 KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES), KEY("state", states[row.head.state].name));
+    const uint64_t kept_ms = inquiry_retention_ms(row.marks);
+    const bool cut = row.until_ms != 0 && kept_ms != 0 && kept_ms < row.until_ms && !row.inquiry.movable;
+    const bool attaches = !row.head.of_us && row.head.state == INQUIRY_SENT && row.inquiry.attached.count > 0;
+    return reply(
+        client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
+        KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES), KEY_IF(attaches, KEY_HEX("marks", row.marks.data, row.marks.size)),
+        KEY("state", states[row.head.state].name),
+        KEY_IF(cut, KEY("warning",
+                        "the request will be erased before this deadline, for its retention does not move: ask for a new one")));
 }
 
 /* Finds the request for information whose id begins with the typed digits, as lists print them. Returns its index; SIZE_MAX if no
@@ -250,6 +290,9 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
     size_t at;
     enum err err = asked_find(engine, client, ask->id, !cancel, &at, &row);
     if (err != OK) return err;
+    if (row.inquiry.kind == INQUIRY_KIND_PRESERVATION && (ask->state == INQUIRY_IN_WORK || ask->state == INQUIRY_PARTLY_ANSWERED))
+        return server_refuse(client, ERR_DENIED,
+                             "a request to preserve data is confirmed with `comity request preserve`, or refused");
     if (!topic_follows(&topic_inquiries, &row.head, ask->state))
         return server_refuse(client, ERR_DENIED, "that request is already in a later state");
     return inquiry_say_for(engine, client, frame, at, cancel ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);

@@ -4,6 +4,7 @@
 #include "node/engine/cases/case_show.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/traces.h"
@@ -70,9 +71,17 @@ static enum err send(struct engine *engine, struct client *client, const struct 
                               .tlp = row->tlp,
                               .uuid = inquiry->id,
                               .marks = &marks,
-                              .kept_until_ms = inquiry->deadline_ms + TOPIC_EXPIRED_MS};
+                              .kept_until_ms = inquiry->deadline_ms + inquiry->period_ms + TOPIC_EXPIRED_MS};
     if (marks_of(&marks, row) != OK)
         return server_refuse(client, ERR_FORMAT, "a purpose has at most 64 bytes and no control characters, and 16 can be named");
+    const bool tail = inquiry_tail_read(engine, inquiry->asked);
+    if (!tail && (inquiry->kind >= INQUIRY_KIND_PRESERVATION || inquiry->attached.count > 0))
+        return server_refuse(
+            client, ERR_DENIED,
+            "a node of %s or of this agency may run a version without attachments, preservation and production: ask "
+            "with --kind more-information, and send files with `comity publish --file`",
+            engine_agency_name(engine, inquiry->asked));
+    row->inquiry.movable = tail && marks.retain_until_ms == 0;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = said.kept_until_ms;
     if (!reads_kind(engine, inquiry))
         return server_refuse(
@@ -89,6 +98,36 @@ static enum err send(struct engine *engine, struct client *client, const struct 
     return err == OK ? inquiry_answer(engine, client, frame, inquiry_rows_of(engine)->count - 1) : err;
 }
 
+/* Takes the subject of a request to produce data from the request under which they were preserved. */
+static enum err follows_take(struct engine *engine, struct client *client, struct inquiry *inquiry,
+                             uint8_t id[static INQUIRY_ID_BYTES]) {
+    struct inquiry_row earlier;
+    size_t at;
+    const enum err err = inquiry_named(engine, client, inquiry->follows, &at, &earlier);
+    if (err != OK) return err;
+    if (inquiry->kind != INQUIRY_KIND_PRODUCTION || earlier.inquiry.kind != INQUIRY_KIND_PRESERVATION || earlier.head.of_us ||
+        memcmp(earlier.head.other, inquiry->asked, AGENCY_ID_BYTES) != 0)
+        return server_refuse(client, ERR_DENIED,
+                             "only a request to produce data follows another: one to preserve them, to the same agency");
+    inquiry->follows = bytes_of(memcpy(id, earlier.inquiry.id, INQUIRY_ID_BYTES), INQUIRY_ID_BYTES);
+    if (inquiry->about_text.size > 0) return OK;
+    inquiry->about = earlier.inquiry.about;
+    inquiry->about_text = earlier.inquiry.about_text;
+    return OK;
+}
+
+/* The periods that the client has left open. */
+static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
+    const struct policy_preservation *periods = policy_preservation_of(&engine->policy);
+    const bool production = inquiry->kind == INQUIRY_KIND_PRODUCTION && inquiry->urgency == INQUIRY_NORMAL;
+    if (inquiry->deadline_ms == 0)
+        inquiry->deadline_ms = inquiry->asked_ms + (production ? periods->production_ms : INQUIRY_SPAN_MS(inquiry->urgency));
+    if (inquiry->kind != INQUIRY_KIND_PRESERVATION)
+        inquiry->period_ms = 0;
+    else if (inquiry->period_ms == 0)
+        inquiry->period_ms = periods->period_ms;
+}
+
 enum err inquiry_send(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_request_send *ask = frame->record;
     struct inquiry_row row = {.head = {.state = INQUIRY_DRAFT, .at_ms = engine_wall_ms(engine)},
@@ -97,7 +136,7 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
                               .tlp = ask->tlp ? ask->tlp : TLP_AMBER};
     struct inquiry *inquiry = &row.inquiry;
     inquiry->asked_ms = row.head.at_ms;
-    if (inquiry->deadline_ms == 0) inquiry->deadline_ms = inquiry->asked_ms + INQUIRY_SPAN_MS(inquiry->urgency);
+    periods_set(engine, inquiry);
     random_bytes(&engine->random, inquiry->id, INQUIRY_ID_BYTES);
     if (!engine_agency_of_name(engine, ask->asked, inquiry->asked) ||
         memcmp(inquiry->asked, engine->agency_id, AGENCY_ID_BYTES) == 0)
@@ -107,6 +146,13 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
         return server_refuse(client, ERR_DENIED, "the deadline has passed already: nothing was sent");
     if (!topic_shown(engine, client, &topic_inquiries, &row))
         return server_refuse(client, ERR_DENIED, "the request would be outside this user's labels and groups: nothing was sent");
+    uint8_t follows[INQUIRY_ID_BYTES];
+    const enum err err = inquiry->follows.size > 0 ? follows_take(engine, client, inquiry, follows) : OK;
+    if (err != OK) return err;
+    if (inquiry->kind >= INQUIRY_KIND_PRESERVATION && (inquiry->about_text.size == 0 || inquiry->text.size == 0))
+        return server_refuse(client, ERR_DENIED, "name the data with --about, and the offence, the facts and the need with --text");
+    if (inquiry->attached.count > INQUIRY_ATTACHED_MAX)
+        return server_refuse(client, ERR_RANGE, "a request has at most %d attachments", INQUIRY_ATTACHED_MAX);
     memcpy(row.head.other, inquiry->asked, AGENCY_ID_BYTES);
     return send(engine, client, frame, &row);
 }
@@ -152,6 +198,8 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
     reason_forget(engine, batch, object);
     size_t at = row_of(engine, object->item, object->author, &row);
     if (at == SIZE_MAX) return;
+    const uint64_t kept_ms = inquiry_retention_ms(object->item->marks);
+    if (kept_ms != 0 && kept_ms < inquiry_retention_ms(row.marks)) return; /* a later issue is the request now */
     inquiry_words_recall(engine, row.inquiry.id);
     records_drop(inquiry_rows_of(engine), batch, at);
 }
@@ -218,13 +266,25 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
     enum err err = inquiry_named(engine, client, ask->id, &at, &row);
     if (err != OK) return err;
     struct inquiry_news term = {.seen_ms = now_ms, .until_ms = inquiry_row_due_ms(&row) + ask->by_ms, .reason = ask->reason};
-    const char *why = !row.head.of_us ? "that request is this agency's own: only the other agency can extend it"
+    const bool wish = !row.head.of_us && inquiry_row_preserved(&row);
+    const char *why = !row.head.of_us && !wish ? "that request is this agency's own: only the other agency can extend it"
                       : !topic_open(&topic_inquiries, &row, now_ms) ? "that request is closed"
                       : term.reason.size == 0                       ? "an extension needs a reason"
                       : ask->by_ms == 0 || term.until_ms <= now_ms  ? "the request would still be overdue: give more time"
                                                                     : NULL;
     if (why) return server_refuse(client, ERR_DENIED, "%s", why);
-    return inquiry_say_for(engine, client, frame, at, INQUIRY_TERM_TYPE, &term);
+    return inquiry_say_for(engine, client, frame, at, wish ? INQUIRY_LONGER_TYPE : INQUIRY_TERM_TYPE, &term);
+}
+
+/* Both messages have words, so they go through the log, and reach all nodes of both agencies. */
+enum err inquiry_preserved_say(struct engine *engine, struct client *client, size_t index, uint64_t until_ms) {
+    const struct bytes words = bytes_of_text("The data are preserved.");
+    struct inquiry_news term = {.seen_ms = engine_wall_ms(engine), .until_ms = until_ms, .reason = words};
+    struct inquiry_news news = {.state = INQUIRY_IN_WORK, .reason = words};
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = inquiry_say(engine, batch, index, INQUIRY_TERM_TYPE, &term);
+    if (err == OK) err = inquiry_say(engine, batch, index, INQUIRY_STATE_TYPE, &news);
+    return topic_done(engine, client, batch, err, "the hold is set, but the requester was not told");
 }
 
 /* --- messages are recalled with their request --- */
@@ -236,8 +296,8 @@ void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY
 /* Finds all statements about the request for information or the sighting with this `id`, and adds them to the task that recalls
    them. The item id of such a statement has the form TYPE--id. */
 static void words_find(struct engine *engine, const uint8_t *id) {
-    static const char *const types[] = {INQUIRY_STATE_TYPE, INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE, SIGHTING_TYPE,
-                                        SIGHTING_TOLD_TYPE};
+    static const char *const types[] = {INQUIRY_STATE_TYPE,  INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE,
+                                        INQUIRY_LONGER_TYPE, SIGHTING_TYPE,       SIGHTING_TOLD_TYPE};
     char text[UUID_CHARS + 1], name[80];
     uint64_t *cursors;
     size_t count;

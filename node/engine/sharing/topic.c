@@ -81,6 +81,7 @@ bool topic_open(const struct topic *topic, const void *row, uint64_t now_ms) {
 }
 
 bool topic_overdue(const struct topic *topic, const void *row, uint64_t now_ms) {
+    if (topic->running && topic->running(row)) return false;
     return topic->deadline_ms && now_ms > topic->deadline_ms(row) && topic_open(topic, row, now_ms);
 }
 
@@ -209,6 +210,8 @@ void topic_hear(struct engine *engine, struct store_batch *batch, const struct s
     bool first = heard.first = at == SIZE_MAX;
     if (!comes_after(topic, &heard, first ? NULL : &held, &row)) {
         bool other_side = !first && !heard.own && memcmp(row.head.other, held.head.other, AGENCY_ID_BYTES) == 0;
+        if (topic->repeated && !first && row.head.of_us == held.head.of_us && (heard.own || other_side))
+            topic->repeated(engine, batch, at, &heard);
         if (topic->late && other_side) topic->late(engine, batch, at, row.head.state);
         return;
     }
@@ -231,6 +234,7 @@ enum err topic_say(struct engine *engine, struct store_batch *batch, struct topi
                                         .carriage = said->tlp >= TLP_AMBER_STRICT ? CARRIAGE_DIRECT : CARRIAGE_RELAY,
                                         .marks = bytes_of_buf(&said->encoded),
                                         .uuid = said->uuid,
+                                        .modified_ms = said->modified_ms,
                                         .over_link = said->over_link,
                                         .cause = said->marks && !said->known_there ? &cause : NULL};
     return err == OK ? statement_publish(engine, batch, &statement) : err;

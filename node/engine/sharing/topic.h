@@ -109,6 +109,10 @@ struct topic {
     /* Called when the other agency sent a message that is out of date for the row's state. That agency may not have received this
        agency's last message yet, so this callback can send it again. */
     void (*late)(struct engine *engine, struct store_batch *batch, size_t index, unsigned state);
+    /* Called when a side says again what has brought the row to an earlier state; may be null. */
+    void (*repeated)(struct engine *engine, struct store_batch *batch, size_t index, const struct topic_heard *heard);
+    /* Is the row's deadline the end of a period, and no answer due by it? May be null. */
+    bool (*running)(const void *row);
     /* Clears a row's node-local fields, for the exchange with this agency's other nodes; may be null. False: the row is not
        sent. */
     bool (*plain)(void *row);
@@ -167,7 +171,8 @@ struct topic_said {
     const void *message; /* the message's fields: a struct that the schema of `type` describes */
     const uint8_t *to;   /* id of the recipient agency */
     enum tlp tlp;
-    const uint8_t *uuid; /* UUID for the item that carries the message; null: a random one */
+    const uint8_t *uuid;  /* UUID for the item that carries the message; null: a random one */
+    uint64_t modified_ms; /* of a later issue of an item; otherwise 0 */
     /* send the message over the direct link to the recipient, not through this node's log, if the recipient supports that */
     bool over_link;
     /* Handling marks under which the policy checks the message before it is sent. Set them if the message contains free text or

@@ -8,7 +8,7 @@
 
 #define REASON_KEY  "x_comity_correction"
 #define TIME_KEY    "x_comity_corrected"
-#define FIELDS_KEY "x_comity_changed"
+#define FIELDS_KEY  "x_comity_changed"
 #define TIME_BYTES  40
 #define CHANGES_MAX 64
 
@@ -358,7 +358,9 @@ bool correction_changes(struct bytes before, struct bytes after, correction_visi
     return good;
 }
 
-bool correction_without_reason(struct buf *out, struct bytes text) { return correction_member_set(out, text, REASON_KEY, bytes_of(NULL, 0)); }
+bool correction_without_reason(struct buf *out, struct bytes text) {
+    return correction_member_set(out, text, REASON_KEY, bytes_of(NULL, 0));
+}
 
 /* --- fields, as people read them --- */
 

@@ -98,7 +98,8 @@ bool mendings_of(const struct item *before, const struct item *after, mending_vi
                       !lists[0].failed && !lists[1].failed;
     for (struct cursor in = cursor_of(bytes_of_buf(&lists[0])); good && in.left > 0 && !in.failed;) {
         struct mending mending = {.wrong = cursor_take(&in, cursor_u16(&in))};
-        if (!listed(bytes_of_buf(&lists[1]), mending.wrong) && right_find(&mending, bytes_of_buf(&lists[0]), bytes_of_buf(&lists[1])))
+        if (!listed(bytes_of_buf(&lists[1]), mending.wrong) &&
+            right_find(&mending, bytes_of_buf(&lists[0]), bytes_of_buf(&lists[1])))
             visit(context, &mending);
     }
     buf_free(&lists[0]);
@@ -178,7 +179,8 @@ bool mending_needed(const struct mending *mending, struct bytes text) {
     if (renamed && !named_right && words_place(text, wrong.text).size > 0) return true;
     if (wrong.born == 0 || wrong.born == right.born) return false;
     person_wanted_of(&wanted, bytes_of_text(wrong.text));
-    return person_find(&wanted, text, bytes_of_text("identity")).closeness > PERSON_SCATTERED && date_place(text, wrong.born).size > 0;
+    return person_find(&wanted, text, bytes_of_text("identity")).closeness > PERSON_SCATTERED &&
+           date_place(text, wrong.born).size > 0;
 }
 
 /* Replaces each place of the wrong datum, or of its date alone. */

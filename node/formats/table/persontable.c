@@ -145,7 +145,8 @@ static unsigned cell_roles(const struct csvsource *reader, const struct table_co
     char folded[16];
     bool only;
     const bool of_roles = column->column.use == COLUMN_PERSON && column->column.field == PERSON_ROLE;
-    if (!of_roles && (!reader->options->own_records || column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR)) return 0;
+    if (!of_roles && (!reader->options->own_records || column->column.use == COLUMN_PERSON || column->by == TABLE_BY_OPERATOR))
+        return 0;
     const unsigned roles = roles_of_words(cell, &only);
     if (!of_roles) return only ? roles : 0;
     const bool yes = fold_scripts(folded, sizeof folded, cell, false) && folded[0] &&

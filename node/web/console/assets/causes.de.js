@@ -116,6 +116,16 @@ export const sentences = {
   "hit.refused":
     "Auf {1} der Datensätze des gelisteten Vorgangs {2} erhält kein Partner einen Treffer, weil die Regel {3} sie für {4} " +
     "sperrt",
+  "hold.earlier":
+    "Die Anordnung „{1}“ wurde unter einer früheren Version eingetragen und sichert nichts, was seither kam. Gilt sie für " +
+    "eine ganze Gruppe, einen Vorgang oder einen Filter, machen Sie daraus eine fortlaufende Sicherung",
+  "hold.failed": "Die fortlaufende Sicherung {1} konnte nicht alles sichern, was sie umfasst: {2:en}",
+  "hold.older-node":
+    "Ein Knoten dieser Behörde läuft vielleicht mit einer früheren Version und sichert dann nichts unter {1}. " +
+    "Aktualisieren Sie ihn",
+  "hold.over":
+    "Die Sicherungsfrist, für die {1} gesetzt wurde, ist vorbei, und kein Herausgabeersuchen ist offen. Heben Sie sie " +
+    "auf, wenn keine andere Anordnung sie braucht",
   "hooks.failed": "{1} von {2} Hooks sind beim letzten Lauf gescheitert",
   "log.forked": "{1} angenommene Objekte liegen hinter der Gabelung des früheren Logs; kein Partner nimmt sie an",
   "log.forked.some": "Einige angenommene Objekte liegen hinter der Gabelung des früheren Logs; kein Partner nimmt sie an",
@@ -151,6 +161,13 @@ export const sentences = {
   "recall.unerased": "{1} zurückgerufene Blöcke sind nach einem Tag noch nicht bei allen Empfängern gelöscht",
   "request.about": "{1} bittet um Auskunft ({2:request.kind}) zu {4}",
   "request.asked": "{1} bittet um Auskunft ({2:request.kind})",
+  "request.cut-short":
+    "Eine Anfrage zwischen dieser Behörde und {1} wird am {2} gelöscht, vor ihrer verlängerten Frist. Ihre Aufbewahrung " +
+    "wurde nicht verlängert; es braucht eine neue Anfrage",
+  "request.preserve.ends":
+    "{1} sichert Daten nur bis zum {2}. Ersuchen Sie um Herausgabe (--kind production --follows) oder um mehr Zeit " +
+    "(„comity request extend“), oder nehmen Sie das Ersuchen zurück",
+  "request.preserve.longer": "{1} bittet, Daten bis zum {2} weiter zu sichern",
   "request.unanswered": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig beantwortet",
   "request.unreceived": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig erhalten",
   "restored.lacks":

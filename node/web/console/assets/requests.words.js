@@ -18,6 +18,8 @@ words({
   "request.kind.location": ["Location", "Aufenthaltsort"],
   "request.kind.wanted": ["Wanted person", "Gesuchte Person"],
   "request.kind.missing": ["Missing person", "Vermisste Person"],
+  "request.kind.preservation": ["Preservation of data", "Sicherung von Daten"],
+  "request.kind.production": ["Production of data", "Herausgabe von Daten"],
   "request.urgency.normal": ["Normal: 7 days", "Normal: 7 Tage"],
   "request.urgency.urgent": ["Urgent: 3 days", "Dringend: 3 Tage"],
   "request.urgency.immediate": ["Immediate: 8 hours", "Sofort: 8 Stunden"],

@@ -1,4 +1,4 @@
-#include "node/engine/cases/multimap.h"
+#include "node/engine/runtime/multimap.h"
 
 #include <stdlib.h>
 

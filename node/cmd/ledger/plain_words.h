@@ -1,0 +1,11 @@
+/* plain_words: the types and properties of objects, as a letter to a citizen names them. Pure. */
+#ifndef NODE_PLAIN_WORDS_H
+#define NODE_PLAIN_WORDS_H
+
+#include "crypto/bytes.h"
+
+const char *plain_type(struct bytes type); /* "A record about a person" */
+/* Appends the name of a property, such as "date of birth". False: it is technical, and says nothing about the person. */
+bool plain_property(struct buf *out, struct bytes key);
+
+#endif

@@ -1,0 +1,100 @@
+#include "node/engine/cases/case_holds.h"
+
+#include "node/engine/cases/cases.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/recall/standing_holds.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/filter/filter.h"
+
+#define TURN_RECORDS 512
+
+/* Makes the copy of a record, with the marks that it inherits. `item` and the copy point into `room`. */
+static bool copy_make(struct engine *engine, const struct case_row *row, struct buf *room, struct item *item,
+                      struct evidence_copy *copy) {
+    struct own_record record;
+    buf_clear(room);
+    if (!own_record_of(engine, row, &record)) return false;
+    if (own_record_encode(room, &record) != OK || item_decode(item, bytes_of_buf(room)) != OK) buf_clear(room);
+    if (room->size == 0) {
+        buf_put(room, row->body); /* too large with those marks */
+        if (room->failed) engine_fail(engine, "out of memory for evidence");
+        if (item_decode(item, bytes_of_buf(room)) != OK) return false;
+    }
+    *copy = (struct evidence_copy){.received_ms = row->changed_ms,
+                                   .problem = bytes_of_text("it is an own record, and nobody signs those"),
+                                   .item = bytes_of_buf(room)};
+    memcpy(copy->agency_id, engine->agency_id, AGENCY_ID_BYTES);
+    return true;
+}
+
+static void record_look(struct engine *engine, struct store_batch *batch, struct standing_row *hold, const struct item *item,
+                        uint64_t changed_ms) {
+    struct filter_subject subject = {.item = item,
+                                     .author = bytes_of_text(engine_agency_name(engine, engine->agency_id)),
+                                     .author_id = engine->agency_id,
+                                     .arrived_ms = changed_ms};
+    standing_hold_look(engine, batch, hold, &subject, 0);
+}
+
+void case_holds_keep(struct engine *engine, struct store_batch *batch, const struct case_entry *entry, enum tombstone_cause cause) {
+    const struct standing_holds *standing = standing_holds_of(engine);
+    const struct case_row *row = &entry->row;
+    struct evidence_copy copy;
+    struct buf room = {0};
+    struct item item;
+    struct hold hold;
+    uint64_t number;
+    if (row->kind != CASE_ROW_RECORD || row->body.size == 0 || standing->count + recalls_of(engine)->holds.count == 0) return;
+    if (copy_make(engine, row, &room, &item, &copy)) {
+        for (size_t i = 0; i < standing->count; i++)
+            if (entry->number > standing->rows[i].records) record_look(engine, batch, &standing->rows[i], &item, row->changed_ms);
+        const enum err err = hold_find(engine, item.id, &hold, &number)
+                                 ? hold_copy_put(engine, batch, number, CASE_CURSOR | entry->number, &copy, cause)
+                                 : OK;
+        if (err != OK) engine_fail(engine, "evidence cannot be kept: %s", err_text(err));
+    }
+    buf_free(&room);
+}
+
+size_t case_holds_copies(struct engine *engine, struct bytes id, hold_copy_visit *visit, void *context) {
+    struct evidence_copy copy;
+    struct case_row file;
+    struct buf room = {0};
+    struct item item;
+    uint8_t key[CASE_KEY_BYTES];
+    size_t count = 0;
+    own_record_key(key, id);
+    for (uint32_t at = 0; case_row_of_cases(engine, &at, &file);) {
+        const struct case_entry *entry = case_entry_find(engine, file.case_id, CASE_ROW_RECORD, key);
+        if (!entry || entry->row.body.size == 0) continue;
+        if (visit && copy_make(engine, &entry->row, &room, &item, &copy))
+            visit(context, CASE_CURSOR | entry->number, &copy, 0, TOMBSTONE_RECALL);
+        count++;
+    }
+    buf_free(&room);
+    return count;
+}
+
+void case_holds_work(struct engine *engine) {
+    const struct standing_holds *standing = standing_holds_of(engine);
+    for (struct standing_row *hold = standing->rows; hold < standing->rows + standing->count; hold++) {
+        struct store_batch *batch = case_entry_after(engine, hold->records) ? store_batch_new(engine->store) : NULL;
+        struct evidence_copy copy;
+        struct case_row row;
+        struct buf room = {0};
+        struct item item;
+        if (!batch) continue;
+        for (size_t i = 0; i < TURN_RECORDS && case_row_next(engine, NULL, CASE_ROW_RECORD, &hold->records, &row); i++)
+            if (copy_make(engine, &row, &room, &item, &copy)) record_look(engine, batch, hold, &item, row.changed_ms);
+        standing_hold_place_keep(batch, hold);
+        store_commit(engine->store, batch, 0);
+        buf_free(&room);
+    }
+}
+
+bool case_holds_busy(const struct engine *engine) {
+    const struct standing_holds *standing = standing_holds_of(engine);
+    for (size_t i = 0; i < standing->count; i++)
+        if (case_entry_after(engine, standing->rows[i].records)) return true;
+    return false;
+}
