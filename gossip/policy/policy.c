@@ -78,7 +78,7 @@ const struct policy_rule policy_rules[] = {
     {"hit.label", rule_hit_label, LOOK_AGREEMENTS | LOOK_LABEL, ANY},
     {"hit.purpose", rule_hit_purpose, LOOK_AGREEMENTS | LOOK_PURPOSES, ANY},
     {"agreement.missing", rule_agreement_missing, LOOK_AGREEMENTS, ANY},
-    {"reader.third-country", rule_third_country, LOOK_DATA | LOOK_READER | LOOK_AGREEMENTS, MARKED},
+    {"reader.third-country", rule_third_country, LOOK_READER | LOOK_AGREEMENTS, ANY},
     {"agreement.over", rule_agreement_over, LOOK_AGREEMENTS | LOOK_LEGAL_BASIS | LOOK_NOW, ANY},
     {"agreement.direction", rule_agreement_direction, LOOK_AGREEMENTS, ANY},
     {"agreement.kind", rule_agreement_kind, LOOK_AGREEMENTS | LOOK_TYPE, ANY},

@@ -12,7 +12,7 @@ struct policy_object {
     uint64_t valid_until_ms;   /* 0: no end */
     struct bytes id, type;     /* STIX id and type */
     const struct marks *marks; /* null: none */
-    struct bytes text;         /* read only by the context's `roles_of`; may be empty */
+    struct bytes text;         /* read only by the context's functions; may be empty */
     bool foreign;              /* another agency is its author */
     bool author_removed;       /* from its group, before the object came */
     bool reply;                /* a report on the reader's own object, without any text: a sighting */
@@ -53,6 +53,7 @@ struct policy_context {
     const struct policy_agreement *author_agreements; /* between this node's agency and a foreign object's author */
     size_t author_agreement_count;
     unsigned (*roles_of)(struct bytes text); /* the roles that an object states (enum policy_role); null: none does */
+    bool (*about_person)(struct bytes type, struct bytes text); /* evidently, though no mark says so; null: none is */
 };
 
 #define POLICY_REASON_BYTES   320

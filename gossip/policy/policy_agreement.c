@@ -56,9 +56,19 @@ static bool excepted(struct policy_question *question) {
 
 /* A reply passes on nothing of the person, and a hit is answered only while an agreement is in force. */
 bool rule_third_country(struct policy_question *question) {
-    const bool transfer =
-        policy_to_agency(question) && question->marks->personal && !question->object->reply && !question->object->hit;
-    return transfer && (question->reader->standing & STANDING_THIRD_COUNTRY) && !any_in_force(question) && !excepted(question) &&
+    const struct policy_object *object = question->object;
+    const struct policy_context *context = question->context;
+    if (!(question->reader->standing & STANDING_THIRD_COUNTRY) || !policy_to_agency(question) || object->reply || object->hit)
+        return false;
+    if (any_in_force(question)) return false;
+    /* Only what is marked has a legal basis, and counts in the report of transfers. */
+    if (!question->marks->personal)
+        return context->about_person && context->about_person(object->type, object->text) &&
+               policy_deny(question,
+                           "it is about a person, and %s is a third country: it needs --personal, and an agreement or "
+                           "--exception GROUNDS",
+                           policy_reader_name(question));
+    return !excepted(question) &&
            policy_deny(question,
                        "%s is a third country, and gets personal data only under an agreement, or by name with --exception GROUNDS",
                        policy_reader_name(question));

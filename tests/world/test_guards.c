@@ -173,6 +173,32 @@ static void test_third_country(void **state) {
     world_close(world);
 }
 
+/* Leaving out --personal does not help. A member gets such objects as before. */
+static void test_third_country_and_no_mark(void **state) {
+    struct world *world = *state = world_open(3, 487);
+    char bundle[1500];
+    world_must(world, A, "trust third-country b");
+    world_refused(world, A, "--personal", "alert send --kind wanted --about 'Berta Muster' --text Armed --tlp amber --to b");
+    world_refused(world, A, "--personal",
+                  "alert send --kind assets --about 'Berta Muster 1979-05-06' --text Yacht --tlp amber --to b");
+    world_must(world, A, "alert send --kind modus-operandi --text 'Forged invoices' --tlp amber --to b");
+    world_must(world, A, "alert send --kind wanted --about 'Berta Muster' --text Armed --tlp amber --to c");
+    world_must(world, A,
+               "alert send --kind wanted --about 'Berta Muster' --text Armed --tlp amber --to b --personal --exception 'Art. "
+               "38' " GROUNDS);
+    (void)snprintf(
+        bundle, sizeof bundle,
+        "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"" PERSON_ID(
+            2) "\",\"created\":\"2020-01-01T00:00:00Z\","
+               "\"modified\":\"2020-01-01T00:00:00Z\",\"identity_class\":\"organization\",\"name\":\"Example Bank\"}\n%s\n",
+        police_read(person(world, PERSON_ID(1), "Berta Muster")));
+    world_refused(world, A, "--personal", "publish %s --tlp amber --to b", world_file(world, "two.jsonl", bundle));
+    world_run(world, 5 * SECOND);
+    world_must(world, B, "get " PERSON_ID(2));
+    assert_int_equal(world_ask(world, B, "get " PERSON_ID(1)), 1);
+    world_close(world);
+}
+
 /* One report has the transfers of all nodes, and names a node that is missing from it. */
 static void test_transfers(void **state) {
     struct world *world = *state = world_open(3, 481);
@@ -494,6 +520,7 @@ int main(int count, char **words) {
                                        world_test(test_terminate_says_what_opens),
                                        world_test(test_suspended_partner),
                                        world_test(test_third_country),
+                                       world_test(test_third_country_and_no_mark),
                                        world_test(test_relay_sees_no_audience),
                                        world_test(test_transfers),
                                        world_test(test_what_stays_is_no_transfer),

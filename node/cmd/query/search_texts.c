@@ -1,11 +1,11 @@
 #include "node/cmd/query/search_texts.h"
 
-#include "gossip/statements/alert.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/json/document_put.h"
@@ -47,15 +47,6 @@ static bool called_so(const struct person_wanted *wanted, const struct item *ite
     return false;
 }
 
-/* Any word of such an alert may be the person's name. */
-static bool alert_about_person(const struct item *item) {
-    static const char *const kinds[] = {"wanted", "missing", "identify", "unidentified-remains", "warning"};
-    uint8_t room[32];
-    for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < sizeof kinds / sizeof *kinds; i++)
-        if (bytes_equal_text(jsonpick_string(item->text, "alert_kind", room, sizeof room), kinds[i])) return true;
-    return false;
-}
-
 /* True if the search text is the object's whole name, such as a malware's. */
 static bool named_exactly(const char *value, const struct item *item) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
@@ -67,7 +58,7 @@ static bool named_exactly(const char *value, const struct item *item) {
 static bool counts(const struct person_wanted *wanted, struct particular_match match, const struct item *item) {
     if (!wanted->named && (wanted->evident || person_record_type(item->type)) && wanted->identifier_count > 0) return true;
     return match.birth != BIRTH_DIFFERS &&
-           (full_name(wanted) || match.own_name || called_so(wanted, item) || alert_about_person(item));
+           (full_name(wanted) || match.own_name || called_so(wanted, item) || about_alert_of_person(item));
 }
 
 /* Adds the closeness to the line that answer_json has just written. */

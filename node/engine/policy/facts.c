@@ -6,6 +6,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/policy/preshared_keys.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/roles.h"
 
 #include <string.h>
@@ -31,7 +32,10 @@ static uint64_t serials;
 
 void policy_context_fill(struct policy_facts *out, struct engine *engine, enum policy_exit exit, const uint8_t *agency_id) {
     struct policy_reader *reader = &out->reader;
-    *out = (struct policy_facts){.context = {.settings = &engine->policy, .now_ms = engine_wall_ms(engine), .roles_of = roles_of},
+    *out = (struct policy_facts){.context = {.settings = &engine->policy,
+                                             .now_ms = engine_wall_ms(engine),
+                                             .roles_of = roles_of,
+                                             .about_person = about_person},
                                  .serial = ++serials};
     *reader = (struct policy_reader){.exit = exit, .recipients = 1, .named = true, .agency = &engine->policy.own};
     if (agency_id) {

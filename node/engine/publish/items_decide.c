@@ -1,7 +1,9 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/announced.h"
+#include "node/formats/stix/about.h"
 
 #include <string.h>
 
@@ -93,7 +95,8 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
     if (!readers_support_item(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
-    const bool by_text = engine->policy.protected_roles.count > 0 && item->marks.size > 0;
+    const bool by_text = (engine->policy.protected_roles.count > 0 && item->marks.size > 0) ||
+                         (suspended_partners_of(engine)->rows.size > 0 && about_type_may_be_person(item->type));
     if (!by_text && decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
     if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* cannot happen: the item was decoded */
     if (item->marks.size == 0) object.marks = NULL;

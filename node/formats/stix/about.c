@@ -39,6 +39,30 @@ void about_particulars(const struct item *item, particular_visit *visit, void *c
         (void)!particulars_of_text(about, particular_choose, &(struct choosing){visit, context});
 }
 
+/* --- persons --- */
+
+bool about_alert_of_person(const struct item *item) {
+    static const char *const kinds[] = {"wanted", "missing", "identify", "unidentified-remains", "warning"};
+    uint8_t room[32];
+    for (size_t i = 0; bytes_equal_text(item->type, ALERT_TYPE) && i < sizeof kinds / sizeof *kinds; i++)
+        if (bytes_equal_text(jsonpick_string(item->text, "alert_kind", room, sizeof room), kinds[i])) return true;
+    return false;
+}
+
+bool about_type_may_be_person(struct bytes type) { return about_is_notice(type) || person_record_type(type); }
+
+static void born_note(void *found, const struct particular *particular) {
+    *(bool *)found |= particular->kind == PARTICULAR_PERSON && particular->born != 0;
+}
+
+bool about_person(struct bytes type, struct bytes text) {
+    const struct item item = {.type = type, .text = text};
+    bool found = about_alert_of_person(&item);
+    about_particulars(&item, born_note, &found);
+    /* Without the memory to read it, it counts as one. */
+    return (person_record_type(type) && !particulars_of_item(&item, born_note, &found)) || found;
+}
+
 /* --- terms --- */
 
 static struct bytes term_of(char room[static ABOUT_TERM_BYTES], const char *kind, struct bytes text) {

@@ -18,6 +18,11 @@ bool about_is_notice(struct bytes type); /* an alert or a task */
 struct bytes about_text(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 /* Visits the identifier, or the person with a date of birth, that an alert or task names as its subject. */
 void about_particulars(const struct item *item, particular_visit *visit, void *context);
+/* Is it an alert of a kind that concerns a person? Any of its words may then be the name. */
+bool about_alert_of_person(const struct item *item);
+bool about_type_may_be_person(struct bytes type);
+/* Is the object evidently about a person: such an alert, or a record, alert or task that gives a name with a date of birth? */
+bool about_person(struct bytes type, struct bytes text);
 
 /* Visits the terms under which an alert, a task or a request is indexed. */
 void about_terms(const struct item *item, term_visit *visit, void *context);
