@@ -6,6 +6,6 @@
 SCHEMA(ask_case_open, WORD("open"), STR(name), UINT(tlp, 0, TLP_RED), STR(text), STR(purpose), STR(legal_basis),
        UINT(retain_until_ms));
 SCHEMA(ask_case_add, WORD("add"), STR(name), BINS(items));
-SCHEMA(ask_case_records, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one));
+SCHEMA_SHORT(ask_case_records, 5, NULL, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one));
 SCHEMA(told_own_record, UINT(number), UINT(changed_ms), BOOL(exact), BIN(encoded));
 SCHEMA_OF(ask_case_revise, ask_case_add, WORD("revise"), STR(name), BINS(items));

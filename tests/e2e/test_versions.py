@@ -15,6 +15,7 @@ import web  # noqa: E402
 from browser import PASSPHRASE, Asker  # noqa: E402
 from lib import (BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, Node, bundle, check, check_equal, comity,  # noqa: E402
                  feed_id, indicators, main, must, note, skip, story, wait_until)
+from released.differences import COMMIT  # noqa: E402
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
 
@@ -269,6 +270,26 @@ def before_the_restart(node):
         check(early.code > 1, "before the restart, this version's %s fails, and gives no wrong answer" % words[0], early)
     web.enable(node)
     return web.token(node, "script")
+
+
+@story
+def requests_stay(_):
+    """Until the restart this version's command asks the last release's node, which refuses fields that it does not know. So a field
+    that a request has gained is one that is left out while it is empty."""
+    def needed(text):
+        rows = (line.split(" ", 1) for line in text.splitlines() if line.startswith("ask_"))
+        return {name: fields.count(",") - fields.count("?") for name, fields in rows}
+
+    golden = "tests/golden/schemas.txt"
+    try:
+        shown = subprocess.run(["git", "-C", ROOT, "show", "%s:%s" % (commits.whole(COMMIT), golden)], capture_output=True,
+                               text=True, check=True)
+    except commits.Absent as why:
+        skip(str(why))
+    with open(os.path.join(ROOT, golden), encoding="utf-8") as file:
+        before, now = needed(shown.stdout), needed(file.read())
+    del before["ask_sso_token"]  # only the node's own web process sends it
+    check_equal([name for name, count in before.items() if now.get(name, 0) > count], [], "no request needs more fields")
 
 
 def pages_stay(node, secret):
