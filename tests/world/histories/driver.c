@@ -90,6 +90,7 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_ERASE] = step_erase,
     [STEP_SHARE] = step_share,
     [STEP_HOLD] = step_hold,
+    [STEP_STANDING] = step_standing,
     [STEP_AGAIN_TO] = step_again_to,
     [STEP_GROUP] = step_group,
     [STEP_ADMIT] = step_member,

@@ -127,6 +127,9 @@ static void request(struct generator *g) {
 static void hold(struct generator *g) {
     struct step *step = by_author(g, STEP_HOLD);
     step->slot = member_of(g, g->slots);
+    if (g->turn % 2) return;
+    step->kind = STEP_STANDING;
+    if (g->turn % 4 && g->made < OBJECTS) step->objects = BIT(g->made); /* the next one */
 }
 
 static void share(struct generator *g) {

@@ -81,6 +81,12 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     place->withdrew[number] = false;
 }
 
+static void evidence_note(struct run *run, struct place *place, unsigned number) {
+    int now = newest_in(&place->shown, number);
+    if (HAS(place->standing, number) && now != NOTHING && run->model.objects[number].versions[now].value == 0)
+        place->evidence.versions[number] |= BIT(now);
+}
+
 bool check_node(struct run *run, unsigned slot) {
     struct place *place = &run->places[slot];
     struct view view = {0};
@@ -89,7 +95,10 @@ bool check_node(struct run *run, unsigned slot) {
     if (run->trace && memcmp(&view, &place->shown, sizeof view) != 0) view_print(slot, &view);
     place->shown = view;
     place->looked = mesh_node(run, slot)->writes;
-    for (unsigned object = 0; object < OBJECTS; object++) check_forward(run, slot, object);
+    for (unsigned object = 0; object < OBJECTS; object++) {
+        check_forward(run, slot, object);
+        evidence_note(run, place, object);
+    }
     return true;
 }
 
@@ -166,6 +175,16 @@ static void check_siblings(struct run *run, unsigned slot, unsigned other) {
     }
 }
 
+/* What a node has shown under its standing hold can be exported, whatever has ended it since. */
+static void check_evidence(struct run *run, unsigned slot, unsigned number) {
+    char line[100];
+    if (!run->places[slot].evidence.versions[number]) return;
+    (void)snprintf(line, sizeof line, "evidence export %s", run->ids[number]);
+    (void)mesh_look(run, slot, line);
+    if (!mesh_said(run, value_text(number, 0)))
+        run_fault(run, FAULT_EVIDENCE, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
+}
+
 static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) ||
         mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0)
@@ -191,6 +210,7 @@ void check_at_rest(struct run *run) {
             if (run->model.objects[number].count == 0) continue;
             check_model(run, slot, number);
             residue_check(run, slot, number);
+            check_evidence(run, slot, number);
             if (run->model.objects[number].author == agency_of(slot)) check_recall_status(run, slot, number, true);
         }
     }

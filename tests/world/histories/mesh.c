@@ -26,7 +26,8 @@ void mesh_place(struct run *run, unsigned slot) {
     (void)snprintf(dir, sizeof dir, "%.60s/%s-%u", run->world->dir, slot_names[slot], (unsigned)run->world->node_count);
     place->node = world_add(run->world, dir);
     place->used = true;
-    place->shown = (struct view){0};
+    place->shown = place->evidence = (struct view){0};
+    place->standing = 0;
     for (unsigned object = 0; object < OBJECTS; object++) place->highest[object] = NOTHING;
 }
 

@@ -259,6 +259,18 @@ bool step_hold(struct run *run, const struct step *step) {
     return true;
 }
 
+bool step_standing(struct run *run, const struct step *step) {
+    if (!HAS(mesh_running(run), step->slot)) return false;
+    if (!mesh_ready(run, step->slot)) return true;
+    run->held |= step->objects;
+    if (mesh_ask(run, step->slot, "evidence hold --filter 'value = %s' --order 26/119", value_text(first_of(step->objects), 0)) !=
+        0)
+        return true;
+    run->places[step->slot].standing |= step->objects;
+    (void)check_node(run, step->slot);
+    return true;
+}
+
 bool step_again_to(struct run *run, const struct step *step) {
     if (!HAS(mesh_running(run), step->slot) || step->whom == agency_of(step->slot)) return false;
     if (!mesh_ready(run, step->slot)) return true;

@@ -26,7 +26,8 @@
     X(FOLLOWER, "follower-differs")                                                                                                \
     X(SIBLINGS, "siblings-differ")                                                                                                 \
     X(VERIFY, "verify-fails")                                                                                                      \
-    X(RESIDUE, "residue")  /* an erased or recalled value is still stored */                                                       \
+    X(RESIDUE, "residue") /* an erased or recalled value is still stored */                                                        \
+    X(EVIDENCE, "evidence-lost")                                                                                                   \
     X(ALONE, "one-person") /* did what needs two */                                                                                \
     X(LOOT, "thief-admitted")                                                                                                      \
     X(DERIVED, "rebuild-differs")                                                                                                  \

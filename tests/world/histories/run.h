@@ -27,6 +27,8 @@ struct place {
     struct view shown;
     int highest[OBJECTS];   /* the newest version that it has shown, */
     bool withdrew[OBJECTS]; /* and whether it has shown none since */
+    unsigned standing;      /* objects on whose first value it has set a standing hold, */
+    struct view evidence;   /* and the versions with that value that it has shown since */
     char stolen_id[33];
     bool empty; /* it was added without objects */
     bool subscribed;
@@ -89,7 +91,7 @@ void mesh_save_card(struct run *run, unsigned slot);
 
 /* --- the steps: each returns false, before it has changed anything, if it does not fit --- */
 typedef bool step_function(struct run *run, const struct step *step);
-step_function step_publish, step_resend, step_correct, step_recall, step_erase, step_share, step_hold, step_request,
+step_function step_publish, step_resend, step_correct, step_recall, step_erase, step_share, step_hold, step_standing, step_request,
     step_again_to; /* objects.c */
 step_function step_group, step_member, step_close, step_pin, step_add, step_revoke, step_backup, step_lose,
     step_restore; /* agencies.c */

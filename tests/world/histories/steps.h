@@ -33,6 +33,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(SHARE, "share", "now")                                                                                                       \
     X(REQUEST, "request", "now") /* for information about the first value */                                                       \
     X(HOLD, "hold", "no")                                                                                                          \
+    X(STANDING, "standing-hold", "no") /* on the first value, whenever it comes */                                                 \
     X(AGAIN_TO, "again-to", "nw")                                                                                                  \
     X(GROUP, "group", "nh")                                                                                                        \
     X(ADMIT, "admit", "nw")                                                                                                        \
