@@ -245,7 +245,8 @@ static void readers_put(struct letter *letter, const struct held *held, const st
     buf_free(&onward.words);
 }
 
-/* An object is listed once, by its newest version. The message by which this agency passed an object on is listed with that object, if the object is still held. */
+/* An object is listed once, by its newest version. The message by which this agency passed an object on is listed with that object,
+   if the object is still held. */
 static bool is_listed(const struct letter *letter, const struct held *held) {
     struct item item, other;
     bool passed_on, other_passed_on;

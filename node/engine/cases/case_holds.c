@@ -14,8 +14,8 @@ static bool copy_make(struct engine *engine, const struct case_row *row, struct 
     struct own_record record;
     buf_clear(room);
     if (!own_record_of(engine, row, &record)) return false;
-    if (own_record_encode(room, &record) != OK || item_decode(item, bytes_of_buf(room)) != OK) buf_clear(room);
-    if (room->size == 0) {
+    if (own_record_encode(room, &record) != OK || item_decode(item, bytes_of_buf(room)) != OK) {
+        buf_clear(room);
         buf_put(room, row->body); /* too large with those marks */
         if (room->failed) engine_fail(engine, "out of memory for evidence");
         if (item_decode(item, bytes_of_buf(room)) != OK) return false;

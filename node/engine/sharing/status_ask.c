@@ -14,7 +14,7 @@
 static void request_add(struct person_status *out, struct engine *engine, const struct client *client,
                         const struct inquiry_row *row) {
     const bool withheld = engine->policy.reason_for_looking && client->principal.role != BY_LOGIN;
-    const struct item item = {.tlp = inquiry_row_tlp(row), .marks = row->marks};
+    const struct item item = {.marks = row->marks, .tlp = inquiry_row_tlp(row)};
     char id[2 * INQUIRY_ID_BYTES + 1];
     hex_encode(id, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES));
     const struct status_told told = {.type = bytes_of_text("request"),
