@@ -155,6 +155,20 @@ static void test_suspended_partner(void **state) {
     world_close(world);
 }
 
+/* The data are kept, and the refusal must not hide that. */
+static void test_preserving_for_a_suspended_partner(void **state) {
+    struct world *world = *state = world_open(2, 488);
+    police_policy(world, A, "own: {police: yes}\nagencies: {b: {police: yes}}\n");
+    police_policy(world, B, "own: {police: yes}\nagencies: {a: {police: yes}}\n");
+    world_must(world, B, "request send --to a --kind preservation --about 198.51.100.9 --text Fraud --json " GROUNDS);
+    const char *id = police_string(world, "id");
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "trust suspend b");
+    world_refused(world, A, "is set, but the requester is not told: refused for b", "request preserve %s", id);
+    assert_true(police_says(world, A, "evidence list", "198.51.100.9"));
+    world_close(world);
+}
+
 /* It stays one across a suspension. An object that another partner has already needs its own exception. */
 static void test_third_country(void **state) {
     struct world *world = *state = world_open(3, 475);
@@ -519,6 +533,7 @@ int main(int count, char **words) {
                                        world_test(test_exception_after_the_end),
                                        world_test(test_terminate_says_what_opens),
                                        world_test(test_suspended_partner),
+                                       world_test(test_preserving_for_a_suspended_partner),
                                        world_test(test_third_country),
                                        world_test(test_third_country_and_no_mark),
                                        world_test(test_relay_sees_no_audience),

@@ -110,6 +110,12 @@ static const char *preserving_fault(const struct engine *engine, const struct in
     return inquiry_row_preserved(row) ? "the data are preserved already: `comity request extend` makes the period longer" : NULL;
 }
 
+static enum err untold_refuse(struct client *client, enum err err, const char *hold) {
+    char why[sizeof client->words];
+    (void)snprintf(why, sizeof why, "%s", client->words[0] ? client->words : err_text(err));
+    return server_refuse(client, err, "the hold %s is set, but the requester is not told: %s", hold, why);
+}
+
 /* The hold comes first: the requester is never told of one that is not there. */
 enum err standing_ask_preserve(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_preserve *ask = frame->record;
@@ -133,10 +139,11 @@ enum err standing_ask_preserve(struct engine *engine, struct client *client, con
     if (period_ms == 0) period_ms = policy_preservation_of(&engine->policy)->period_ms;
     if (err == OK) err = standing_set(engine, client, &asked, hold, id);
     buf_free(&encoded);
-    if (err == OK) err = inquiry_named(engine, client, ask->id, &at, &row);
+    if (err != OK) return err;
+    err = inquiry_named(engine, client, ask->id, &at, &row);
     const uint64_t until_ms = engine_wall_ms(engine) + period_ms;
     if (err == OK) err = inquiry_preserved_say(engine, client, at, until_ms);
-    if (err != OK) return err;
+    if (err != OK) return untold_refuse(client, err, standing_hold_name(name, id));
     return reply(client, frame, KEY("asker", AGENCY(engine, row.head.other)), KEY("hold", standing_hold_name(name, id)),
                  KEY("id", digits), KEY("preserved_until_ms", until_ms));
 }
