@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           released; all without one
+                                           editions, released; all without one
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -19,6 +19,7 @@ import time
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import busy
 import campaigns
+import editions
 import exports
 import hits
 import hookfiles
@@ -435,6 +436,11 @@ def figure_hits(bench):
                 int(os.environ.get("BENCH_HIT_KEYS", 10000 if QUICK else 100000)), RUNS, say)
 
 
+def figure_editions(bench):
+    editions.figure(bench, int(os.environ.get("BENCH_EDITIONS", 5 if QUICK else 48)),
+                    int(os.environ.get("BENCH_EDITION_VALUES", 10000 if QUICK else 100000)), say)
+
+
 def figure_released(bench):
     released.figure(bench, lambda comity, name: Pair(comity, bench.path(name)), PUBLISH_ITEMS, 2 if QUICK else 15, publish_timed, say)
 
@@ -447,7 +453,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "console": figure_console,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
-           "released": figure_released}
+           "editions": figure_editions, "released": figure_released}
 
 
 def main():

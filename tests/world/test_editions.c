@@ -80,6 +80,8 @@ static void test_kept_without_a_partner(void **state) {
     world_stop(world, A);
     world_start(world, A);
     assert_non_null(strstr(world_must(world, A, "show kept.example"), "list:drop.txt"));
+    world_must(world, A, "recall kept.example --reason 'a mistake'");
+    assert_false(blocks(world, A, "kept.example"));
     world_refused(world, A, "stands alone", "publish %s --tlp clear --to self,a", world_file(world, "drop.txt", "kept.example\n"));
     world_close(world);
 }
@@ -104,6 +106,11 @@ static void test_kept_reaches_no_partner(void **state) {
     world_refused(world, A, "kept.self", "sighting %s --seen", id);
     world_run(world, 10 * MINUTE);
     assert_false(world_holds(world, B, "kept.example") || world_holds(world, B, id));
+    const size_t third = sibling_add(world, A);
+    edition(world, A, "drop", "--tlp clear --to self", "kept.example\nother.example\n");
+    world_run(world, MINUTE);
+    assert_true(blocks(world, third, "kept.example"));
+    assert_false(world_holds(world, B, "kept.example"));
     /* until somebody publishes it */
     world_publish(world, A, "kept.example", "clear", "b");
     world_run(world, 5 * SECOND);
@@ -245,6 +252,10 @@ static void test_a_recall_covers_all_lists(void **state) {
     world_must(world, A, "publish %s --edition one --tlp green --to b --again %s", world_file(world, "edition", text), id);
     world_run(world, 5 * SECOND);
     assert_true(blocks(world, B, "wrong.example"));
+    /* A value that several lists have is no ambiguous name. */
+    world_must(world, A, "recall right.example --reason 'another one'");
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= C; node++) assert_false(world_finds(world, node, "right.example"));
     world_close(world);
 }
 

@@ -35,6 +35,7 @@ struct candidates {
     bool exact; /* the typed text is itself a whole id */
     size_t count;
     char ids[CANDIDATES_MAX][ITEM_ID_BYTES_MAX + 1];
+    char plain[ITEM_ID_BYTES_MAX + 1]; /* of `recall`: the id that the first one's value has outside any list */
     struct buf lines;
 };
 
@@ -180,12 +181,24 @@ static const char *lower(char out[static ITEM_ID_BYTES_MAX + 1], const char *tex
     return out;
 }
 
+/* A recall covers a value in all lists, so these are one candidate. That of a kept object would leave out the published ones. */
+static bool relative_take(struct candidates *found, struct bytes document) {
+    const struct bytes id = document_string(document, "id"), plain = document_string(document, "plain");
+    if (plain.size == 0 || plain.size > ITEM_ID_BYTES_MAX || id.size != plain.size) return false;
+    if (found->count == 0) memcpy(found->plain, plain.data, plain.size);
+    if (found->count == 0 || !bytes_equal_text(plain, found->plain)) return false;
+    if (document_flag(document, "own")) memcpy(found->ids[0], id.data, id.size);
+    return true;
+}
+
 static enum err object_take(void *context, const struct frame *frame) {
     struct candidates *found = context;
     const struct bytes author = document_string(frame->body, "author");
     const char *from = command_value(found->invocation, "from");
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
-    if (found->wanted.own && !document_flag(frame->body, "own")) return OK;
+    const bool recalls = command_is(found->invocation, "recall");
+    if (found->wanted.own && !document_flag(frame->body, "own") && !(recalls && document_flag(frame->body, "kept"))) return OK;
+    if (recalls && relative_take(found, frame->body)) return OK;
     if (found->wanted.type && !bytes_equal_text(document_string(frame->body, "type"), found->wanted.type)) return OK;
     if (!from || bytes_equal_text(author, from)) candidate_add(found, document_string(frame->body, "id"), author);
     return OK;

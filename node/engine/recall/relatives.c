@@ -13,8 +13,7 @@
 /* The author under which bars stand that hold for all kept lists. */
 static const uint8_t ALL_KEPT[AGENCY_ID_BYTES] = {0x81};
 
-/* The id turned by the list, in `out`; the id itself if no list can have made it. */
-static struct bytes turned(char out[static ITEM_ID_BYTES_MAX + 1], struct bytes id, struct list_id list) {
+struct bytes relatives_turn(char out[static ITEM_ID_BYTES_MAX + 1], struct bytes id, struct list_id list) {
     uint8_t uuid[UUID_BYTES];
     if (!list_set(list) || id.size > ITEM_ID_BYTES_MAX || !stixid_named(id) || !uuid_parse(uuid, stixid_uuid(id))) return id;
     list_uuid_turn(uuid, list);
@@ -36,9 +35,9 @@ void relatives_find(struct engine *engine, struct bytes id, struct buf *out) {
     const struct list_rows *lists = list_rows_of(engine);
     char plain_text[ITEM_ID_BYTES_MAX + 1], text[ITEM_ID_BYTES_MAX + 1];
     if (lists->count == 0 || !stixid_named(id)) return;
-    const struct bytes plain = turned(plain_text, id, list_of(engine, id, NULL));
+    const struct bytes plain = relatives_turn(plain_text, id, list_of(engine, id, NULL));
     for (size_t i = 0; i <= lists->count; i++) {
-        const struct bytes other = i < lists->count ? turned(text, plain, lists->rows[i].id) : plain;
+        const struct bytes other = i < lists->count ? relatives_turn(text, plain, lists->rows[i].id) : plain;
         if (!bytes_equal(other, id) && !versions_none(engine, other)) pack_write_str(out, other);
     }
 }
@@ -55,7 +54,7 @@ void relatives_bar(struct engine *engine, struct store_batch *batch, struct obje
     if (end->said == 0 || list_rows_of(engine)->count == 0) return;
     const struct list_id list = list_of(engine, name.id, name.author);
     const uint8_t *author = list_kept(list) && end->kind != END_ERASED ? ALL_KEPT : engine->agency_id;
-    const struct bytes plain = turned(text, name.id, list);
+    const struct bytes plain = relatives_turn(text, name.id, list);
     /* Nothing says whether the list made the id, so both are barred. */
     if (!bytes_equal(plain, name.id)) bar_put(engine, batch, (struct object_name){author, plain}, end);
     if (list_kept(list)) bar_put(engine, batch, (struct object_name){author, name.id}, end);
@@ -64,7 +63,7 @@ void relatives_bar(struct engine *engine, struct store_batch *batch, struct obje
 bool relatives_barred(struct engine *engine, struct list_id list, const struct item *item, bool generated) {
     char text[ITEM_ID_BYTES_MAX + 1];
     if (!list_set(list) || end_table_of(engine)->count == 0) return false;
-    const struct bytes plain = generated ? turned(text, item->id, list) : item->id;
+    const struct bytes plain = generated ? relatives_turn(text, item->id, list) : item->id;
     return ends_bar_content(engine, (struct object_name){engine->agency_id, plain}, item, generated) ||
            (list_kept(list) && ends_bar_content(engine, (struct object_name){ALL_KEPT, plain}, item, generated));
 }
@@ -73,7 +72,7 @@ void relatives_lift(struct engine *engine, struct store_batch *batch, struct lis
                     bool generated) {
     char text[ITEM_ID_BYTES_MAX + 1];
     if (!list_set(list)) return;
-    const struct bytes plain = generated ? turned(text, item->id, list) : item->id;
+    const struct bytes plain = generated ? relatives_turn(text, item->id, list) : item->id;
     const struct object_name names[] = {{engine->agency_id, plain}, {ALL_KEPT, plain}};
     for (size_t i = 0; i < 1u + list_kept(list); i++)
         if (ends_bar_content(engine, names[i], item, generated)) ends_lift(engine, batch, names[i]);

@@ -7,6 +7,9 @@
 #include "gossip/records/list_id.h"
 #include "node/engine/objects/ends.h"
 
+/* The id turned by the list, in `out`; the id itself if there is no list, or none can have made the id. */
+struct bytes relatives_turn(char out[static ITEM_ID_BYTES_MAX + 1], struct bytes id, struct list_id list);
+
 /* Appends, as packed texts, the other ids under which the object may be stored. Views end. */
 void relatives_find(struct engine *engine, struct bytes id, struct buf *out);
 
