@@ -1,5 +1,6 @@
 /* Lists: objects that an agency keeps for itself, and editions, from which values leave. */
 #include "tests/world/blockers.h"
+#include "node/base/dir.h"
 #include "node/engine/memory/list_facts.h"
 #include "tests/world/parts.h"
 
@@ -13,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include <cmocka.h>
 
@@ -139,18 +141,39 @@ static void test_kept_leaves_published_alone(void **state) {
     world_close(world);
 }
 
+static void policy_set(struct world *world, const char *policy) {
+    world_stop(world, A);
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", bytes_of_text(policy), 0600), OK);
+    world_start(world, A);
+    world_run(world, MINUTE);
+}
+
+static void test_kept_waits_in_the_quarantine(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 19);
+    char folder[2 * WORLD_DIR_BYTES], policy[3 * WORLD_DIR_BYTES];
+    const char *list = "{\"name\":\"doubtful\",\"version\":1,\"type\":\"hostname\",\"list\":[\"popular.example\"],"
+                       "\"matching_attributes\":[\"domain\"]}";
+    snprintf(folder, sizeof folder, "%s-lists", world_dir(world, A));
+    snprintf(policy, sizeof policy, "version: 1\nnever_block:\n  warninglists: %s\n  flag: all\n", folder);
+    assert_int_equal(mkdir(folder, 0700), 0);
+    snprintf(folder, sizeof folder, "%s-lists/doubtful", world_dir(world, A));
+    assert_int_equal(mkdir(folder, 0700), 0);
+    assert_int_equal(dir_write(folder, "list.json", bytes_of_text(list), 0600), OK);
+    policy_set(world, policy);
+    world_must(world, A, "never-block reload");
+    edition(world, A, "drop", "--tlp clear --to self", "popular.example\nrare.example\n");
+    assert_true(blocks(world, A, "rare.example") && !blocks(world, A, "popular.example"));
+    assert_true(has_matter(world, A, "list:drop"));
+    edition(world, A, "drop", "--tlp clear --to self", "rare.example\n");
+    assert_false(has_matter(world, A, "list:drop"));
+    world_close(world);
+}
+
 static void test_kept_is_no_vote(void **state) {
     (void)state;
     struct world *world = world_open(2, 4);
-    char path[2 * WORLD_DIR_BYTES];
-    snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, A));
-    FILE *file = fopen(path, "w");
-    assert_non_null(file);
-    fputs("version: 1\nmin_sources: 2\n", file);
-    assert_int_equal(fclose(file), 0);
-    world_stop(world, A);
-    world_start(world, A);
-    world_run(world, MINUTE);
+    policy_set(world, "version: 1\nmin_sources: 2\n");
     edition(world, A, "drop", "--tlp clear --to self", "lonely.example\nseconded.example\n");
     world_publish(world, B, "seconded.example", "clear", "a");
     world_run(world, MINUTE);
@@ -205,8 +228,15 @@ static void test_a_value_ends_for_its_list_only(void **state) {
     edition(world, A, "one", "--tlp green --to b,c", "both.example\nplain.example\nrest.example\n");
     world_publish(world, A, "plain.example", "green", "b");
     edition(world, A, "two", "--tlp amber --to b", "both.example\n");
+    for (size_t node = B; node <= C; node++) {
+        world_must(world, node, "subscription add tool --filter '' --tlp-max amber --exit live --from start");
+        world_must(world, node, "feed --subscription tool --json");
+    }
     edition(world, A, "one", "--tlp green --to b,c", "rest.example\n");
     assert_false(world_finds(world, C, "both.example") || world_finds(world, C, "plain.example"));
+    /* A tool that unblocks values hears whether another list has them. */
+    assert_non_null(strstr(world_must(world, B, "feed --subscription tool --json"), "\"asserted_by_others\":true"));
+    assert_non_null(strstr(world_must(world, C, "feed --subscription tool --json"), "\"asserted_by_others\":false"));
     assert_true(world_finds(world, B, "plain.example"));
     const char *found = world_must(world, B, "search both.example --json");
     assert_true(strstr(found, "TLP:AMBER") && !strstr(found, "TLP:GREEN"));
@@ -406,6 +436,44 @@ static void test_bad_editions_change_nothing(void **state) {
     world_close(world);
 }
 
+static void event_write(const char *folder, unsigned number, const char *value) {
+    char name[64], text[600];
+    snprintf(name, sizeof name, "0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a6%u.json", number);
+    snprintf(text, sizeof text,
+             "{\"Event\":{\"uuid\":\"%.36s\",\"info\":\"an event\",\"date\":\"2024-03-01\",\"timestamp\":\"1710000000\","
+             "\"Attribute\":[{\"uuid\":\"4e1a9c70-1111-4222-8333-00000000000%u\",\"type\":\"domain\",\"to_ids\":true,"
+             "\"category\":\"Network activity\",\"timestamp\":\"1710000000\",\"value\":\"%s\"}]}}",
+             name, number, value);
+    assert_int_equal(dir_write(folder, name, bytes_of_text(text), 0600), OK);
+}
+
+static int feed_publish(struct world *world, const char *folder, unsigned one, unsigned other) {
+    char text[400];
+    snprintf(text, sizeof text,
+             "{\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a6%u\":{\"timestamp\":1710000000},"
+             "\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a6%u\":{\"timestamp\":1710000000}}",
+             one, other);
+    assert_int_equal(dir_write(folder, "manifest.json", bytes_of_text(text), 0600), OK);
+    return world_ask(world, A, "publish %s --misp-feed --tlp green --to self --edition events", folder);
+}
+
+static void test_a_misp_feed_as_an_edition(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 20);
+    char folder[2 * WORLD_DIR_BYTES];
+    snprintf(folder, sizeof folder, "%s-feed", world_dir(world, A));
+    assert_int_equal(mkdir(folder, 0700), 0);
+    event_write(folder, 1, "stays.example");
+    event_write(folder, 2, "leaves.example");
+    assert_int_equal(feed_publish(world, folder, 1, 2), 0);
+    assert_int_equal(feed_publish(world, folder, 1, 3), 3); /* the third event was not fetched */
+    assert_true(blocks(world, A, "leaves.example"));
+    event_write(folder, 3, "new.example");
+    assert_int_equal(feed_publish(world, folder, 1, 3), 0);
+    assert_true(blocks(world, A, "stays.example") && blocks(world, A, "new.example") && !blocks(world, A, "leaves.example"));
+    world_close(world);
+}
+
 /* After a start without a partner the log is not written, and editions wait in the outbox. */
 static void test_editions_that_wait(void **state) {
     (void)state;
@@ -459,6 +527,7 @@ int main(int argc, char **argv) {
         world_test(test_kept_without_a_partner),
         world_test(test_kept_reaches_no_partner),
         world_test(test_kept_leaves_published_alone),
+        world_test(test_kept_waits_in_the_quarantine),
         world_test(test_kept_is_no_vote),
         world_test(test_kept_from_an_older_sibling),
         world_test(test_values_leave_and_return),
@@ -471,6 +540,7 @@ int main(int argc, char **argv) {
         world_test(test_older_readers_get_a_recall),
         world_test(test_recalled_in_the_end),
         world_test(test_bad_editions_change_nothing),
+        world_test(test_a_misp_feed_as_an_edition),
         world_test(test_editions_that_wait),
         world_test(test_a_further_reader_gets_the_last_edition),
         world_test(test_valid_for),

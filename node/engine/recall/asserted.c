@@ -1,5 +1,6 @@
 #include "node/engine/recall/asserted.h"
 
+#include "node/engine/objects/ends.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/lifetime.h"
@@ -24,13 +25,13 @@ static bool grouped(const struct item *item) {
     return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.group.size > 0);
 }
 
-/* Checks whether the stored object at `cursor` has another author than the withdrawn object `gone`, and has the value `asked` (or,
-   if `asked` is null, the same id as `gone`). If so, returns the exits, as bits, that may show the stored object; otherwise returns
+/* Checks whether the stored object at `cursor` has another author than `author` (null: any), and has the value `asked` (or,
+   if `asked` is null, the same id as the withdrawn object `gone`). If so, returns the exits, as bits, that may show the stored object; otherwise returns
    0. */
 static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct item *gone, const struct observable *asked,
                          const uint8_t *author) {
     struct object_view other;
-    if (object_view_at(engine, &other, cursor) != OK || memcmp(other.author, author, AGENCY_ID_BYTES) == 0) return 0;
+    if (object_view_at(engine, &other, cursor) != OK || (author && memcmp(other.author, author, AGENCY_ID_BYTES) == 0)) return 0;
     if (asked ? !has_value(&other.item, *asked) : !bytes_equal(other.item.id, gone->id)) return 0;
     if (statement_is(other.item.type) || other.item.tlp > gone->tlp || grouped(&other.item)) return 0;
     if (lifetime_over_here(engine, &other.head, &other.item, engine_wall_ms(engine))) return 0;
@@ -38,10 +39,18 @@ static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct it
                             other.via && other.facts.permitted ? &other.facts.grant : NULL);
 }
 
+static bool has_left(struct engine *engine, const struct item *item, const uint8_t *author) {
+    const struct ends ends = ends_of(engine, (struct object_name){author, item->id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind != END_LEFT) return false;
+    return ends.count > 0;
+}
+
 unsigned asserted_exits(struct engine *engine, uint64_t cursor, const struct item *item, const uint8_t *author) {
     uint64_t cursors[HITS_MAX];
     unsigned exits = 0;
     if (!engine->gossip) return 0; /* without the gossip core we cannot tell which authors are trusted */
+    if (has_left(engine, item, author)) author = NULL; /* its author's other lists count too */
     size_t count = store_find_id(engine->store, item->id, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++)
         if (cursors[i] != cursor) exits |= exits_at(engine, cursors[i], item, NULL, author);
