@@ -177,7 +177,7 @@
    readers */
 #define META_NARROWED          "secret/narrowed/"
 #define META_END               "secret/end/"              /* per keyed hash of author and id, and a mark: an end of that object */
-#define META_LEFT              "left/"                    /* followed by NODE/BLOCK; stores which of its items have left their list */
+#define META_LEFT              "left/"                    /* followed by NODE/BLOCK; stores the items that have left a list */
 #define META_ENDING_SEARCH     "ending-search"            /* a flag that the store is to be searched for ended versions */
 #define META_WHOLE_RECALL      "secret/whole-recall/"     /* followed by a publication; stores how far its recall has come */
 #define META_ENDING            "secret/ending/"           /* followed by a serial number; stores an end that is to be carried out */

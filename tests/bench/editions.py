@@ -2,6 +2,7 @@
 First to a reader of this release alone; then to that one and one of release 0.3.0, for which blocks are sealed again.
 
 BENCH_EDITIONS and BENCH_EDITION_VALUES give other sizes; the promise is 48 and 100,000. BENCH_OLD names a program of 178df0a8."""
+import json
 import os
 import random
 import resource
@@ -31,7 +32,7 @@ def blocked(node):
 
 
 def sent_bytes(node):
-    return node.status()["counters"]["bytes_out"]
+    return sum(link["bytes_out"] for link in json.loads(node.must("peers", "--json"))["links"])
 
 
 def commands_s():

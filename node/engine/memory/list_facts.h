@@ -1,5 +1,5 @@
-/* list_facts: this agency's lists, and which blocks carry their objects. Both are facts of its memory. What a list has now is not kept
-   anywhere: it is the objects of its blocks that have not ended. gossip/AGENCY.md 6.7 */
+/* list_facts: this agency's lists, and which blocks carry their objects. Both are facts of its memory. What a list has now is
+   not kept anywhere: it is the objects of its blocks that have not ended. gossip/AGENCY.md 6.7 */
 #ifndef NODE_LIST_FACTS_H
 #define NODE_LIST_FACTS_H
 

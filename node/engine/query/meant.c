@@ -43,15 +43,18 @@ static bool item_is(const struct item *item, struct observable asked) {
     return false;
 }
 
-/* Sends the client the object's id, the id that its value has outside any list, its type and author, if it is the newest version and the client may read it. */
+/* Sends the client the object's id, the id that its value has outside any list, its type and author,
+   if it is the newest version and the client may read it. */
 static void object_name(struct asking *asking, const struct object_view *view) {
     struct engine *engine = asking->engine;
     struct buf document = {0};
     char plain[ITEM_ID_BYTES_MAX + 1];
     if (!sight_shows(&asking->sight, view)) return;
     const struct list_id list = list_of_block(engine, view->head.node_id, view->head.seq);
-    document_map(&document, KEY("author", engine_agency_name(engine, view->author)), KEY("id", view->item.id), KEY("kept", list_is_author(view->author)),
-                 KEY("own", (bool)(memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0)), KEY("plain", relatives_turn(plain, view->item.id, list)), KEY("type", view->item.type));
+    document_map(&document, KEY("author", engine_agency_name(engine, view->author)), KEY("id", view->item.id),
+                 KEY("kept", list_is_author(view->author)),
+                 KEY("own", (bool)(memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0)),
+                 KEY("plain", relatives_turn(plain, view->item.id, list)), KEY("type", view->item.type));
     server_answer(asking->client, FRAME_ANSWER_DOCUMENT, asking->tag, bytes_of_buf(&document));
     asking->named++;
     buf_free(&document);

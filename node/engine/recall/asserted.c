@@ -25,9 +25,8 @@ static bool grouped(const struct item *item) {
     return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.group.size > 0);
 }
 
-/* Checks whether the stored object at `cursor` has another author than `author` (null: any), and has the value `asked` (or,
-   if `asked` is null, the same id as the withdrawn object `gone`). If so, returns the exits, as bits, that may show the stored object; otherwise returns
-   0. */
+/* Returns the exits, as bits, that may show the stored object at `cursor`, if it has another author than `author` (null: any) and
+   the value `asked` (null: the id of the withdrawn object `gone`). Otherwise returns 0. */
 static unsigned exits_at(struct engine *engine, uint64_t cursor, const struct item *gone, const struct observable *asked,
                          const uint8_t *author) {
     struct object_view other;
@@ -49,7 +48,7 @@ static bool has_left(struct engine *engine, const struct item *item, const uint8
 unsigned asserted_exits(struct engine *engine, uint64_t cursor, const struct item *item, const uint8_t *author) {
     uint64_t cursors[HITS_MAX];
     unsigned exits = 0;
-    if (!engine->gossip) return 0; /* without the gossip core we cannot tell which authors are trusted */
+    if (!engine->gossip) return 0;                     /* without the gossip core we cannot tell which authors are trusted */
     if (has_left(engine, item, author)) author = NULL; /* its author's other lists count too */
     size_t count = store_find_id(engine->store, item->id, cursors, HITS_MAX);
     for (size_t i = 0; i < count; i++)
