@@ -145,6 +145,23 @@ static void benign_network(void **state) {
     world_close(world);
 }
 
+/* What has left a list is still in the pages, from which a blocklist is filled. */
+static void left_stays_out(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    for (unsigned first = 0; first < 2; first++) {
+        char text[400] = "";
+        for (unsigned i = first; i < 12; i++) snprintf(text + strlen(text), sizeof text - strlen(text), "n%u.example\n", i);
+        world_must(world, A, "publish %s --tlp clear --to self --edition kept", world_file(world, "list", text));
+        world_must(world, A, "publish %s --tlp clear --to b --edition sent", world_file(world, "list", text));
+        world_run(world, 5 * SECOND);
+    }
+    blocker.told.position = 0;
+    equals_export(world);
+    assert_int_equal(blocker.count, 11);
+    world_close(world);
+}
+
 static void stale_policy(struct world *world, const char *text) {
     assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", bytes_of_text(text), 0600), OK);
     world_must(world, A, "reload");
@@ -181,6 +198,20 @@ static void stale_reports(void **state) {
     stale_policy(world, "version: 1\n");
     equals_export(world);
     assert_int_equal(blocker.count, STORE_SPAN_CURSORS + 4);
+    world_close(world);
+}
+
+/* A list that is published again unchanged reports its values again. */
+static void stale_editions(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 6);
+    stale_policy(world, "version: 1\nstale_after: {domain: 1 day}\n");
+    for (unsigned day = 0; day < 6; day++) {
+        if (day < 3) world_must(world, A, "publish %s --tlp clear --to self --edition drop", world_file(world, "list", "one.example\n"));
+        world_run(world, 2 * SECOND);
+        if (day != 4) assert_string_equal(world_must(world, A, "export list"), day < 4 ? "one.example\n" : "");
+        world_sleep(world, DAY);
+    }
     world_close(world);
 }
 
@@ -241,7 +272,7 @@ static void random_stories(void **state) {
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes),
                                        world_test(benign_network),     world_test(random_stories),
-                                       world_test(stale_reports),      world_test(stale_policy_is_kept_from_0_3_0)};
+                                       world_test(left_stays_out), world_test(stale_reports), world_test(stale_editions),      world_test(stale_policy_is_kept_from_0_3_0)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -207,6 +207,8 @@ bool claims_stands(struct claims *claims, struct engine *engine) {
     struct object_view *view = &claims->view;
     if (revocation_hides(engine, view->head.node_id, view->head.seq) || owed_is_copy(engine, view->cursor)) return false;
     if (claims->passed_on && object_copy_at(engine, view, &claims->copy, view->cursor) != OK) return false;
+    /* What has left a list stays in its page for weeks. */
+    if (!claims->passed_on && object_ended(engine, &view->head, view->cursor, &view->item)) return false;
     return !versions_superseded(engine, view);
 }
 
