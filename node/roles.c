@@ -11,6 +11,7 @@ int proc_role_main(const char *name) {
     case ROLE_LIVE: return live_main(PROC_PARENT_FD);
     case ROLE_HOOK: return hook_main(PROC_PARENT_FD);
     case ROLE_SSO: return sso_main(PROC_PARENT_FD);
+    case ROLE_FETCH: return fetch_main(PROC_PARENT_FD);
     case ROLE_RESOLVE: return resolve_main(PROC_PARENT_FD);
     case ROLE_TOKEN: return tokend_main(PROC_PARENT_FD);
     default: return -1;

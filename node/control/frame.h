@@ -27,6 +27,7 @@ enum frame_type {
     FRAME_RESOLVE = 12, /* body: "tcp://HOST:PORT" */
     FRAME_RELOAD = 13,  /* of the engine: DIR/hooks.yaml is to be read again; RELOADED follows */
     FRAME_WHO = 14,     /* of the engine; body: u32 process id, u32 user id of a local client: who logged in there? LOGIN follows */
+    FRAME_FETCH = 15,   /* of the engine: end the fetch process, if one runs; body: the settings of the next one, or nothing */
 
     /* engine -> net; tag is the link number unless said otherwise */
     FRAME_NET_ALLOW = 20, /* body: all CURVE keys that may connect, 32 bytes each; links of others are closed at once */

@@ -27,6 +27,7 @@
 #include "node/control/requests_console.h"
 #include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"
+#include "node/control/requests_fetcher.h"
 #include "node/control/requests_guards.h"
 #include "node/control/requests_hits.h"
 #include "node/control/requests_ledger.h"

@@ -5,8 +5,8 @@
 /* Begins a publication on this connection. Reply: one ANSWER_AUDIENCE frame with the recipients, [[name str, nodes uint, why
    str?]...]. nodes is 0 for a group member that is not pinned here and gets nothing. `why` says why we cannot encrypt for an agency
    now; it gets the objects later. */
-REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
-        publish_ask)
+REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS,
+        NEEDS(SHARE) | OWN_ROW | DISCLOSES, publish_ask)
 /* Begins a dry run of a publication: ANSWER_ITEMS reports the decision on each submitted item (err 0: the item may be published),
    and nothing is published. */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW, publish_ask)
@@ -17,15 +17,16 @@ REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS, NEEDS
    user's answers on the meaning of the item's markings, one a line. Reply: ANSWER_ITEMS [told_item...] for items that are refused
    or already published (ERR_EXISTS; with the rule "recalled" the item was recalled and is not published), then the counts [accepted
    uint, known uint, refused uint]. The reply may come before the items are synced to disk. */
-REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES, publish_items)
+REQUEST(81, ASK_ITEMS, "publish items", ANY, BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
+        publish_items)
 /* Ends a publication. Reply, once all accepted items are on disk: [accepted, already known, refused, cursor]. */
-REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | DISCLOSES,
-        publish_commit)
+REQUEST(82, ASK_COMMIT, "publish commit", TABLE(ask_nothing), BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS,
+        NEEDS(SHARE) | OWN_ROW | DISCLOSES, publish_commit)
 /* Makes the open publication, which names a list, that list's next edition. Send it before the items. ERR_DENIED: the edition looks
    broken, and is not taken. */
-REQUEST(166, ASK_EDITION, "edition", TABLE(ask_edition), BY_LOGIN, OWN_ROW, edition_ask)
+REQUEST(166, ASK_EDITION, "edition", TABLE(ask_edition), BY_LOGIN | BY_FETCH, OWN_ROW, edition_ask)
 /* After ASK_COMMIT: ends the objects of the list that the edition does not have. Reply: a document, once they are shown nowhere. */
-REQUEST(167, ASK_EDITION_END, "edition end", TABLE(ask_nothing), BY_LOGIN, OWN_ROW | CORRECTS, edition_end_ask)
+REQUEST(167, ASK_EDITION_END, "edition end", TABLE(ask_nothing), BY_LOGIN | BY_FETCH, OWN_ROW | CORRECTS, edition_end_ask)
 /* Queues for the named pinned agency the objects that were published for everybody, as far as it lacks them and may have them.
    Reply: [number of objects], once the queue is on disk. */
 REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, DISCLOSES | OWN_ROW, owed_ask)

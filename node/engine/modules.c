@@ -86,6 +86,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/query/text_index_make.h"
 #include "node/engine/query/turns.h"
+#include "node/engine/admin/fetcher.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/admin/erase.h"
@@ -434,6 +435,8 @@ static const struct module list[] = {
      .due_ms = questions_due_ms,
      .matters = questions_matters},
     {.name = "ledger check for the console", CLIENT(own_check), .left = own_check_left},
+    {.name = "fetched lists", STATE(fetched_lists), .load = fetched_lists_load, .free = fetched_lists_free},
+    {.name = "fetcher", STATE(fetcher), .work = fetcher_work, .left = fetcher_left, .matters = fetcher_matters},
     {.name = "hooks", STATE(hook_desk), CLIENT(hook_client), .left = hooks_leave},
     {.name = "turns", STATE(turns), .busy = turns_busy},
     {.name = "principals", LATE_STATE(principals), .free = principals_free},

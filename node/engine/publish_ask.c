@@ -274,6 +274,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
             client->closing = true;
             return server_refuse(client, ERR_FORMAT, "the items are not well formed");
         }
+        if (publication->user.fetches) row.flags &= (uint8_t)~CONTROL_ITEM_AGAIN; /* only a person lifts a recall */
         publication->references = row.references;
         publication->answers = row.answers;
         struct buf *marked = &groups_of(engine)->marked;

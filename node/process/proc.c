@@ -58,15 +58,19 @@ struct parent {
     int exit_code;
     struct buf hooks; /* the hook role's settings, once they were read again; */
     bool hooks_read;  /* then they count, though they are empty */
+    struct buf job;   /* the settings of a fetch process that is still to start */
 };
 
 static bool child_alive(const struct parent *parent, int role) { return parent->children[role].pid != 0; }
 
 static struct bytes settings_of(const struct parent *parent, int role) {
+    if (role == ROLE_FETCH) return bytes_of_buf(&parent->job);
     return role == ROLE_HOOK && parent->hooks_read ? bytes_of_buf(&parent->hooks) : parent->options->settings[role];
 }
 
-static bool wanted(const struct parent *parent, int role) { return !role_outer(role) || settings_of(parent, role).size > 0; }
+static bool wanted(const struct parent *parent, int role) {
+    return !role_outer(role) || (role != ROLE_FETCH && settings_of(parent, role).size > 0);
+}
 
 static void child_kill(struct parent *parent, int role) {
     if (child_alive(parent, role)) kill(parent->children[role].pid, SIGKILL);
@@ -152,7 +156,8 @@ static enum err child_start(struct parent *parent, int role) {
 
 static void child_stop(struct parent *parent, int role) {
     struct child *child = &parent->children[role];
-    if (child->pid == 0 || child->stop_sent) return;
+    if (role == ROLE_FETCH) child_kill(parent, role); /* it does not listen, and its edition counts only when whole */
+    if (child->pid == 0 || child->stop_sent || role == ROLE_FETCH) return;
     child->stop_sent = true;
     if (channel_send(&child->channel, FRAME_STOP, 0, bytes_of(NULL, 0)) != OK) child_kill(parent, role);
 }
@@ -231,7 +236,7 @@ static void child_failed(struct parent *parent, int role) {
     parent->restarting = true;
     for (int other = ROLE_NET; other <= ROLE_LAST; other++) {
         child_kill(parent, other);
-        if (wanted(parent, other)) parent->children[other].restart_ms = restart_ms;
+        parent->children[other].restart_ms = wanted(parent, other) ? restart_ms : 0;
     }
 }
 
@@ -356,6 +361,13 @@ static bool frame_take(struct parent *parent, int role, const struct frame *fram
         if (role != ROLE_ENGINE) return false;
         if (!parent->stopping && !parent->restarting) hooks_reload(parent, frame->tag);
         return true;
+    case FRAME_FETCH:
+        if (role != ROLE_ENGINE) return false;
+        child_kill(parent, ROLE_FETCH);
+        buf_clear(&parent->job);
+        buf_put(&parent->job, frame->body);
+        parent->children[ROLE_FETCH].restart_ms = parent->job.size > 0 && !parent->stopping && !parent->restarting;
+        return true;
     case FRAME_WHO:
         if (role != ROLE_ENGINE) return false;
         login_tell(parent, frame);
@@ -401,7 +413,7 @@ static void children_reap(struct parent *parent) {
             continue;
         }
         if (expected && child->stop_sent && status != 0) log_warn("%s %s", role_name(role), how);
-        if (expected) continue;
+        if (expected || role == ROLE_FETCH) continue; /* of that one the engine hears by its connection */
         parent->restarts[role]++;
         log_event(LOG_ROLE_RESTART,
                   LOG_FIELDS(LOG_TEXT("process", role_name(role)), LOG_NUMBER("restarts", parent->restarts[role])),
@@ -432,7 +444,7 @@ static void children_restart(struct parent *parent) {
     }
     for (int role = ROLE_NET; role <= ROLE_LAST; role++) {
         if (!child_startable(parent, role) || parent->children[role].restart_ms > now_ms) continue;
-        if (child_start(parent, role) != OK) child_failed(parent, role);
+        if (child_start(parent, role) != OK && role != ROLE_FETCH) child_failed(parent, role);
     }
 }
 
@@ -573,6 +585,7 @@ int proc_run(const struct proc_options *options) {
     proc_names_end(&parent.names);
     proc_reload_end(&parent.reload);
     buf_free(&parent.hooks);
+    buf_free(&parent.job);
     sigprocmask(SIG_SETMASK, &before, NULL);
     return parent.exit_code;
 }

@@ -11,11 +11,14 @@
      live        none             TCP over IPv4 and IPv6          the same
      hook        the folders of   inherited ones                  the same
                  its files only
-     sso         reads those for  TCP and UDP over IPv4 and IPv6  the same
+     sso, fetch  reads those for  TCP and UDP over IPv4 and IPv6  the same
                  names and TLS
      resolve     read only        any (names may be asked for     no exec, ptrace
                                   over UDP, TCP or a local one)
      token       any              any but servers                 no exec, ptrace
+
+   Of the fetch process this holds for the child that downloads. The half that publishes has no network, and is confined by
+   sandbox_program.c, because it starts the converter of workbooks.
 
    The token process runs the token vendor's module, which may open any devices, sockets and files of its own. That process holds
    the PIN and no key, so the key process can stay confined.
@@ -54,9 +57,11 @@ enum {
     W = 1 << ROLE_WEB,
     L = 1 << ROLE_LIVE,
     H = 1 << ROLE_HOOK,
-    S = 1 << ROLE_SSO,
+    S = 1 << ROLE_SSO | 1 << ROLE_FETCH,
     ALL = N | E | K | W | L | H | S
 };
+
+static bool calls_out(enum role role) { return (S >> role & 1) != 0; }
 
 static const struct right {
     const char *call;
@@ -288,12 +293,12 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
 #ifndef __SANITIZE_ADDRESS__
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0));
 #endif
-    if (role != ROLE_ENGINE && role != ROLE_HOOK && role != ROLE_SSO) {
+    if (role != ROLE_ENGINE && role != ROLE_HOOK && !calls_out(role)) {
         /* By descriptor yes, by name no. */
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, AT_EMPTY_PATH));
         good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, 0));
     }
-    if (role == ROLE_SSO) {
+    if (calls_out(role)) {
         /* It writes no file. A local socket would reach the control socket, which takes the node's user for an operator. */
         const scmp_datum_t writing = O_ACCMODE | O_CREAT | O_TRUNC;
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "openat", SCMP_A2(SCMP_CMP_MASKED_EQ, writing, O_RDONLY));
@@ -302,7 +307,7 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socketpair", SCMP_A1(SCMP_CMP_MASKED_EQ, 0xf, SOCK_STREAM));
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "ioctl", SCMP_A1(SCMP_CMP_EQ, FIONREAD));
     }
-    if (role == ROLE_NET || role == ROLE_LIVE || role == ROLE_SSO) {
+    if (role == ROLE_NET || role == ROLE_LIVE || calls_out(role)) {
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET));
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "socket", SCMP_A0(SCMP_CMP_EQ, AF_INET6));
         /* libzmq asks for the list of interfaces before it takes an address as such, and takes this error for "there is no list". */
@@ -370,14 +375,14 @@ enum err sandbox_enter_folders(enum role role, const char *const *folders, size_
     const char *failed;
     if (count > FOLDERS_MAX) return ERR_TOO_BIG;
     for (size_t i = 0; i < count; i++)
-        paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | (role == ROLE_SSO ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
+        paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | (calls_out(role) ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
     limits_set(role);
     if (prctl(PR_SET_DUMPABLE, 0) != 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
         snprintf(why, 256, "prctl: %s", strerror(errno));
         return ERR_IO;
     }
     struct landlock_wish wish = {.paths = paths,
-                                 .count = role == ROLE_ENGINE || role == ROLE_HOOK || role == ROLE_SSO ? count : 0,
+                                 .count = role == ROLE_ENGINE || role == ROLE_HOOK || calls_out(role) ? count : 0,
                                  .read_anywhere = role == ROLE_RESOLVE,
                                  .tcp_denied = role == ROLE_ENGINE || role == ROLE_KEY || role == ROLE_WEB || role == ROLE_HOOK};
     if (role != ROLE_TOKEN && landlock_enter(&wish, &failed) != OK) {

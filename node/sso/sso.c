@@ -5,6 +5,7 @@
 #include "node/client/link.h"
 #include "node/control/requests_login.h"
 #include "node/formats/json/jsontree.h"
+#include "node/https/libcurl.h"
 #include "node/process/proc.h"
 #include "node/process/sandbox.h"
 #include "node/sso/https.h"
@@ -15,7 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SYSTEM_AUTHORITIES "/etc/ssl/certs/ca-certificates.crt"
 #define DOCUMENT_BYTES_MAX (256 * 1024)
 #define DISCOVER_MS        (15 * 60 * 1000)
 #define RETRY_FIRST_MS     1000 /* after a failed discovery; doubles up to RETRY_LAST_MS */
@@ -35,7 +35,7 @@ struct sso {
 };
 
 static const char *authorities_of(const struct sso *sso) {
-    return sso->file.authorities[0] ? sso->file.authorities : SYSTEM_AUTHORITIES;
+    return sso->file.authorities[0] ? sso->file.authorities : LIBCURL_AUTHORITIES;
 }
 
 /* Gets a JSON object from the provider, as text in `out` and as *root in sso->tree. The caller gives the request's url, and its
@@ -208,7 +208,7 @@ static bool start(struct sso *sso, char why[static YAML_TREE_ERROR_MAX]) {
     if (sso->user.failed || sso->password.failed || jsontree_init(&sso->tree) != OK) return false;
     if (proc_child_link(&sso->child, &sso->jobs.channel) != OK || proc_child_link(&sso->child, &sso->reports.channel) != OK)
         return false;
-    const char *const files[] = {authorities_of(sso), "/etc/hosts", "/etc/resolv.conf", "/etc/host.conf", "/etc/gai.conf"};
+    const char *const files[] = {authorities_of(sso), LIBCURL_NAME_FILES};
     return https_load(why) && sandbox_enter_folders(ROLE_SSO, files, sizeof files / sizeof *files, why) == OK;
 }
 

@@ -281,6 +281,7 @@
 #define META_SIGHTING          "secret/sighting/"
 /* prefix of numbered rows; each row says when the author last renewed (published again unchanged) each item of one block */
 #define META_RENEWAL           "secret/renewal/"
+#define META_FETCHED_LIST "secret/fetched-list/" /* followed by a serial number; a list that this node fetches */
 #define META_INQUIRY           "secret/inquiry/"          /* followed by a serial number; stores a request for information */
 /* followed by a serial number; stores a partner's alert that nobody here has seen yet */
 #define META_ALERT             "secret/alert/"

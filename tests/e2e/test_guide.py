@@ -11,7 +11,7 @@ import shutil
 import signal
 import subprocess
 
-from lib import COMITY, PATIENCE, alive, bundle, check, check_equal, comity, indicator, main, must, story
+from lib import COMITY, PATIENCE, alive, bundle, check, check_equal, comity, free_port, indicator, main, must, story
 
 # What an officer asks for, and what the answer must name.
 ASKED = {
@@ -58,7 +58,7 @@ ASKED = {
     "subscribe": "token add team",
     "NAT": "join",
     "metrics": "top",
-    "public feed": "publish drop.txt",
+    "public feed": "fetch add drop",
     "docker": "run --config",
 }
 
@@ -119,7 +119,7 @@ class Scene:
         self.place = place
         self.own, self.police, _ = place.mesh("cert.example", "police.example", "court.example")
         self.inviter, self.ministry = place.node("customs.example"), place.node("ministry.example", relayed=False)
-        self.words = {"FINGERPRINT": self.ministry.fingerprint()}
+        self.words = {"FINGERPRINT": self.ministry.fingerprint(), "https://lists.example": "http://127.0.0.1:%d" % free_port()}
         for name, text in {
                 "passphrase.txt": "correct horse battery staple\n", "values.txt": "one.example\n192.0.2.7\n",
                 "bundle.json": bundle([indicator("ours.example")]), "findings.csv": "domain,comment\nfound.example,seen twice\n",

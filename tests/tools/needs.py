@@ -60,6 +60,7 @@ JUDGES = {
     unpack.Judge("glewlwyd", ("glewlwyd",)): r"providers\.Glewlwyd",
     unpack.Judge("kcat", ("kcat",)): r'which\("kcat"\)',
     unpack.Judge("nftables", ("nft",)): r'"nft",',
+    unpack.Judge("nginx", ("nginx",)): r'which\("nginx"\)',
     unpack.Judge("nats-server", ("nats-server",)): r'which\("nats-server"\)',
     unpack.Judge("prometheus", ("promtool",)): r"promtool",
     unpack.Judge("systemd", ("systemd-analyze", "systemd-sysusers", "systemd-tmpfiles")): r"systemd-analyze",

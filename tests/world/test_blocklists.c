@@ -207,7 +207,8 @@ static void stale_editions(void **state) {
     struct world *world = world_open(1, 6);
     stale_policy(world, "version: 1\nstale_after: {domain: 1 day}\n");
     for (unsigned day = 0; day < 6; day++) {
-        if (day < 3) world_must(world, A, "publish %s --tlp clear --to self --edition drop", world_file(world, "list", "one.example\n"));
+        if (day < 3)
+            world_must(world, A, "publish %s --tlp clear --to self --edition drop", world_file(world, "list", "one.example\n"));
         world_run(world, 2 * SECOND);
         if (day != 4) assert_string_equal(world_must(world, A, "export list"), day < 4 ? "one.example\n" : "");
         world_sleep(world, DAY);
@@ -272,7 +273,8 @@ static void random_stories(void **state) {
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes),
                                        world_test(benign_network),     world_test(random_stories),
-                                       world_test(left_stays_out), world_test(stale_reports), world_test(stale_editions),      world_test(stale_policy_is_kept_from_0_3_0)};
+                                       world_test(left_stays_out),     world_test(stale_reports),
+                                       world_test(stale_editions),     world_test(stale_policy_is_kept_from_0_3_0)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -34,6 +34,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: {{ $value }} hooks fail: `comity hook list`"
+      - alert: ComityFetchFails
+        expr: comity_fetch_failures >= 3
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }}: the list {{ $labels.list }} could not be fetched {{ $value }} times in a row"
       - alert: ComityNotShowing
         expr: comity_showing == 0
         for: 30m

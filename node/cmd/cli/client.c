@@ -12,6 +12,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define RELOAD_MS 30000
 
@@ -42,8 +43,17 @@ static enum outcome grounds_tell(struct client *client) {
     return outcome == OUTCOME_SUCCESS ? exception_tell(client) : outcome;
 }
 
+static int given = -1;
+
+void client_given(int fd) { given = fd; }
+bool client_is_given(void) { return given >= 0; }
+
 enum outcome client_open(struct client *client, const struct invocation *invocation) {
     *client = (struct client){.invocation = invocation, .link.channel.fd = -1};
+    if (given >= 0) {
+        channel_init(&client->link.channel, dup(given));
+        return client->link.channel.fd >= 0 ? OUTCOME_SUCCESS : client_lost(client, ERR_IO);
+    }
     enum err err = control_connect(&client->link.channel, invocation->dir);
     switch (err) {
     case OK: return grounds_tell(client);

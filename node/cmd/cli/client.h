@@ -18,6 +18,9 @@ struct client {
 
 /* Connects to the node of invocation->dir; says what to do when it cannot, and returns the exit code. */
 enum outcome client_open(struct client *client, const struct invocation *invocation) MUST_USE;
+/* From now on client_open uses this connection, which stays open, and not the control socket. */
+void client_given(int fd);
+bool client_is_given(void);
 void client_close(struct client *client);
 
 /* Asks, hands answers to `part` (link.h), and reads to the end; says what went wrong. `done`, which may be null: the body of DONE, until the next

@@ -91,6 +91,8 @@ static const struct example examples[] = {
     {"Write sets for a firewall", "export nftables --tlp-max green --out comity.nft"},
     {"Name a selection that tools can follow", "subscription add domains --filter 'kind = domain' --from start"},
     {"Show what it would deliver", "subscription test domains"},
+    {"Keep a public list current for this agency", "fetch add drop https://lists.example/drop.txt --no-wait"},
+    {"Show each list's age and last error", "fetch list"},
     {"Check a file of hooks before the node uses it", "hook check hooks.yaml"},
     {"Let a tool read up to TLP:AMBER for a year", "token add soc --tlp-max amber --until 365d"},
     {"Give it TAXII pages without definitions", "token change soc --definitions no"},

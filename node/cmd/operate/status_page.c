@@ -316,6 +316,19 @@ static void never_block_show(struct page *page) {
     buf_put_text(page->out, dates.shown > 0 ? "\n" : "no lists\n");
 }
 
+static void fetched_show(void *context, struct bytes list) {
+    struct page *page = context;
+    char name[SAFE_BYTES], error[SAFE_BYTES], age[HUMAN_BYTES];
+    human_span(age, 1000 * document_number(list, "age_s"));
+    buf_put_format(page->out, "%-12s %s: ", "fetched", safe(name, document_string(list, "name")));
+    if (document_string(list, "checked").size > 0)
+        buf_put_format(page->out, "%llu objects, current %s ago", (unsigned long long)document_number(list, "objects"), age);
+    else
+        buf_put_text(page->out, "never");
+    safe(error, document_string(list, "error"));
+    buf_put_format(page->out, "%s%s\n", error[0] ? "; the last attempt failed: " : "", error);
+}
+
 size_t status_page(struct buf *out, struct bytes document) {
     struct page page = {.out = out, .document = document};
     document_each(document, "logs", log_count, &page.logs);
@@ -328,6 +341,7 @@ size_t status_page(struct buf *out, struct bytes document) {
     mesh_show(&page);
     store_show(&page);
     never_block_show(&page);
+    document_each(document, "fetched", fetched_show, &page);
     logs_show(&page);
     notices_show(&page);
     return page.wrong;

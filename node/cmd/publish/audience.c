@@ -57,7 +57,7 @@ static enum outcome names_pack(const struct invocation *invocation, const char *
     for (size_t i = 0; i < expression.step_count; i++) {
         char name[TRUST_NAME_BYTES_MAX + 1];
         const struct setexpr_step *step = &expression.steps[i];
-        if (step->kind != SETEXPR_NAME) continue;
+        if (step->kind != SETEXPR_NAME || client_is_given()) continue; /* such a process may not read the pins; the engine checks */
         memcpy(name, step->name.data, step->name.size);
         name[step->name.size] = 0;
         if (!trust_name_known(invocation->dir, name)) return unknown_name(invocation, step->name);

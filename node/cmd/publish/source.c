@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -48,7 +49,7 @@ static int temporary(const char *dir) {
     /* fall back to /tmp: the file system does not support unnamed files, or we may not write to the directory */
     fd = mkostemp(name, O_CLOEXEC);
     if (fd >= 0) unlink(name);
-    return fd;
+    return fd >= 0 ? fd : memfd_create("input", MFD_CLOEXEC); /* a sandbox may allow no file at all */
 }
 
 static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t size) {

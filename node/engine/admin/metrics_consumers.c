@@ -4,6 +4,7 @@
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/hook/settings/hook_file.h"
+#include "node/engine/admin/fetcher.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/query/watch.h"
@@ -215,4 +216,5 @@ void metrics_consumers(struct engine *engine, struct metrics *out) {
     subscriptions_put(engine, out);
     live_put(engine, out);
     hooks_put(engine, out);
+    fetcher_metrics(engine, out);
 }

@@ -6,6 +6,7 @@
 #include "node/base/version.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
+#include "node/engine/admin/fetcher.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ingest/reader.h"
@@ -223,7 +224,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 59);
+    pack_write_map(&body, 60);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
@@ -234,6 +235,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     document_keys(&body, KEY("clocks_wrong", wrong), KEY("cursor", last_cursor(engine)));
     put_direct(engine, &body);
     put_counts(engine, &body);
+    fetcher_status(engine, &body);
     document_put_text(&body, "fingerprint", fingerprint);
     put_held(engine, &body);
     document_keys(&body, KEY("hooks", hook_desk_of(engine)->count), KEY("hooks_failing", hook_desk_of(engine)->failing));

@@ -171,7 +171,7 @@ bool quarantine_confirmed(struct engine *engine, const uint8_t author[static AGE
 /* Call when an item is removed from the store. Its values may now be reported by fewer agencies than the policy requires for
    blocking (min_sources), so the quarantined objects are counted again. */
 void quarantine_unconfirmed(struct engine *engine, const struct item *item);
-/* Resets the consumers of blocking exports if the policy's min_sources, the agencies' weights or the terms of stale.h have changed. */
+/* Resets the consumers of blocking exports if min_sources, the agencies' weights or the terms of stale.h have changed. */
 enum err quarantine_terms(struct engine *engine) MUST_USE;
 void quarantine_survey(struct engine *engine, uint64_t now_ms);
 

@@ -2,7 +2,8 @@
    Every part of the node that acts on values asks here.
 
    Only objects that the reader may see count. Each report is weighed in this order: what its text says, its period of validity,
-   whether it is overruled, special values and never-block lists, the policy for blocking exports and for stale reports, the quarantine.
+   whether it is overruled, special values and never-block lists, the policy for blocking exports and for stale reports, the
+   quarantine.
 
    A report is overruled by a benign verdict of its own author that is not older. A partner's report is also overruled by any
    benign verdict of this agency, and by a revocation of this agency from after the start of its validity. A verdict on a network

@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/hook/settings/hook_settings.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/plain_pages.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
@@ -218,6 +219,8 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
     } else if (client->process == ROLE_LIVE) {
         const struct live_client *reader = client_of(engine, frame->body);
         if (reader) reader_take(out, BY_CLIENT, reader->name, rights_labels(reader->label_max), POLICY_LIVE);
+    } else if (client->process == ROLE_FETCH) {
+        fetched_list_principal(engine, client, frame->body);
     } else if (client->process == ROLE_HOOK) {
         const struct hook *hook = hook_of(principals, frame->body);
         if (hook) reader_take(out, BY_HOOK, bytes_of_text(hook->name), hook->labels, hook_exit(hook));
@@ -279,7 +282,8 @@ static const struct token *token_named(const struct tokens *tokens, const struct
 const char *principal_sends(const struct engine *engine, const struct client *client, bool to_all, const struct bytes *names,
                             size_t count, enum tlp tlp) {
     const struct principal *principal = &client->principal;
-    if (principal->role == BY_LOGIN) return NULL;
+    /* A fetch process is held to its list when its publication begins (fetched_list_refuses). */
+    if (principal->role == BY_LOGIN || principal->role == BY_FETCH) return NULL;
     /* A console user may name any partner; recipients.c keeps the user to the user's groups. */
     if (principal->role & BY_USERS) return tlp > principal->write_max ? "its label is stricter than this user's" : NULL;
     const struct token *token = token_named(&principals_of(engine)->tokens, principal);

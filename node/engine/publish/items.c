@@ -156,10 +156,12 @@ static void judge(struct engine *engine, struct publication *publication, struct
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);
     bool is_new = versions_none(engine, item->id); /* most items are new and need no index lookup */
-    if (decision->allow && !is_new && sender_displaces(engine, &publication->user, item)) {
+    if (decision->allow && !is_new && sender_displaces(engine, publication, item)) {
         engine_tell(engine, LOG_CONTROL_REFUSED, LOG_FIELDS(LOG_TEXT("by", publication->user.by), LOG_TEXT("request", "publish")),
                     "%s tried to replace an object that it may not see: refused", publication->user.by);
-        refuse(verdict, ERR_DENIED, "id.taken", "this token may not publish under this id: give the object an id of its own");
+        refuse(verdict, ERR_DENIED, "id.taken",
+               publication->user.fetches ? "this agency has published another version of it outside this list"
+                                         : "this token may not publish under this id: give the object an id of its own");
         return;
     }
     if (!decision->allow && !is_new && takes_back(engine, publication, item, flags)) {

@@ -1,6 +1,7 @@
 #include "node/engine/publish/listing.h"
 
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/policy/fetched_lists.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -16,6 +17,9 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
     struct sender *user = &publication->user;
     uint8_t named[AGENCY_ID_BYTES];
     publication->valid_for_ms = ask->valid_for_ms;
+    user->fetches = client->principal.role == BY_FETCH;
+    const char *why = user->fetches ? fetched_list_refuses(engine, client, ask) : NULL;
+    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
     if (ask->list.size == 0) return OK;
     if (!list_name_valid(ask->list)) return server_refuse(client, ERR_FORMAT, "the list's name is not well formed");
     if (client->principal.role & (BY_TOKEN | BY_USERS))

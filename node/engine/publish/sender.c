@@ -1,6 +1,7 @@
 #include "node/engine/publish/sender.h"
 
 #include "node/engine/blocking/sight.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_publish.h"
@@ -34,10 +35,19 @@ bool sender_reads(struct engine *engine, const struct sender *sender, const stru
     return sight_allows(&sight, view);
 }
 
-bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item) {
+/* Is `held` in force outside the publication's list, and another version than `item`? */
+static bool is_of_others(struct engine *engine, const struct publication *publication, const struct page_head *head,
+                         uint64_t cursor, const struct item *held, const struct item *item) {
+    return !list_same(list_of_block(engine, head->node_id, head->seq), publication->list) && !bytes_equal(held->text, item->text) &&
+           !object_ended(engine, head, cursor, held);
+}
+
+bool sender_displaces(struct engine *engine, const struct publication *publication, const struct item *item) {
+    const struct sender *sender = &publication->user;
     struct item held;
     uint64_t *cursors = NULL;
     size_t count = 0;
+    if (list_kept(publication->list)) return false; /* its objects are no versions of the agency's */
     if (!sender_limited(sender) || (stixid_named(item->id) && stixid_observable(stixid_type(item->id)))) return false;
     bool displaces = store_find_id_all(engine->store, item->id, &cursors, &count) != OK;
     for (size_t i = 0; i < count && !displaces; i++) {
@@ -45,7 +55,9 @@ bool sender_displaces(struct engine *engine, const struct sender *sender, const 
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
         kept_head(engine, &head, &held);
-        displaces = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(sender, &held);
+        displaces = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
+                    (!sender_replaces(sender, &held) ||
+                     (sender->fetches && is_of_others(engine, publication, &head, cursors[i], &held, item)));
     }
     free(cursors);
     return displaces;

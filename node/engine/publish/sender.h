@@ -19,8 +19,9 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) MUST_USE;
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view);
 
 /* Would this item replace a stored version of this agency's object that the user may not see, because of its label or its group?
+   For a fetch process: or one that is not of its list?
    Always false for an observable whose id is derived from its value, since a refusal would reveal that the value is stored. Loads
    other pages, which invalidates views into pages. */
-bool sender_displaces(struct engine *engine, const struct sender *sender, const struct item *item);
+bool sender_displaces(struct engine *engine, const struct publication *publication, const struct item *item);
 
 #endif

@@ -23,8 +23,9 @@ enum principal_role {
     BY_ANALYST = 256,
     BY_OFFICER = 512,
     BY_OPERATOR = 1024,
-    BY_SSO = 4096, /* the process that talks to the provider of single sign-on */
-    BY_NODE = 2048 /* somebody at another node of this agency (node/engine/nodes/questions.h) */
+    BY_SSO = 4096,   /* the process that talks to the provider of single sign-on */
+    BY_FETCH = 8192, /* a fetch process, for the list of its job */
+    BY_NODE = 2048   /* somebody at another node of this agency (node/engine/nodes/questions.h) */
 };
 #define BY_OFFICERS (BY_OFFICER | BY_OPERATOR)
 #define BY_ANALYSTS (BY_ANALYST | BY_OFFICERS)

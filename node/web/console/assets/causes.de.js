@@ -126,6 +126,7 @@ export const sentences = {
   "hold.over":
     "Die Sicherungsfrist, für die {1} gesetzt wurde, ist vorbei, und kein Herausgabeersuchen ist offen. Heben Sie sie " +
     "auf, wenn keine andere Anordnung sie braucht",
+  "fetch.failing": "Die Liste {1} ließ sich {2}-mal hintereinander nicht abrufen; ihre Werte bleiben, wie sie waren",
   "hooks.failed": "{1} von {2} Hooks sind beim letzten Lauf gescheitert",
   "log.forked": "{1} angenommene Objekte liegen hinter der Gabelung des früheren Logs; kein Partner nimmt sie an",
   "log.forked.some": "Einige angenommene Objekte liegen hinter der Gabelung des früheren Logs; kein Partner nimmt sie an",

@@ -61,7 +61,7 @@ static int teardown(void **state) {
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,"
-#define FOR_OFFICERS "ledger newest,nodes verify,"
+#define FOR_OFFICERS "fetch list,ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */
 static const struct {
@@ -70,6 +70,7 @@ static const struct {
 } permitted[] = {
     {BY_WEB, ",figures,watch,held,keep,markings,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
+    {BY_FETCH, ",fetch done,publish,publish items,publish commit,edition,edition end,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,scores,blocklist,page,take,taken,subscription "
                "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
@@ -86,7 +87,7 @@ static const struct {
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
-    "sso offer,sso begin,sso finish,sso found,sso next,sso token,";
+    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

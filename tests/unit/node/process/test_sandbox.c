@@ -233,6 +233,9 @@ static void test_sso(void **state) {
     check(ROLE_SSO, "exec", try_exec, DEATH);
     check(ROLE_SSO, "fork", try_fork, DEATH);
     check(ROLE_SSO, "executable memory", try_executable_memory, DEATH);
+    /* The child that downloads a list is confined alike. */
+    check(ROLE_FETCH, "local socket", try_socket_unix, DENIED);
+    check(ROLE_FETCH, "write a file", try_write_outside, DEATH);
 }
 
 static bool try_everything_written(void) {

@@ -1,0 +1,228 @@
+/* The fetch process does one job of the engine (node/engine/admin/fetcher.h), in two halves. A child with the network, the
+   credentials and no connection to the node gathers the input in memory. Then this process gives up the network and the files, and
+   runs `comity publish` on that input, over a connection on which the engine accepts only the next edition of this list. */
+#define _GNU_SOURCE /* memfd_create */
+#include "node/base/dir.h"
+#include "node/base/fields.h"
+#include "node/cmd/cli/client.h"
+#include "node/cmd/cli/cmd.h"
+#include "node/fetcher/gather.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/json/jsontree.h"
+#include "node/process/proc.h"
+#include "node/process/program_mark.h"
+#include "node/process/sandbox_program.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <sodium.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define ARGUMENTS_MAX (FETCHER_WORDS_MAX + 20)
+#define CPU_SECONDS   3600
+#define COUNT(array)  (sizeof(array) / sizeof *(array))
+
+struct fetching {
+    struct proc_child child;
+    struct link link;
+    struct fetcher_job job;
+    struct ask_fetch_done done;
+    int input;
+    char cache[DIR_PATH_MAX], cache_new[DIR_PATH_MAX];
+};
+
+#define FAIL(fetching, ...) (snprintf((fetching)->done.error, FETCHER_ERROR_BYTES, __VA_ARGS__), false)
+
+/* The whole of an open file; empty on failure. It stays mapped. */
+static struct bytes mapped(int fd) {
+    struct stat facts;
+    if (fd < 0 || fstat(fd, &facts) != 0 || facts.st_size == 0) return bytes_of(NULL, 0);
+    const void *data = mmap(NULL, (size_t)facts.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+    return data == MAP_FAILED ? bytes_of(NULL, 0) : bytes_of(data, (size_t)facts.st_size);
+}
+
+/* --- gathering --- */
+
+static void cache_open(const struct fetching *fetching, struct event_cache *cache) {
+    char folder[DIR_PATH_MAX];
+    if (dir_path(folder, fetching->job.dir, EVENT_CACHE_FOLDER) != OK || dir_make(folder) != OK) return;
+    const int old = open(fetching->cache, O_RDONLY | O_CLOEXEC);
+    cache->old = mapped(old);
+    if (old >= 0) close(old);
+    cache->fd = open(fetching->cache_new, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+}
+
+static _Noreturn void child_gather(struct fetching *fetching, pid_t parent, struct gathered *out) {
+    struct event_cache cache = {.key = fetching->job.key, .fd = -1};
+    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) _exit(PROC_EXIT_FAILED);
+    close(fetching->link.channel.fd);
+    close(fetching->child.parent.fd);
+    if (fetching->job.wish.kind == FETCHER_MISP_FEED) cache_open(fetching, &cache);
+    gather(&fetching->job, fetching->input, &cache, out);
+    _exit(0);
+}
+
+/* Of the child's result nothing is believed: its texts are cut and escaped. */
+static void text_take(char *out, size_t size, const char *text) { log_escape(out, size, bytes_of(text, strnlen(text, size - 1))); }
+
+static void validator_take(char out[static FETCHER_VALIDATOR_BYTES], const char *text) {
+    size_t size = 0;
+    while (size < FETCHER_VALIDATOR_BYTES - 1 && text[size] >= ' ' && text[size] <= '~') size++;
+    snprintf(out, FETCHER_VALIDATOR_BYTES, "%.*s", (int)size, text);
+}
+
+/* True if there is a new input. */
+static bool input_gather(struct fetching *fetching) {
+    struct ask_fetch_done *done = &fetching->done;
+    struct gathered *result = mmap(NULL, sizeof *result, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    const pid_t self = getpid();
+    int status = 0;
+    snprintf(fetching->cache, DIR_PATH_MAX, "%s/" EVENT_CACHE_FOLDER "/%s.events", fetching->job.dir, fetching->job.name);
+    snprintf(fetching->cache_new, DIR_PATH_MAX, "%s/" EVENT_CACHE_FOLDER "/new", fetching->job.dir);
+    fetching->input = memfd_create("input", MFD_CLOEXEC);
+    const pid_t pid = result != MAP_FAILED && fetching->input >= 0 ? fork() : -1;
+    if (pid == 0) child_gather(fetching, self, result);
+    if (pid < 0 || waitpid(pid, &status, 0) != pid) return FAIL(fetching, "the download cannot start: %s", strerror(errno));
+    if (status != 0 || !result->cached || rename(fetching->cache_new, fetching->cache) != 0) unlink(fetching->cache_new);
+    if (WIFSIGNALED(status)) return FAIL(fetching, "the download was ended by signal %d", WTERMSIG(status));
+    done->wait_ms = result->wait_ms;
+    if (!result->whole) text_take(done->error, sizeof done->error, result->error[0] ? result->error : "the download failed");
+    validator_take(done->seen.etag, result->seen.etag);
+    validator_take(done->seen.modified, result->seen.modified);
+    memcpy(done->seen.digest, result->seen.digest, HASH_BYTES);
+    return result->whole && result->changed;
+}
+
+/* --- publishing --- */
+
+/* Of the node's directory the command needs only files that hold no secret. */
+static bool sandbox_enter_publishing(struct fetching *fetching) {
+    static const char *const names[] = {DIR_CARD, DIR_CONFIG, "markings.yaml"};
+    char own[COUNT(names)][DIR_PATH_MAX], why[256];
+    struct landlock_path paths[4 + COUNT(names)] = {{"/usr", LANDLOCK_READ, true},
+                                                    {"/lib", LANDLOCK_READ, true},
+                                                    {"/etc/ld.so.cache", LANDLOCK_READ, true},
+                                                    {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false}};
+    for (size_t i = 0; i < COUNT(names); i++) {
+        snprintf(own[i], DIR_PATH_MAX, "%s/%s", fetching->job.dir, names[i]);
+        paths[4 + i] = (struct landlock_path){own[i], LANDLOCK_READ, true};
+    }
+    channel_close(&fetching->child.parent);
+    sodium_memzero(fetching->job.key, sizeof fetching->job.key);
+    if (!program_mark_set()) return FAIL(fetching, "no sandbox: %s", strerror(errno));
+    const struct sandbox_program wish = {paths, COUNT(paths), .network = false, .cpu_seconds = CPU_SECONDS};
+    return sandbox_program_enter(&wish, why) == OK || FAIL(fetching, "no sandbox: %s", why);
+}
+
+static void command_run(const struct fetcher_job *job) {
+    static const struct command *const table[] = {&cmd_publish, NULL};
+    static char words[FETCHER_WORDS_MAX][FETCHER_PATH_BYTES];
+    const char *arguments[ARGUMENTS_MAX] = {"comity",
+                                            "publish",
+                                            "-",
+                                            "--json",
+                                            "--quiet",
+                                            "--dir",
+                                            job->dir,
+                                            "--edition",
+                                            job->name,
+                                            "--to",
+                                            job->to,
+                                            "--tlp",
+                                            tlp_name(job->wish.tlp)};
+    struct pack_reader reader = pack_reader_of(job->wish.words.values);
+    int count = 0;
+    while (arguments[count]) count++;
+    if (job->certain) arguments[count++] = "--recall-missing";
+    for (uint32_t i = 0; i < job->wish.words.count && i < FETCHER_WORDS_MAX; i++) {
+        const struct bytes word = pack_read_str(&reader);
+        snprintf(words[i], sizeof words[i], "%.*s", (int)word.size, (const char *)word.data);
+        arguments[count++] = words[i];
+    }
+    command_main(table, count, (char **)(uintptr_t)arguments);
+    command_flush();
+}
+
+static uint64_t number_of(const struct jsontree *tree, uint32_t object, const char *key) {
+    const uint32_t member = jsontree_member(tree, object, bytes_of_text(key));
+    uint64_t number = 0;
+    return member && fields_number(&number, jsontree_at(tree, member)->text, UINT32_MAX) ? number : 0;
+}
+
+/* The command's messages on one line, without its name in front of each. */
+static void error_take(struct ask_fetch_done *done, struct bytes messages) {
+    static const char name[] = "comity publish: ";
+    struct buf text = {0};
+    while (messages.size > 0 && text.size < sizeof done->error) {
+        const struct bytes line = fields_split(&messages, '\n');
+        const size_t skip = line.size >= strlen(name) && memcmp(line.data, name, strlen(name)) == 0 ? strlen(name) : 0;
+        buf_put_text(&text, text.size > 0 ? "; " : "");
+        buf_put_raw(&text, line.data + skip, line.size - skip);
+    }
+    if (text.size == 0) buf_put_text(&text, done->refusal[0] ? done->refusal : "it was not published");
+    log_escape(done->error, sizeof done->error, text.failed ? bytes_of_text(err_text(ERR_MEMORY)) : bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+/* Reads the command's report. Rows that it refused do not keep the edition from counting. */
+static void report_read(struct fetching *fetching, struct bytes report) {
+    struct ask_fetch_done *done = &fetching->done;
+    struct jsontree tree;
+    struct jsonwalk_fault fault;
+    uint32_t root;
+    char reason[FETCHER_ERROR_BYTES - 40];
+    if (jsontree_init(&tree) == OK && jsontree_add(&tree, report, &root, &fault) == OK) {
+        const uint32_t refusals = jsontree_member(&tree, root, bytes_of_text("refusals"));
+        const uint32_t first = refusals ? jsontree_at(&tree, refusals)->child : 0;
+        done->objects = number_of(&tree, root, "accepted") + number_of(&tree, root, "known");
+        done->refused = number_of(&tree, root, "refused");
+        if (first) log_escape(reason, sizeof reason, jsontree_string(&tree, first, "reason"));
+        if (first)
+            snprintf(done->refusal, sizeof done->refusal, "line %llu: %s", (unsigned long long)number_of(&tree, first, "line"),
+                     reason);
+        done->published = jsonpick_true(report, "list.taken");
+    }
+    jsontree_free(&tree);
+}
+
+static void input_publish(struct fetching *fetching) {
+    const int report = memfd_create("report", MFD_CLOEXEC), messages = memfd_create("messages", MFD_CLOEXEC);
+    if (report < 0 || messages < 0 || lseek(fetching->input, 0, SEEK_SET) != 0 || dup2(fetching->input, STDIN_FILENO) < 0 ||
+        dup2(report, STDOUT_FILENO) < 0 || dup2(messages, STDERR_FILENO) < 0) {
+        (void)FAIL(fetching, "it cannot be published: %s", strerror(errno));
+    } else if (sandbox_enter_publishing(fetching)) {
+        fetching->done.read = true;
+        client_given(fetching->link.channel.fd);
+        command_run(&fetching->job);
+        report_read(fetching, mapped(report));
+        if (!fetching->done.published) error_take(&fetching->done, mapped(messages));
+    }
+}
+
+/* --- the process --- */
+
+static bool start(struct fetching *fetching) {
+    struct proc_child *child = &fetching->child;
+    if (!fetcher_job_read(&fetching->job, bytes_of(child->settings, child->settings_bytes))) return false;
+    log_open("fetch", fetching->job.log_level);
+    return proc_child_link(child, &fetching->link.channel) == OK &&
+           channel_send(&fetching->link.channel, FRAME_ASK_AS, 0, bytes_of(fetching->job.ticket, FETCHER_KEY_BYTES)) == OK;
+}
+
+int fetch_main(int parent_fd) {
+    static struct fetching fetching;
+    struct link_end end;
+    if (proc_child_start(&fetching.child, ROLE_FETCH, parent_fd) != OK || !start(&fetching)) return PROC_EXIT_FAILED;
+    if (input_gather(&fetching)) input_publish(&fetching);
+    const enum err err = link_ask(&fetching.link, QUESTION_OF(FETCH, ask_fetch_done, &fetching.done), &end);
+    /* The sandbox leaves the leak checker no way to run. */
+    _exit(err == OK ? 0 : PROC_EXIT_FAILED);
+}

@@ -1,0 +1,42 @@
+/* download: GET requests to one origin, within one budget of time and bytes. A redirect is followed only on that origin, so the
+   credentials go nowhere else. */
+#ifndef NODE_DOWNLOAD_H
+#define NODE_DOWNLOAD_H
+
+#include "node/control/requests_fetcher.h"
+
+#define DOWNLOAD_CREDENTIALS_BYTES 8192
+
+struct download;
+
+/* A line of a credentials file is USER:PASSWORD or a header, "NAME: VALUE". Reads the file's first line, and says what is wrong. */
+bool download_credentials(char out[static DOWNLOAD_CREDENTIALS_BYTES], const char *path, char why[static FETCHER_ERROR_BYTES]);
+
+/* Loads libcurl and reads the credentials, so call it before the sandbox is entered. `wish` and `why` are borrowed: each failure,
+   also of the functions below, is told there. */
+struct download *download_open(const struct fetcher_wish *wish, char why[static FETCHER_ERROR_BYTES]);
+void download_close(struct download *download);
+const char *download_authorities(const struct fetcher_wish *wish);
+
+struct download_request {
+    const char *url;
+    const char *accept;              /* a media type; null: any */
+    const struct fetcher_seen *seen; /* makes it conditional; may be null */
+    /* Takes the body, piece by piece. */
+    bool (*take)(void *context, struct bytes piece);
+    void *context;
+};
+
+struct download_answer {
+    long status;
+    char etag[FETCHER_VALIDATOR_BYTES], modified[FETCHER_VALIDATOR_BYTES];
+    char added_last[FETCHER_VALIDATOR_BYTES]; /* X-TAXII-Date-Added-Last */
+    uint64_t wait_ms;                         /* Retry-After */
+};
+
+/* True if the whole body came, or (status 304) if it is as seen. */
+bool download_get(struct download *download, const struct download_request *request, struct download_answer *out);
+/* Counts bytes that came from elsewhere against the limit. */
+bool download_count(struct download *download, size_t bytes);
+
+#endif

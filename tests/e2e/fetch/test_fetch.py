@@ -1,0 +1,267 @@
+#!/usr/bin/python3
+"""The node fetches lists from nginx, from another node, and from a server that misbehaves. All of them are on the loopback."""
+import contextlib
+import gzip
+import http.server
+import json
+import os
+import re
+import shlex
+import shutil
+import socket
+import subprocess
+import sys
+import threading
+import time
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from lib import OK, REFUSED, USAGE, check, check_equal, free_port, indicator, main, must, skip, story  # noqa: E402
+from web import enable, start, token  # noqa: E402
+
+ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
+NGINX = """daemon off; master_process off; pid %(folder)s/pid; error_log stderr;
+events {}
+http {
+  log_format short '$uri $status'; access_log %(folder)s/access short;
+  client_body_temp_path %(folder)s; proxy_temp_path %(folder)s; fastcgi_temp_path %(folder)s; uwsgi_temp_path %(folder)s;
+  scgi_temp_path %(folder)s; gzip on; gzip_types *; gzip_min_length 1;
+  server { listen 127.0.0.1:%(port)d; root %(folder)s/www; location = /moved { return 302 /drop.txt; } }
+}
+"""
+
+
+def blocked(node):
+    return node("export", "list", "--quiet").text.split()
+
+
+def names(count, first=0):
+    return sorted("n%d.example" % number for number in range(first, first + count))
+
+
+def fetch(node, *words):
+    """The exit code and the list's row."""
+    result = node("fetch", *words, "--json")
+    return result.code, (result.value["lists"][0] if result.out else result.err.decode())
+
+
+class Nginx:
+    def __init__(self, place):
+        if not shutil.which("nginx"):
+            skip("nginx is not installed")
+        self.folder, self.port, self.writes = place.path("nginx"), free_port(), 0
+        os.makedirs(self.folder + "/www")
+        settings = place.path("nginx/conf", NGINX % {"folder": self.folder, "port": self.port})
+        self.process = subprocess.Popen(["nginx", "-e", "stderr", "-c", settings])
+        self.url = "http://127.0.0.1:%d/" % self.port
+
+    def __enter__(self):
+        with socket.socket() as probe:
+            must(lambda: probe.connect_ex(("127.0.0.1", self.port)) == 0, 10, "nginx listens")
+        return self
+
+    def __exit__(self, *_):
+        self.process.kill()
+        self.process.wait()
+
+    def put(self, name, data):
+        """nginx's ETag has the time in seconds, so each write gets a second of its own."""
+        self.writes += 1
+        with open(self.folder + "/new", "wb") as file:
+            file.write(data if isinstance(data, bytes) else data.encode())
+        os.utime(self.folder + "/new", (0, 1767225600 + self.writes))
+        os.rename(self.folder + "/new", self.folder + "/www/" + name)
+
+    def asked(self):
+        """The requests since the last call."""
+        with open(self.folder + "/access", "r+", encoding="ascii") as file:
+            lines = file.read().splitlines()
+            file.truncate(0)
+        return lines
+
+
+@contextlib.contextmanager
+def server(answer):
+    """Yields the address of a server whose `answer` gets each request, and returns the status, the headers and the body."""
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            status, headers, body = answer(self)
+            with contextlib.suppress(OSError):
+                self.send_response(status)
+                for name, value in {"Content-Length": len(body), **headers}.items():
+                    self.send_header(name, value)
+                self.end_headers()
+                self.wfile.write(body)
+
+        def log_message(self, *_):
+            pass
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as running:
+        threading.Thread(target=running.serve_forever, args=(0.05,), daemon=True).start()
+        try:
+            yield "http://127.0.0.1:%d/" % running.server_port
+        finally:
+            running.shutdown()
+
+
+def fresh(place):
+    node = place.node("cert.example")
+    enable(node)
+    start(place, node, link=False)
+    return node
+
+
+@story
+def three_commands(place):
+    """The manual's three commands put a public list into the firewall of a node without partners, and it stays current."""
+    with open(os.path.join(ROOT, "deploy/manual/tools/fetching.md"), encoding="utf-8") as file:
+        add, grant, pull = re.search(r"```\n(.*?)\n```", file.read(), re.DOTALL).group(1).splitlines()
+    node = fresh(place)
+    with Nginx(place) as nginx:
+        addresses = ["203.0.114.%d" % number for number in range(10, 20)]
+        nginx.put("drop.txt", "; a public list\n" + "".join("%s ; SBL1\n" % each for each in addresses))
+        result = node(*shlex.split(add.replace("https://lists.example/", nginx.url).replace("1h", "1s"))[1:])
+        check_equal(result.code, OK, add, result)
+        secret = re.search(r"Password: +(\S+)", node(*shlex.split(grant)[1:]).text).group(1)
+        for word, meant in (("TOKEN", secret), ("HOST:PORT", "127.0.0.1:%d" % node.web_port), ("web.crt", node.dir + "/web.crt")):
+            pull = pull.replace(word, meant)
+        firewall = lambda: subprocess.run(shlex.split(pull), stdout=subprocess.PIPE, check=True).stdout.decode().split()
+        check_equal(firewall(), addresses, "the firewall has the list")
+        must(lambda: "/drop.txt 304" in nginx.asked(), 10, "an unchanged list is not downloaded again")
+        addresses = addresses[1:] + ["203.0.114.20"]
+        nginx.put("drop.txt", "\n".join(addresses))
+        must(lambda: firewall() == addresses, 20, "and follows it, unasked", firewall)
+        node.stop()
+        nginx.put("drop.txt", "\n".join(addresses[1:]))
+        start(place, node, link=False)
+        must(lambda: firewall() == addresses[1:], 20, "also after a restart", firewall)
+        check("drop: 9 objects, current" in node("status").text, "the status has its age", lambda: node("status"))
+        check_equal((node("fetch", "remove", "drop").code, firewall(), node("fetch", "--json").value), (OK, [], {"lists": []}),
+                    "its values end with it")
+
+
+@story
+def kinds_of_input(place):
+    """A packed table behind a redirect, and a MISP feed of which only changed events are downloaded."""
+    node = fresh(place)
+    with Nginx(place) as nginx:
+        nginx.put("drop.txt", gzip.compress(b"where,tlp\none.example,\ntwo.example,TLP:AMBER\nnot a name,\n"))
+        code, row = fetch(node, "add", "table", nginx.url + "moved", "--column", "where=domain")
+        check_equal((code, row["objects"], row["refused"], row["refusal"][:7]), (OK, 2, 1, "line 4:"), "a bad row costs itself only", row)
+        check_equal(node("export", "list", "--tlp-max", "green", "--quiet").text, "one.example\n", "a label in the data counts")
+        check_equal(node("fetch", "remove", "table").code, OK, "it is removed")
+
+        keys = [str(uuid.UUID(int=number + 1, version=4)) for number in range(4)]
+        times = dict.fromkeys(keys, 1767225600)
+
+        def feed(values):
+            for key, value in values.items():
+                attribute = {"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": "domain", "category": "Network activity",
+                             "value": value, "to_ids": True, "timestamp": str(times[key])}
+                nginx.put(key + ".json", json.dumps({"Event": {"uuid": key, "info": "phishing", "date": "2026-01-01", "distribution": "3",
+                                                               "timestamp": str(times[key]), "Attribute": [attribute]}}))
+            nginx.put("manifest.json", json.dumps({key: {"info": "phishing", "timestamp": str(times[key])} for key in values}))
+            nginx.asked()
+
+        values = dict(zip(keys, names(4)))
+        feed(values)
+        code, row = fetch(node, "add", "osint", nginx.url + "manifest.json")
+        check_equal((code, row["format"], blocked(node)), (OK, "misp-feed", names(4)), "a MISP feed", row)
+        check(not node.contains(b"n1.example"), "whose cache is sealed")
+        del values[keys[0]]
+        values[keys[1]], times[keys[1]] = "other.example", 1767229200
+        feed(values)
+        check_equal((fetch(node, "now", "osint")[0], blocked(node)), (OK, names(2, 2) + ["other.example"]), "its next edition")
+        check_equal(nginx.asked(), ["/manifest.json 200", "/%s.json 200" % keys[1]], "cost one event")
+        times[keys[2]] += 60
+        feed(values)
+        os.remove("%s/www/%s.json" % (nginx.folder, keys[2]))
+        code, row = fetch(node, "now", "osint")
+        check_equal((code, len(blocked(node))), (REFUSED, 3), "a feed that lacks an event changes nothing")
+        check(keys[2] + ".json: HTTP status 404" in row["error"], "and the error names it", row)
+
+
+@story
+def from_a_node(place):
+    """Another node's TAXII collection and list, by TLS and with credentials. Only the named partner gets the list."""
+    source, (a, b, c) = place.node("source.example"), place.mesh("agency.a", "agency.b", "agency.c", start=False)
+    enable(source)
+    start(place, source, link=False)
+    place.start(a, b, c)
+    objects = [indicator(each) for each in names(25)]
+    result = source("publish", "-", "--tlp", "green", "--to", "self", input=json.dumps(objects).encode())
+    check_equal(result.code, OK, "the source has objects", result)
+    secret, root = token(source, "reader"), "https://127.0.0.1:%d/" % source.web_port
+    add = ["add", "theirs", root + "taxii2/api/collections/all/?limit=10", "--tlp", "clear", "--to", "agency.b", "--replace"]
+    trusting = ["--authorities", source.dir + "/web.crt"]
+    check("certificate" in fetch(a, *add)[1]["error"].lower(), "an unknown authority is refused")
+    check("401" in fetch(a, *add, *trusting)[1]["error"], "so are missing credentials")
+    code, row = fetch(a, *add, *trusting, "--credentials", place.path("basic", "reader:%s\n" % secret))
+    check_equal((code, row["format"], blocked(a)), (OK, "taxii", names(25)), "all pages of the collection", row)
+    must(lambda: blocked(b) == names(25), 30, "reach the partner", lambda: blocked(b))
+    check_equal(b("export", "list", "--tlp-max", "clear", "--quiet").text, "", "under their own label")
+    check_equal(fetch(a, "now", "theirs")[1]["changed"], row["changed"], "an unchanged collection is no new edition")
+    check_equal(source("recall", objects[0]["id"], "--reason", "a mistake").code, OK, "the source recalls an object")
+    check_equal(fetch(a, "now", "theirs")[0], OK, "the next edition")
+    must(lambda: blocked(b) == names(25)[1:], 30, "ends it at the partner", lambda: blocked(b))
+    check_equal(blocked(c), [], "the other partner has nothing")
+    ours = indicator("ours.example")
+    a.publish_good([ours], "TLP:GREEN", [b])
+    forged = dict(ours, pattern="[domain-name:value = 'forged.example']", modified=time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime()))
+    check_equal(source("publish", "-", "--tlp", "green", "--to", "self", input=json.dumps(forged).encode()).code, OK, "a version of ours")
+    code, row = fetch(a, "now", "theirs")
+    check_equal((code, row["refused"], blocked(a)), (OK, 1, names(25)[1:] + ["ours.example"]), "does not replace ours", row)
+    check_equal(a("fetch", "remove", "theirs").code, OK, "the list is removed")
+    must(lambda: blocked(b) == ["ours.example"], 30, "and ends at the partner", lambda: blocked(b))
+    check("fetch add" in a("ledger", "show").text and secret not in a("ledger", "show").text + a.log(), "the ledger has the grant")
+    code, row = fetch(c, "add", "names", root + "lists/domain.txt", "--tlp", "green", *trusting,
+                      "--credentials", place.path("bearer", "Authorization: Bearer %s\n" % secret))
+    check_equal((code, blocked(c)), (OK, ["forged.example"] + names(25)[1:]), "its list, with a header", row)
+
+
+@story
+def failures(place):
+    """Whatever a server does wrong, the values stay, and the error says what it was."""
+    node = fresh(place)
+    whole = "\n".join(names(40)).encode()
+    answers, elsewhere = [lambda: (200, {}, whole)], []
+
+    def slow():
+        time.sleep(3)
+        return 200, {}, whole
+
+    with server(lambda _: answers[-1]()) as url, server(lambda request: elsewhere.append(request.path) or (200, {}, whole)) as other:
+        code, row = fetch(node, "add", "bad", url + "list?key=hidden", "--max-size", "20K", "--timeout", "2s")
+        check_equal((code, blocked(node)), (OK, names(40)), "a good edition", row)
+        for said, answer in (("another origin", lambda: (302, {"Location": other}, b"")),
+                             ("not followed", lambda: (302, {"Location": "file://" + place.path("local", "x.example")}, b"")),
+                             ("more than 5 times", lambda: (302, {"Location": "/again"}, b"")),
+                             ("HTTP status 304", lambda: (304, {}, b"")),
+                             ("bytes remaining|bytes missing", lambda: (200, {"Content-Length": 9999}, whole[:-30])),
+                             ("--max-size", lambda: (200, {"Content-Encoding": "gzip"}, gzip.compress(whole * 100))),
+                             ("--timeout", slow),
+                             (".", lambda: (200, {}, b"")),
+                             (".", lambda: (200, {}, b"<html><body>Please log in</body></html>")),
+                             (".", lambda: (200, {}, b"n0.example\n")),
+                             ("429", lambda: (429, {"Retry-After": "40000"}, b"later"))):
+            answers.append(answer)
+            code, row = fetch(node, "now", "bad")
+            check(code == REFUSED and re.search(said, row["error"]) and blocked(node) == names(40), "changes nothing: " + row["error"], row)
+        check_equal((elsewhere, row["failures"], row["next_s"] > 39000), ([], 11, True), "no other server was asked, and this one not soon")
+        told = node("status").text + node("fetch", "list").text + node("matter", "list").text + node.log()
+        check("could not be fetched 11 times" in told and "hidden" not in told, "a matter says so, without the address's key", told)
+        answers.append(lambda: (200, {}, b"n0.example\n"))
+        code, row = fetch(node, "now", "bad", "--recall-missing")
+        check_equal((code, row["error"], blocked(node)), (OK, "", names(1)), "the operator can accept a small edition")
+
+        check_equal(fetch(node, "add", "far", url + "far", "--proxy", other)[0], OK, "a list by a proxy")
+        check_equal((elsewhere, node("fetch", "remove", "far", "--keep").code, blocked(node)), ([url + "far"], OK, names(40)),
+                    "which was asked for it; its values can outlast it")
+        for code, words in ((USAGE, ["x", "ftp://127.0.0.1/"]), (USAGE, ["x", url.replace("//", "//me:word@")]),
+                            (USAGE, ["x", url, "--every", "soon"]), (USAGE, ["x", url, "--format", "pdf"]),
+                            (USAGE, ["x", url, "--to", "agency.b"]), (USAGE, ["x", url, "--tlp", "red", "--credentials", place.path("empty", "")]),
+                            (REFUSED, ["bad", url]), (REFUSED, ["../x", url])):
+            check_equal(node("fetch", "add", *words).code, code, "refused: " + " ".join(words[2:] or words))
+
+
+main()
