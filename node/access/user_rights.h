@@ -17,14 +17,18 @@ enum user_right {
     RIGHT_PIN = 64,       /* invite and pin partners */
     RIGHT_ACCOUNTS = 128, /* manage users and tokens */
     RIGHT_CONFIRM = 256,  /* confirm as second person */
+    RIGHT_CASES = 512,    /* open and close cases, add records, offer them for hit/no-hit */
+    RIGHT_HOLD = 1024,    /* place a legal hold */
+    RIGHT_PASS_ON = 2048, /* ask an author for permission, and pass a partner's object on */
 };
-#define RIGHTS_ALL (2u * RIGHT_CONFIRM - 1)
+#define RIGHTS_ALL (2u * RIGHT_PASS_ON - 1)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 
-#define USER_RIGHTS_FILE     "web.rights"
-#define USER_RIGHTS_WORDS    "act (share, requests and decide), records, evidence, groups, pin, accounts, confirm, or none"
+#define USER_RIGHTS_FILE "web.rights"
+#define USER_RIGHTS_WORDS                                                                                                          \
+    "act (share, requests and decide), records, cases, hold, pass-on, evidence, groups, pin, accounts, confirm, or none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

@@ -3,13 +3,17 @@
 #ifdef REQUEST
 
 VERBS(161, ASK_CASE)
-/* Opens a case, or changes it and opens it again. Reply, as to "close" and "erase": a document {name, state}. */
-VERB(ASK_CASE, "open", "case open", TABLE(ask_case_open), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_open)
-VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN, CHANGES | NAME | OF_CASE, case_ask_close)
+/* Opens a case, or changes it and opens it again; a console user changes nothing else about a case.
+   Reply, as to "close" and "erase": a document {name, state}. */
+VERB(ASK_CASE, "open", "case open", TABLE(ask_case_open), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(CASES) | CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_open)
+VERB(ASK_CASE, "close", "case close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS(CASES) | CHANGES | NAME | OF_CASE,
+     case_ask_close)
 /* The note is the reason. */
 VERB(ASK_CASE, "erase", "case erase", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | DESTROYS | OF_CASE, case_ask_erase)
-/* Adds all of the records or none. Reply, once they are on disk: [added, known, the case's label]. */
-VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_add)
+/* Adds all of the records or none; a console user replaces none. Reply, once they are on disk: [added, known, the case's label]. */
+VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(CASES) | CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_add)
 /* Replaces one record by the item with its id; label and marks stay. Reply, once it is on disk: [1]. */
 VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE,
      case_ask_revise)

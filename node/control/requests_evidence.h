@@ -9,7 +9,8 @@ VERBS(109, ASK_EVIDENCE)
 VERB(ASK_EVIDENCE, "export", "evidence export", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, SHOWS | NAME | NEEDS(EVIDENCE),
      evidence_export_ask)
 /* Places a legal hold, which keeps a copy even if the object is withdrawn. Reply: [1]. */
-VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES, evidence_hold_ask)
+VERB(ASK_EVIDENCE, "hold", "evidence hold", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(HOLD),
+     evidence_hold_ask)
 VERB(ASK_EVIDENCE, "release", "evidence release", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | DESTROYS, evidence_lift_ask)
 /* Sets a standing hold (node/engine/recall/standing_holds.h). Reply: a document {hold}. */
 VERB(ASK_EVIDENCE, "stand", "evidence hold standing", TABLE(ask_standing_hold), BY_LOGIN, CHANGES | NAMES | FREE_TEXT,

@@ -11,8 +11,10 @@ VERB(ASK_HIT, "show", "hit show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS |
 /* The hits of one case, or (an empty name) of all. Reply: {hits: [{agency, case, value, kind, grade, found, question, and the
    drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more, skipped and skipped_more: of a listed case}. */
 VERB(ASK_HIT, "found", "hit found", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_found)
-/* Sets what a case does towards partners. Reply: {cases: as for "status"}. */
-VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN, WIDENS | OWN_ROW, hit_ask_list)
+/* Sets what a case does towards partners. Reply: {cases: as for "status"; a console user gets {agency, mode}}. */
+VERB(ASK_HIT, "list", "hit list", TABLE(ask_hit_list), BY_LOGIN | BY_ANALYSTS, NEEDS(CASES) | WIDENS | OWN_ROW, hit_ask_list)
+/* What one case does towards partners. Reply: as for "list". */
+VERB(ASK_HIT, "offers", "hit offers", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS_TO_READ(RECORDS), hit_ask_offers)
 /* Reply: {answering_node, answers_here, building, took_over_today, cases: [{agency, case, left_out, mode, state}], budgets:
    [{agency, kind, budget, left, listed, yield, range}]}. */
 VERB(ASK_HIT, "status", "hit status", TABLE(ask_verb), BY_LOGIN, SHOWS, hit_ask_status)

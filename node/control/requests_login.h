@@ -49,7 +49,7 @@ VERB(ASK_TOKEN, "reach", "token reach", TABLE(ask_token_reach), BY_LOGIN | BY_US
      tokens_ask_reach)
 
 /* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,
-   suspended, taken_back, title, trust}. */
+   standing, suspended, taken_back, title, trust}. */
 REQUEST(218, ASK_PARTNERS, "partners", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, partners_ask)
 /* A part of an export of the ledger. Reply: a document {next: for the next request, or 0 at the end; rows; text}. */
 REQUEST(219, ASK_LEDGER_PART, "ledger part", TABLE(ask_ledger_part), BY_LOGIN | BY_OFFICERS, OWN_ROW | NEEDS(EVIDENCE),

@@ -32,7 +32,8 @@ VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGE
 VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | WIDENS, agreement_ask_say)
 
 VERBS(120, ASK_PERMISSION)
-VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN, CHANGES | NAME | DISCLOSES, permission_ask)
+VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(PASS_ON) | DISCLOSES, permission_ask)
 VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES, permission_grant)
 VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
@@ -40,7 +41,8 @@ VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | B
 VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
 VERB(ASK_PERMISSION, "5", "permission withdraw", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(DECIDE) | DISCLOSES, permission_refuse)
-REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN, SHOWS | CHANGES | NAME | DISCLOSES, reshare_ask)
+REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN | BY_ANALYSTS, SHOWS | CHANGES | NAME | NEEDS(PASS_ON) | DISCLOSES,
+        reshare_ask)
 REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(SHARE) | DISCLOSES, sighting_ask)
 
 VERBS(162, ASK_CORRECT)

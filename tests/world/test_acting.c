@@ -45,7 +45,7 @@ static const struct {
     enum user_right right;
     const char *names;
 } opened[] = {
-    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,"},
+    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,"},
     {RIGHT_SHARE, ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"},
@@ -55,6 +55,9 @@ static const struct {
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
                      "token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
+    {RIGHT_CASES, ",case open,case close,case add,hit list,"},
+    {RIGHT_HOLD, ",evidence hold,"},
+    {RIGHT_PASS_ON, ",permission ask,share,"},
 };
 
 static unsigned right_listed(const struct request *request) {
@@ -118,7 +121,7 @@ static void test_second_factor(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);
     struct asker user;
-    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm");
+    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

@@ -418,9 +418,11 @@ static size_t askers_open(const struct story *story, struct asker *out) {
     return count;
 }
 
-/* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c makes them. */
+/* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c and
+   test_console.c make them. */
 static bool administers(const struct request *request) {
-    const bool changes = request_acts(request) && (request_right(request) & (RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_GROUPS)) != 0;
+    const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_HOLD | RIGHT_PASS_ON;
+    const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
     return changes || is(request, "invite show");
 }
 

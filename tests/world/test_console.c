@@ -231,12 +231,55 @@ static void test_week(void **state) {
     world_close(world);
 }
 
+/* The rights for police work end at the user's label, and no earlier right gives them. */
+static void test_police_acts(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 6);
+    struct asker olga, anna;
+    char path[512], amber[64], green[64];
+    snprintf(path, sizeof path, "%s/policy.yaml", world_dir(world, A));
+    FILE *policy = fopen(path, "w");
+    assert_true(policy && fputs("version: 1\nexits: {console: {own_records: yes}}\n", policy) >= 0 && fclose(policy) == 0);
+    world_stop(world, A);
+    world_start(world, A);
+    world_publish(world, B, "amber.example", "amber", "a");
+    world_publish(world, B, "green.example", "green", "a");
+    world_run(world, MINUTE);
+    snprintf(amber, sizeof amber, "%s", world_id(world, A, "amber.example"));
+    snprintf(green, sizeof green, "%s", world_id(world, A, "green.example"));
+    world_must(world, A, "case open hidden --tlp amber");
+    world_must(world, A, "user add anna --role operator --may act,records,evidence");
+    world_must(world, A, "user add olga --role analyst --max-label green --may records,cases,hold,pass-on");
+    asker_of_user(&anna, world, A, "anna");
+    asker_of_user(&olga, world, A, "olga");
+    assert_int_equal(asker_do(&anna, "case open", "{\"name\": \"lark\"}"), ERR_DENIED);
+    assert_int_equal(asker_do(&olga, "case open", "{\"name\": \"lark\", \"tlp\": %d}", TLP_AMBER), ERR_DENIED);
+    assert_int_equal(asker_do(&olga, "case open", "{\"name\": \"hidden\", \"tlp\": %d}", TLP_GREEN), ERR_EXISTS);
+    assert_int_equal(asker_do(&olga, "case close", "{\"name\": \"hidden\"}"), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "case open", "{\"name\": \"lark\", \"tlp\": %d}", TLP_GREEN), OK);
+    assert_int_equal(asker_do(&olga, "case open", "{\"name\": \"lark\", \"tlp\": %d}", TLP_CLEAR), ERR_EXISTS);
+    world_must(world, A, "case add lark --value stricter.example --tlp amber");
+    assert_int_equal(asker_do(&olga, "hit list", "{\"case_name\": \"lark\", \"mode\": 1, \"partners\": [\"b\"]}"), ERR_DENIED);
+    assert_non_null(strstr(asker_said(), "may not see"));
+    assert_int_equal(asker_do(&olga, "evidence hold", "{\"name\": \"%s\", \"note\": \"order 7\"}", amber), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "evidence hold", "{\"name\": \"%s\", \"note\": \"order 7\"}", green), OK);
+    assert_int_equal(asker_do(&olga, "permission ask", "{\"object\": \"%s\", \"readers\": [\"c\"]}", amber), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "share", "{\"object\": \"%s\", \"readers\": [\"c\"]}", amber), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&olga, "share", "{\"object\": \"%s\", \"readers\": [\"c\"]}", green), OK);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "green.example") && !world_finds(world, C, "amber.example"));
+    asker_close(&anna);
+    asker_close(&olga);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_sums),
                                        world_test(test_concerns),
                                        world_test(test_users_are_the_agencys),
                                        world_test(test_only_erased_is_new),
                                        world_test(test_rights_outlive_a_restart),
-                                       world_test(test_week)};
+                                       world_test(test_week),
+                                       world_test(test_police_acts)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -87,9 +87,10 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
     document_map(&document, KEY("agency", engine_agency_name(engine, agency->id)), KEY_IF(inside, KEY("agreements", &agreements)),
                  KEY("carriers", &carriers), KEY("confirmed", record ? record->right : 0),
                  KEY_TIME("contact", contact_ms(engine, agency)), KEY("contradicted", record ? record->wrong : 0),
-                 KEY("fingerprint", fingerprint), KEY("groups", &groups), KEY("suspended", partner_suspended(engine, agency->id)),
-                 KEY("taken_back", record ? record->taken_back : 0), KEY("title", agency->name),
-                 KEY("trust", record ? record->trust : 100));
+                 KEY("fingerprint", fingerprint), KEY("groups", &groups),
+                 KEY("standing", partner_standing_name(partner_standing(engine, agency->id))),
+                 KEY("suspended", partner_suspended(engine, agency->id)), KEY("taken_back", record ? record->taken_back : 0),
+                 KEY("title", agency->name), KEY("trust", record ? record->trust : 100));
     client->closing |= document.failed;
     server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
     buf_free(&document);

@@ -1,6 +1,7 @@
 /* Requests that change cases and their records. Each is answered once the change is on disk. */
 #include "node/engine/cases/cases.h"
 #include "node/engine/cases/case_correct.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/request_answers.h"
@@ -51,6 +52,23 @@ static enum err file_store(struct engine *engine, struct client *client, const s
         MARKS_NAME_BYTES_MAX, CASE_TEXT_BYTES_MAX);
 }
 
+/* A console user opens a new case that the user may see, or opens such a case again as it is. A change could shorten the retention
+   of records, or lower the label of records that the user may not see. */
+static enum err opening_check(struct engine *engine, struct client *client, const struct ask_case_open *ask) {
+    struct case_file file;
+    const bool exists = case_named(engine, ask->name, &file);
+    const bool changes =
+        ask->tlp != TLP_NONE || ask->retain_until_ms != 0 || ask->text.size + ask->purpose.size + ask->legal_basis.size > 0;
+    if (!exists) file = (struct case_file){.tlp = ask->tlp != TLP_NONE ? ask->tlp : TLP_AMBER};
+    const struct secrecy secrecy = case_secrecy(&file);
+    const bool shown = secrecy_shown(engine, &client->principal, &secrecy);
+    if (exists && (changes || !shown)) return server_refuse(client, ERR_EXISTS, "a case has this name already");
+    if (shown) return OK;
+    return server_refuse(client, ERR_DENIED,
+                         "this user could not see the case: that takes its label, the right `records`, and `own_records: yes` for "
+                         "the policy's exit `console`");
+}
+
 enum err case_ask_open(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_case_open *ask = frame->record;
     const struct policy_settings *policy = &engine->policy;
@@ -68,6 +86,8 @@ enum err case_ask_open(struct engine *engine, struct client *client, const struc
         return server_refuse(client, ERR_DENIED, "the policy file does not know that purpose: see `comity policy show`");
     if (ask->legal_basis.size > 0 && policy->legal_bases.count > 0 && !policy_names_has(&policy->legal_bases, ask->legal_basis))
         return server_refuse(client, ERR_DENIED, "the policy file does not know that legal basis: see `comity policy show`");
+    enum err err = client->principal.role == BY_LOGIN ? OK : opening_check(engine, client, ask);
+    if (err != OK) return err;
     if (!case_named(engine, ask->name, &file)) {
         if (cases_count(engine) >= CASES_MAX)
             return server_refuse(client, ERR_FULL, "there are %d cases already: erase one that is no longer needed", CASES_MAX);
@@ -80,7 +100,7 @@ enum err case_ask_open(struct engine *engine, struct client *client, const struc
     if (ask->purpose.size > 0) file.purpose = ask->purpose;
     if (ask->legal_basis.size > 0) file.legal_basis = ask->legal_basis;
     if (ask->retain_until_ms != 0) file.retain_until_ms = ask->retain_until_ms;
-    enum err err = file_store(engine, client, &file);
+    err = file_store(engine, client, &file);
     return err == OK ? state_answer(client, frame, ask->name, "open") : err;
 }
 
@@ -113,6 +133,9 @@ static enum err record_check(struct engine *engine, struct client *client, const
         return server_refuse(client, ERR_FORMAT, "a record is not well formed");
     const int size = (int)record.item.id.size;
     const char *id = (const char *)record.item.id.data;
+    const struct secrecy secrecy = own_record_secrecy(engine, &record);
+    if (!secrecy_shown(engine, &client->principal, &secrecy))
+        return server_refuse(client, ERR_DENIED, "this user could not see %.*s, for its label or its conditions", size, id);
     if (marks->retain_until_ms != 0 && marks->retain_until_ms <= engine_wall_ms(engine))
         return server_refuse(client, ERR_DENIED, "the retention of %.*s has ended already", size, id);
     if (!marks->personal && !marks->police) return OK;
@@ -156,7 +179,7 @@ static bool is_known(const struct engine *engine, const struct case_row *row, co
 }
 
 /* Asks before anything is added, so that a request that has to wait for a second person waits as a whole. */
-static enum err overwriting_check(struct engine *engine, struct case_row row) {
+static enum err overwriting_check(struct engine *engine, struct client *client, struct case_row row) {
     struct case_row held;
     struct item item;
     struct buf room = {0};
@@ -164,6 +187,8 @@ static enum err overwriting_check(struct engine *engine, struct case_row row) {
     const bool overwrites =
         err == OK && case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held) && !is_known(engine, &row, &item);
     buf_free(&room);
+    if (overwrites && client->principal.role != BY_LOGIN)
+        return server_refuse(client, ERR_EXISTS, "the case has another version of a record: `comity case add` replaces it");
     return overwrites ? acting_destroys(engine) : err;
 }
 
@@ -185,7 +210,7 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
     for (uint32_t i = 0; i < ask->items.count && err == OK; i++) {
         row.body = pack_read_bin(&items);
         err = record_check(engine, client, &row);
-        if (err == OK) err = overwriting_check(engine, row);
+        if (err == OK) err = overwriting_check(engine, client, row);
     }
     if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);

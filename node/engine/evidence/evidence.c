@@ -199,7 +199,14 @@ enum err evidence_hold_ask(struct engine *engine, struct client *client, const s
     engine_settle(engine);
     struct found found = {0};
     enum err err = found_add(&found, engine, found_id(id));
-    if (err == OK && found.count == 0 && case_holds_copies(engine, id, NULL, NULL) == 0) err = ERR_NOT_FOUND;
+    bool shown = client->principal.role == BY_LOGIN && (found.count > 0 || case_holds_copies(engine, id, NULL, NULL) > 0);
+    struct object_view view;
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
+    for (size_t i = 0; !shown && i < found.count; i++)
+        shown =
+            object_view_at(engine, &view, found.cursors[i]) == OK && bytes_equal(view.item.id, id) && sight_allows(&sight, &view);
+    if (err == OK && !shown) err = ERR_NOT_FOUND;
     found_free(&found);
     if (err == OK) err = hold_set_here(engine, &hold);
     if (err != OK)

@@ -8,6 +8,7 @@
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/announced.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/listing_grants.h"
@@ -197,23 +198,58 @@ static enum err listing_set(struct engine *engine, struct client *client, const 
     return err;
 }
 
+/* The counts of a pair cover records of all labels, so a console user gets none. */
+static enum err offers_answer(struct engine *engine, struct client *client, const struct frame *frame, const uint8_t *case_id) {
+    const struct listings *listings = listings_of(engine);
+    struct document_rows cases = {0};
+    if (client->principal.role == BY_LOGIN) (void)pairs_put(engine, &cases, case_id);
+    for (size_t i = 0; client->principal.role != BY_LOGIN && i < listings->partner_count; i++) {
+        const struct listed_partner *partner = &listings->partners[i];
+        if (memcmp(partner->case_id, case_id, CASE_ID_BYTES) == 0)
+            document_row(&cases, KEY("agency", AGENCY(engine, partner->agency_id)), KEY("mode", listing_mode_name(partner->mode)));
+    }
+    const enum err err = reply(client, frame, KEY("cases", &cases));
+    buf_free(&cases.values);
+    return err;
+}
+
+enum err hit_ask_offers(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct case_file file;
+    modules_catch_up(engine);
+    const enum err err = case_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
+    return err == OK ? offers_answer(engine, client, frame, file.id) : err;
+}
+
+/* Listing a case tells partners about each of its records. */
+static enum err records_check(struct engine *engine, struct client *client, const struct case_file *file) {
+    struct own_record record;
+    struct case_row row;
+    for (uint64_t after = 0;
+         client->principal.role != BY_LOGIN && case_row_next(engine, file->id, CASE_ROW_RECORD, &after, &row);) {
+        const struct secrecy secrecy =
+            own_record_of(engine, &row, &record) ? own_record_secrecy(engine, &record) : secrecy_unknown();
+        if (!secrecy_shown(engine, &client->principal, &secrecy))
+            return server_refuse(client, ERR_DENIED,
+                                 "the case also has records that this user may not see: somebody who may has to list it");
+    }
+    return OK;
+}
+
 enum err hit_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_hit_list *ask = frame->record;
-    struct document_rows cases = {0};
     struct buf named = {0};
     struct case_file file;
     modules_catch_up(engine);
     enum err err = case_asked(engine, client, ask->case_name, &file);
     if (err == OK) err = hit_partners_named(engine, client, &ask->partners, &named);
+    if (err == OK && ask->mode != LISTING_NONE) err = records_check(engine, client, &file);
     if (err == OK && ask->mode != LISTING_NONE) err = listing_check(engine, client, &file, ask->mode, &named);
     if (err == OK && named.size == 0) partners_of_case(engine, file.id, &named);
     if (err == OK) err = named.failed ? ERR_MEMORY : listing_set(engine, client, &file, ask->mode, &named);
     if (err == OK) {
         modules_catch_up(engine);
-        (void)pairs_put(engine, &cases, file.id);
-        err = reply(client, frame, KEY("cases", &cases));
+        err = offers_answer(engine, client, frame, file.id);
     }
     buf_free(&named);
-    buf_free(&cases.values);
     return err;
 }

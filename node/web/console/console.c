@@ -112,6 +112,7 @@ static const struct {
     {"work", console_work, false},
     {"do", console_do, false},
     {"share", console_share, false},
+    {"records", console_records, false},
     {"evidence", console_evidence, false},
     /* clang-format on */
 };

@@ -6,6 +6,8 @@
 #include "node/control/requests_console.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/stix/particulars.h"
+#include "node/formats/text/person.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
@@ -35,6 +37,26 @@ static bool only_inside(const struct item *item, struct observable outer) {
     return within_item(item, outer);
 }
 
+static void particular_put(void *json, const struct particular *particular) {
+    if (particular->kind == PARTICULAR_PERSON)
+        json_out_map(json, KEY("field", "name"), KEY("value", particular->name), KEY("born", (uint64_t)particular->born));
+    if (particular->kind == PARTICULAR_IDENTIFIER)
+        json_out_map(json, KEY("field", person_field_word(particular->field)),
+                     KEY("value", (const char *)particular->identifier.value));
+}
+
+/* Adds "particulars": [{field, value, born}...] to the line of JSON that `out` ends with. Authors have many ways to write them. */
+static void particulars_add(struct buf *out, const struct item *item) {
+    if (out->failed || !person_record_type(item->type)) return;
+    out->size -= sizeof "}\n" - 1;
+    buf_put_text(out, ",\"particulars\":");
+    struct json_out json = json_out_of(out);
+    json_out_array(&json);
+    out->failed |= !particulars_of_item(item, particular_put, &json);
+    json_out_array_end(&json);
+    buf_put_text(out, "}");
+}
+
 static enum err object_take(void *context, const struct frame *frame) {
     struct objects *objects = context;
     bool over = false;
@@ -47,6 +69,7 @@ static enum err object_take(void *context, const struct frame *frame) {
     if (objects->out->size > ANSWER_BYTES_MAX) return OK;
     if (objects->count++ > 0) buf_put_text(objects->out, ",");
     answer_json(objects->out, &objects->reader.answer);
+    particulars_add(objects->out, &objects->reader.answer.item);
     if (objects->score && !answer_score_add(objects->score, &objects->reader.answer, &over)) over = false;
     return OK;
 }

@@ -9,19 +9,77 @@ from browser import HOSTILE, Browser  # noqa: E402
 from lib import check_equal, main, must, story  # noqa: E402
 
 
+def case(page, node, police):
+    """An officer opens a case, adds a person and a value, and offers it."""
+    page.go("Cases")
+    page.click("Open a case")
+    for label, text in (("Name", "K-17"), ("Purpose", "fraud"), ("Legal basis", "Art. 3")):
+        page.fill(label, text)
+    page.driver.execute_script("document.querySelector('[name=until]').valueAsNumber = Date.now() + 90 * 86400e3")
+    page.click("Open a case")
+    page.click("Add a person")
+    page.fill("Name", "Ilka Beispiel")
+    page.driver.execute_script("document.querySelector('[name=date_of_birth]').value = '1981-02-17'")
+    page.judge("case-person")
+    page.click("Add")
+    page.sees("Added: 1", "Beispiel")
+    page.click("Add values")
+    page.fill("Values", "offered.example")
+    page.click("Add")
+    page.sees("offered.example")
+    page.click("Offer for hit/no-hit")
+    page.click(police.name)
+    page.click("Save")
+    page.sees("Hit/no-hit with")
+    page.judge("case-acts")
+    check_equal([(each["case"], each["agency"], each["mode"]) for each in node("hit", "status", "--json").value["cases"]],
+                [("K-17", police.name, "offered")], "`hit status` has the offer")
+
+
+def person(page, node, police, ministry):
+    """A partner's record of the same person, who is wanted. The officer places a hold, and passes it on with permission."""
+    table = b"name,date_of_birth,phone,passport\nIlka Beispiel,1981-02-17,+43 664 555 0188,X7654321\n"
+    grounds = ("--tlp", "amber", "--to", node.name, "--personal", "--purpose", "fraud", "--legal-basis", "Art. 3",
+               "--retain-until", "90d")
+    police("publish", "-", "--format", "csv", *grounds, input=table)
+    must(lambda: node.finds("+436645550188"), 20, "a partner's record arrives")
+    record = node("search", "+436645550188", "--json").values[0]["object"]["id"]
+    check_equal(police("alert", "send", "--kind", "wanted", "--about", record, "--text", "May be armed", *grounds).code, 0,
+                "with an alert")
+    must(lambda: node("matter", "list", "--kind", "alert", "--json").value["matters"], 20, "which arrives too")
+    page.open(node, "#search?value=Ilka+Beispiel")
+    page.click("Ilka Beispiel", "main .object")
+    page.sees("Wanted person", "May be armed", "1981-02-17", "X7654321", "+436645550188", "K-17")
+    check_equal(page.texts("main h1"), ["Ilka Beispiel"], "the page is headed by the name")
+    page.judge("person")
+    page.click("Place a legal hold")
+    page.fill("The court's order", "12 St 7")
+    page.click("Place a legal hold")
+    must(lambda: record in node("evidence", "list").text, 20, "the hold is in force", page.text)
+    page.click("Pass on")
+    page.fill("What to do", "Ask police.example")
+    page.click("Send")
+    must(lambda: police("permission", "grant", record).code == 0, 20, "the author is asked, and agrees", page.text)
+    must(lambda: "granted" in node("permission", "list").text, 20, "which is known here")
+    page.click("Pass on")
+    page.click("Send")
+    must(lambda: ministry.finds("+436645550188"), 20, "the third agency gets it", page.text)
+
+
 @story
 def hit(place):
-    """Open, type, Ask: one partner knows the value. The hit leads to a request."""
-    nodes = node, police = place.mesh("cert.example", "police.example", start=False)
+    """Open, type, Ask: one partner knows the value. The hit leads to a request. Then a case, and a person."""
+    node, police, ministry = place.mesh("cert.example", "police.example", "ministry.example", start=False)
+    nodes = node, police
     web.enable(node)
     web.configure(node, "web.second_factor", "optional")
     for one, other in (nodes, nodes[::-1]):
         with open(os.path.join(one.dir, "policy.yaml"), "w") as file:
             file.write("version: 1\nagencies: {%s: {hit_no_hit: yes}}\nexits: {console: {own_records: yes}}\n" % other.name)
-    place.start(*nodes)
+    place.start(*nodes, ministry)
     terms = b"""agreement: Police
 parties: [self, police.example]
-clauses: [{from: any, to: any, label_max: TLP:RED}]
+clauses: [{from: any, to: any, label_max: TLP:RED, reshare: with-permission}]
 hit_no_hit: {kinds: [domain]}
 """
     agreement = node("agreement", "propose", place.path("agreement.yaml", terms), "--json").value["id"]
@@ -33,7 +91,7 @@ hit_no_hit: {kinds: [domain]}
     must(lambda: web.listens(node) and node("hit", "ask", "lark", "other.example").code == 1, 30, "and answers", node.log_tail)
     page = Browser()
     try:
-        page.enter(node, "anna", "analyst", "--may", "requests,records")
+        page.enter(node, "anna", "analyst", "--may", "requests,records,cases,hold,pass-on")
         page.go("Hits")
         page.fill("Values or persons", "listed.example\n" + HOSTILE)
         page.click("Ask", "main")
@@ -48,6 +106,11 @@ hit_no_hit: {kinds: [domain]}
         page.click("Send")
         must(lambda: [each["about"] for each in police("request", "list", "--json").value["requests"]] == ["listed.example"], 20,
              "the drafted request arrives", page.text)
+        case(page, node, police)
+        person(page, node, police, ministry)
+        page.go("Partners")
+        page.sees("member")
+        page.judge("partners")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()

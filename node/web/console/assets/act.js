@@ -2,7 +2,7 @@
 import "./act.words.js";
 import { ask, asker, Refused } from "./ask.js";
 import { choice, dialog, field } from "./forms.js";
-import { command, el, empty } from "./show.js";
+import { empty } from "./show.js";
 import { t } from "./words.js";
 
 /** Does the user have this right? The answer only decides which buttons are offered. @param {string} right */
@@ -55,6 +55,5 @@ export function label_choice(chosen = "TLP:AMBER") {
   return choice(t("act.label"), "tlp", options, own.includes(chosen) ? chosen : own.at(-1));
 }
 
-/** Tells a user who lacks a right how to get it. @param {string} right */
-export const lacking = (right) =>
-  empty(t("act.lacking"), t("act.lacking.next"), " ", el("code", {}, command("user", "change", asker.user.name, "--may", right)));
+/** Tells a user who lacks a right how to get it. */
+export const lacking = () => empty(t("act.lacking"), t("act.lacking.next"));

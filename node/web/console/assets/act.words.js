@@ -21,7 +21,10 @@ words({
   "act.label.2": ["recipients and their clients", "Empfänger und ihre Kunden"],
   "act.label.3": ["recipients only", "nur die Empfänger"],
   "act.lacking": ["Your account only reads.", "Ihr Konto darf nur lesen."],
-  "act.lacking.next": ["An operator gives it the right to act:", "Ein Betreiber gibt ihm das Recht zu handeln:"],
+  "act.lacking.next": [
+    "Whoever manages the accounts can give it more rights.",
+    "Wer die Konten verwaltet, kann ihm weitere Rechte geben.",
+  ],
   "act.actions": ["Actions", "Aktionen"],
   "act.looking": ["Looking …", "Suche läuft …"],
   "act.older": ["Show older ones", "Ältere zeigen"],

@@ -23,4 +23,7 @@ words({
   "agency.right.pin": ["invite partners", "Partner einladen"],
   "agency.right.accounts": ["manage users and tools", "Konten und Werkzeuge verwalten"],
   "agency.right.confirm": ["confirm as second person", "als zweite Person bestätigen"],
+  "agency.right.cases": ["keep cases", "Vorgänge führen"],
+  "agency.right.hold": ["place legal holds", "gerichtlich sichern"],
+  "agency.right.pass-on": ["pass partners' objects on", "Objekte von Partnern weitergeben"],
 });

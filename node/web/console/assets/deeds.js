@@ -4,7 +4,7 @@ import { may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
-import { address, el, foreign, plain, put, table } from "./show.js";
+import { address, el, foreign, plain, put, table, tlp } from "./show.js";
 import { text_address } from "./terms.js";
 import { t, t_or } from "./words.js";
 
@@ -182,6 +182,40 @@ export async function evidence(object) {
   );
 }
 
+/** @param {Shown} object */
+async function hold(object) {
+  const fields = [el("p", {}, t("hold.note")), field(t("hold.order"), { name: "note", required: true, maxlength: 200 })];
+  const submit = ({ note }) => request("evidence hold", { name: object.id, note });
+  if (await dialog(t("deed.hold"), fields, t("deed.hold"), submit)) toast(t("hold.done"));
+}
+
+// A partner's object goes on if its label or its author allows that. Otherwise the same dialog asks the author.
+/** @param {Shown} object @param {Page} page */
+async function pass_on(object, page) {
+  const { agencies } = await told("reach partners", {}, page.signal),
+    others = agencies.filter((each) => each.agency !== object.author).map((each) => [each.agency, plain(each.agency, 80)]);
+  if (others.length === 0) throw new Error(t("pass.nobody"));
+  const author = plain(object.author, 60),
+    how = [
+      ["share", t("pass.now")],
+      ["ask", t("pass.ask", { author })],
+    ];
+  const fields = [
+    el("p", {}, el("strong", {}, foreign(object.title, 160)), " ", tlp(object.tlp)),
+    choice(t("pass.to"), "reader", others),
+    choice(t("pass.how"), "how", how, "share", t("pass.note")),
+    field(t("pass.reason"), { name: "reason", maxlength: 200 }),
+  ];
+  const submit = async ({ reader, how, reason }) => {
+    const body = { object: object.id, readers: [reader] };
+    if (how === "share") await request("share", { ...body, author: object.author });
+    else await request("permission ask", { ...body, other: object.author, reason });
+    return t(how === "share" ? "pass.done" : "pass.asked", { reader: plain(reader, 60), author });
+  };
+  const done = await dialog(t("deed.pass"), fields, t("pass.send"), submit);
+  if (done) toast(done);
+}
+
 // --- buttons ---
 
 /** A report or a MISP event stands for its whole publication. @param {Shown} object @param {Page} page */
@@ -197,6 +231,8 @@ export function object_buttons(object, page) {
         button(t("deed.recall"), take_back, "danger"),
       ],
     may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
+    may("pass-on") && stored && !object.own && button(t("deed.pass"), () => pass_on(object, page)),
+    may("hold") && stored && button(t("deed.hold"), () => hold(object)),
     may("evidence") && stored && button(t("deed.evidence"), () => evidence(object)),
     el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
   ];

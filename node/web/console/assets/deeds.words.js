@@ -117,4 +117,28 @@ words({
       "{count} davon gehören auch zu anderen Veröffentlichungen und bleiben bei deren Empfängern.",
     ],
   ],
+  "deed.hold": ["Place a legal hold", "Gerichtlich sichern"],
+  "hold.note": [
+    "This agency then keeps a copy, even if the object is recalled or expires. Only an operator lifts a hold.",
+    "Diese Behörde behält dann eine Kopie, auch nach Rückruf oder Ablauf. Nur ein Betreiber hebt die Sicherung auf.",
+  ],
+  "hold.order": ["The court's order", "Beschluss des Gerichts"],
+  "hold.done": ["The hold is in force.", "Die Sicherung gilt."],
+  "deed.pass": ["Pass on", "Weitergeben"],
+  "pass.nobody": ["There is no other partner.", "Es gibt keinen weiteren Partner."],
+  "pass.to": ["To", "An"],
+  "pass.how": ["What to do", "Was geschehen soll"],
+  "pass.now": ["Pass it on now", "Jetzt weitergeben"],
+  "pass.ask": ["Ask {author} for permission", "{author} um Erlaubnis bitten"],
+  "pass.note": [
+    "TLP:AMBER and stricter need the author's permission. Its answer shows under Requests.",
+    "Ab TLP:AMBER braucht es die Erlaubnis des Urhebers. Seine Antwort steht unter Anfragen.",
+  ],
+  "pass.reason": ["Reason, for the author", "Grund, für den Urheber"],
+  "pass.send": ["Send", "Senden"],
+  "pass.done": ["It was passed on to {reader}.", "Es wurde an {reader} weitergegeben."],
+  "pass.asked": [
+    "{author} was asked. Pass it on once it has agreed.",
+    "{author} wurde gefragt. Geben Sie es weiter, sobald die Erlaubnis vorliegt.",
+  ],
 });

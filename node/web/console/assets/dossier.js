@@ -7,7 +7,8 @@ import { csv, download } from "./files.js";
 import { button } from "./forms.js";
 import { graph } from "./graph.js";
 import { markdown } from "./markdown.js";
-import { stored_facts } from "./object.js";
+import { person_of, stored_facts } from "./object.js";
+import { person_page } from "./person.js";
 import { address, badge, card, el, empty, foreign, head, put, section, style, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { strictest } from "./subjects.js";
@@ -229,6 +230,13 @@ export async function show(page) {
   const dossier = await ask("dossier", { id: fields.id || "" }, signal);
   if (dossier.heads.length === 0)
     return put(main, head(t("dossier.unknown")), empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))));
+  const found = ["identity", "threat-actor"].includes(dossier.type) && (await ask("search", { value: fields.id }, signal)).objects;
+  const records = found ? found.filter((each) => each.object.id === fields.id && person_of(each)) : [];
+  // A record of a person is never merged with another agency's: each has a page of its own, one below the other.
+  if (records.length > 0) {
+    const pages = await Promise.all(records.map((each) => person_page(each, of(dossier, "file"), page)));
+    return put(main, pages, relationships(dossier), remarks(of(dossier, "remark")));
+  }
   const beside = involved(dossier),
     statements = el(
       "div",

@@ -69,7 +69,7 @@ export function button(text, press, kind = "") {
  * A form that shows the errors of `submit` above its button.
  * @param {Content} fields
  * @param {Content} text of the button
- * @param {(values: Record<string, any>, form: HTMLFormElement) => any} submit
+ * @param {(values: any, form: HTMLFormElement) => any} submit
  * @param {{kind?: string, beside?: Content}} options
  */
 export function form(fields, text, submit, { kind = "main", beside = null } = {}) {
@@ -92,7 +92,7 @@ let dialogs = 0;
  * @param {Content} title
  * @param {Content} fields
  * @param {Content} text of the button
- * @param {(values: Record<string, any>, form: HTMLFormElement) => any} submit
+ * @param {(values: any, form: HTMLFormElement) => any} submit
  * @param {{kind?: string}} options
  */
 export function dialog(title, fields, text, submit, { kind = "main" } = {}) {

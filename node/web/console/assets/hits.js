@@ -1,5 +1,5 @@
 // Hit/no-hit: asks partners whether they know a value or a person, without telling them which, and lists the hits so far. The field
-// `id` shows one question, and `value` fills in a new one.
+// `id` shows one question, and `value` and `case` fill in a new one.
 import "./deeds.words.js";
 import "./hits.words.js";
 import { lacking, may, told } from "./act.js";
@@ -77,7 +77,7 @@ async function one(page) {
 
 async function asking(page) {
   const cases = (await told("case list", {}, page.signal)).cases.filter((each) => each.state === "open");
-  if (cases.length === 0) return empty(t("hits.no.case"), el("code", {}, "comity case open NAME"));
+  if (cases.length === 0) return empty(t("hits.no.case"), el("a", { href: "#cases" }, t("page.cases")));
   const { agencies } = await told("reach partners", {}, page.signal);
   const boxes = agencies.map((each) => check(foreign(each.agency, 80), { name: "partner", value: each.agency }));
   const fields = [
@@ -85,6 +85,7 @@ async function asking(page) {
       t("hits.case"),
       "case",
       cases.map((each) => [each.name, plain(each.name, 64)]),
+      page.fields.case,
     ),
     area(t("hits.values"), { name: "values", class: "value", value: page.fields.value ?? "" }, t("hits.values.note")),
     el(
@@ -108,7 +109,7 @@ async function asking(page) {
 
 /** @param {Page} page */
 export async function show(page) {
-  if (!may("records")) return put(page.main, head(t("page.hits")), lacking("records"));
+  if (!may("records")) return put(page.main, head(t("page.hits")), lacking());
   if (page.fields.id) return one(page);
   const { hits, more } = await told("hit found", {}, page.signal);
   put(

@@ -1,9 +1,11 @@
 // object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
+import "./alerts.words.js";
+import "./cases.words.js";
 import { markdown } from "./markdown.js";
 import { address, badge, el, facts, foreign, plain, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { conditions, cut, joined, title_of, type_name } from "./terms.js";
-import { number, t } from "./words.js";
+import { number, t, t_or } from "./words.js";
 
 // A partner may put anything into any property.
 const string = (value) => (typeof value === "string" ? value : "");
@@ -27,6 +29,26 @@ export const title = (object) =>
       .concat(object.type === "x-comity-alert" && plain(string(object.description), 80))
       .find(string),
   });
+
+/** The names and dates of birth of the person whom an answer of the node describes, or null. @param {any} answer */
+export function person_of({ object, particulars = [] }) {
+  const names = particulars.filter((each) => each.field === "name"),
+    births = [...new Set(names.map((each) => each.born).filter(Boolean))];
+  const date = (born) => String(born).replace(/(\d{4})(\d\d)(\d\d)/, born % 10000 ? "$1-$2-$3" : "$1");
+  // An actor with a name alone is a group or a pseudonym.
+  if (names.length === 0 || (object.type !== "identity" && births.length === 0)) return null;
+  return { names: [...new Set(names.map((each) => each.value))], births: births.map(date) };
+}
+
+/** What is in force about a person, such as "Wanted person". @param {any} answer */
+export const status_badges = ({ alerts = [] }) =>
+  alerts.map((each) => [
+    " ",
+    badge(
+      [each.possibly && t("person.possibly") + " ", t_or("alert.kind." + each.kind, t("type.x-comity-alert"))],
+      each.possibly ? "warn" : "bad",
+    ),
+  ]);
 
 /** An answer of the node as the slots want it. @param {any} answer @param {any} user */
 export const shown = (answer, user) => ({
@@ -79,6 +101,7 @@ export function stored_facts(answer, of_event = false) {
         [t("labels"), words(labels.slice(0, Number(event?.tags) || 0).filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
       ]
     : [
+        [t("person.born"), person_of(answer)?.births.join(", ")],
         [t("aliases"), words(strings(said.aliases, said.x_mitre_aliases).filter((each) => each !== said.name))],
         [t("pattern"), string(said.pattern) && el("span", { class: "value" }, foreign(said.pattern, 200))],
         [t("labels"), words(labels.filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
@@ -101,19 +124,31 @@ export function stored_facts(answer, of_event = false) {
 /** @param {any} answer of the node @param {import("./app.js").Page} page */
 export function object(answer, page) {
   const said = answer.object,
-    text = string(said.description);
+    text = string(said.description),
+    who = person_of(answer);
   return el(
     "article",
     { class: "card object", "data-key": answer.cursor },
     el(
       "div",
       {},
-      el("h3", {}, el("a", { href: address("dossier", { id: said.id }) }, cut(title(said), 240))),
+      el(
+        "h3",
+        {},
+        el("a", { href: address("dossier", { id: said.id }) }, cut(who?.names[0] ?? title(said), 240)),
+        status_badges(answer),
+      ),
       el(
         "p",
         { class: "byline" },
         el("strong", {}, foreign(answer.author, 80)),
-        el("span", { class: "quiet" }, type_name(string(said.type)), " · ", when(string(said.modified) || answer.arrived)),
+        el(
+          "span",
+          { class: "quiet" },
+          who ? t("person") : type_name(string(said.type)),
+          " · ",
+          when(string(said.modified) || answer.arrived),
+        ),
         said.revoked === true && badge(t("revoked"), "warn"),
         tlp(answer.tlp),
       ),

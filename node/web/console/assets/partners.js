@@ -4,8 +4,26 @@ import { may, request } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";
 import { invitations } from "./invite.js";
-import { address, badge, card, distance, el, empty, facts, foreign, head, picture, put, svg, svg_text, table } from "./show.js";
+import {
+  address,
+  badge,
+  card,
+  distance,
+  el,
+  empty,
+  facts,
+  foreign,
+  head,
+  picture,
+  plain,
+  put,
+  svg,
+  svg_text,
+  table,
+} from "./show.js";
 import { number, t, t_or } from "./words.js";
+
+const RATED_LEAST = 10; // judged reports, below which a percentage would mislead
 
 async function load(signal) {
   const [{ documents }, { peers, links }] = await Promise.all([request("partners", {}, signal), ask("mesh", {}, signal)]);
@@ -38,10 +56,18 @@ function contact({ open, nodes, contact: last }) {
     : now;
 }
 
+// A link's round trip; without one, how long the partner has been silent.
+const lag = ({ open, contact: last }) =>
+  open.length > 0 ? number(Math.min(...open.map((each) => each.rtt_ms))) + " ms" : last ? distance(last) : t("partners.state.cut");
+const standing = (partner) => (partner.suspended ? "suspended" : partner.standing);
+
 function reliability({ trust, confirmed, contradicted, taken_back }) {
   if (confirmed + contradicted + taken_back === 0) return t("partners.unrated");
   const counts = Object.entries({ confirmed, contradicted, taken_back }).filter(([, count]) => count > 0);
-  return [number(trust) + " %", counts.map(([key, count]) => el("p", {}, el("small", {}, t("partners." + key, { count }))))];
+  return [
+    confirmed + contradicted + taken_back < RATED_LEAST ? t("partners.few") : number(trust) + " %",
+    counts.map(([key, count]) => el("p", {}, el("small", {}, t("partners." + key, { count })))),
+  ];
 }
 
 const list = (rows, draw) => (rows.length === 0 ? t("partners.nothing") : rows.map((each) => el("p", {}, draw(each))));
@@ -69,6 +95,7 @@ function partner_card(partner, user) {
       el("h2", {}, foreign(partner.agency, 80)),
       partner.title === partner.agency ? null : el("span", { class: "quiet" }, foreign(partner.title, 80)),
       state_badge(partner),
+      standing(partner) === "third-country" && badge(t("partners.standing.third-country"), "warn"),
       el("div", { class: "buttons" }, ledger),
     ),
     facts([
@@ -86,31 +113,36 @@ function partner_card(partner, user) {
 
 // --- the mesh: all agencies are equals on a ring ---
 
-const WIDTH = 400,
-  HEIGHT = 330,
+const WIDTH = 440,
+  HEIGHT = 360,
   RADIUS = 122,
-  NAMED_MAX = 14,
+  NAMED_MAX = 12,
   DRAWN_MAX = 60;
 
 function ring(own, all) {
   const partners = all.slice(0, DRAWN_MAX),
     names = partners.map((each) => each.agency),
+    named = partners.length <= NAMED_MAX,
     angle = (at) => (2 * Math.PI * at) / (partners.length + 1) - Math.PI / 2;
   const place = (at) => [WIDTH / 2 + RADIUS * Math.cos(angle(at)), HEIGHT / 2 + RADIUS * Math.sin(angle(at))];
   const edge = (from, to, kind) =>
     svg("line", { class: kind, x1: place(from)[0], y1: place(from)[1], x2: place(to)[0], y2: place(to)[1] });
-  const dot = (at, name, kind) => {
+  const dot = (at, name, kind, below = "") => {
     const [x, y] = place(at),
       label = {
-        class: kind,
-        x: x + 12 * Math.cos(angle(at)),
-        y: y + (Math.sin(angle(at)) > -0.01 ? 25 : -15),
+        x: x + 22 * Math.cos(angle(at)),
+        y: y + (Math.sin(angle(at)) > -0.01 ? 27 : below ? -30 : -17),
         "text-anchor": "middle",
       };
     return [
-      svg("circle", { class: kind, cx: x, cy: y, r: 9 }),
-      at === 0 || partners.length <= NAMED_MAX ? svg_text(label, name, 18) : null,
+      svg("circle", { class: kind, cx: x, cy: y, r: 11 }, svg("title", {}, plain(name))),
+      (at === 0 || named) && svg_text({ ...label, class: kind }, name, 20),
+      named && below && svg("text", { ...label, y: label.y + 14, class: "below" }, below),
     ];
+  };
+  const lag_text = (each, at) => {
+    const [x, y] = place(at + 1).map((end, axis) => 0.62 * end + 0.38 * place(0)[axis]);
+    return named && svg("text", { class: "below", x, y, "text-anchor": "middle" }, lag(each));
   };
   const others = partners.flatMap((each, at) =>
     each.carriers.filter((name) => names.includes(name)).map((name) => edge(at + 1, names.indexOf(name) + 1, "")),
@@ -122,7 +154,10 @@ function ring(own, all) {
     { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": text },
     others,
     partners.map((each, at) => edge(0, at + 1, kind(each))),
-    partners.map((each, at) => dot(at + 1, each.agency, kind(each))),
+    partners.map(lag_text),
+    partners.map((each, at) =>
+      dot(at + 1, each.agency, kind(each) + " " + standing(each), t("partners.standing." + standing(each))),
+    ),
     dot(0, own, "own"),
   );
 }
@@ -139,6 +174,8 @@ function mesh(own, partners) {
   const columns = [
     { head: t("agency"), cell: (row) => foreign(row.agency, 80) },
     { head: t("state"), cell: state_badge },
+    { head: t("partners.lag"), cell: lag },
+    { head: t("partners.standing"), cell: (row) => t("partners.standing." + standing(row)) },
     { head: t("partners.carriers"), cell: (row) => foreign(row.carriers.join(", ") || "–") },
   ];
   const node = picture(

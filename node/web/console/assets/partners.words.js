@@ -82,4 +82,10 @@ words({
     "Give the address at which the partner reaches this node, as HOST:PORT.",
     "Geben Sie die Adresse an, unter der der Partner diesen Knoten erreicht, als HOST:PORT.",
   ],
+  "partners.few": ["too few reports to tell", "zu wenige Meldungen für ein Urteil"],
+  "partners.lag": ["Lag", "Verzögerung"],
+  "partners.standing": ["Standing", "Stellung"],
+  "partners.standing.member": ["member", "Mitglied"],
+  "partners.standing.third-country": ["third country", "Drittstaat"],
+  "partners.standing.suspended": ["suspended", "ausgesetzt"],
 });

@@ -14,7 +14,8 @@ import { number, t } from "./words.js";
 const ROWS = 20,
   PARTS = 100;
 
-const name_of = (row) => row.title || (row.parts > 0 ? type_name(row.types[0].type) : t("sent.gone"));
+const is_alert = (row) => row.parts === 1 && row.types[0].type === "x-comity-alert"; // its title would be the id of its subject
+const name_of = (row) => (!is_alert(row) && row.title) || (row.parts > 0 ? type_name(row.types[0].type) : t("sent.gone"));
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
 function contents({ parts, types, cover }) {
@@ -37,8 +38,9 @@ const place_of = (row) => (row.own ? address("sent", { id: row.id }) : address("
 // `concerns` says for a report's id how many of its objects concern this agency.
 function item(row, since, concerns) {
   const count = concerns?.get(row.cover);
-  // A report is read in its dossier, which leads on to the whole publication.
-  const href = !row.own && row.cover ? address("dossier", { id: row.cover }) : place_of(row);
+  // A report or a single object is read in its dossier, which leads on to the whole publication.
+  const read = row.cover || (row.parts === 1 && row.id),
+    href = !row.own && read ? address("dossier", { id: read }) : place_of(row);
   return el(
     "li",
     { "data-key": row.id },

@@ -178,7 +178,7 @@ function result(page, answer, note) {
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
-  if (!may("share")) return put(main, head(t("page.share")), lacking("act"));
+  if (!may("share")) return put(main, head(t("page.share")), lacking());
   const asked = fields.answer ? await told("request asker", { id: fields.answer }, signal) : null;
   const left = new Set(),
     lists = new Map(),

@@ -85,7 +85,7 @@ function chart(figure, values, back) {
       said = period(back + week) + ": " + text_of(figure, value);
     return svg(
       "a",
-      { href: address("week", { back: back + week, figure }), "aria-label": said, class: week === 0 ? "now" : null },
+      { href: address("week", { back: back + week, figure }), class: week === 0 ? "now" : null },
       svg("title", {}, said),
       svg("rect", { class: "target", x, y: 0, width: 40, height: 66 }),
       svg("rect", { x: x + 7, y: 51 - high, width: 26, height: high, rx: 2 }),

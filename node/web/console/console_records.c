@@ -1,0 +1,82 @@
+/* console_records: adds what a user typed to a case, with the request of `comity case add`.
+
+   Fields: case; tlp; text (a list of values, or a table); personal. Response: {added, known}. If a line cannot be read, nothing is
+   added. */
+#include "node/web/console/console_act.h"
+
+#include "node/base/clock.h"
+#include "node/control/requests_cases.h"
+#include "node/formats/intake.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/table/survey.h"
+
+#include <stdio.h>
+
+#define ITEMS_BYTES_MAX (256 * 1024)
+
+struct adding {
+    struct buf items, item;
+    uint32_t count;
+    char problem[400];
+};
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct adding *adding = context;
+    char line[INTAKE_LINE_BYTES];
+    (void)id;
+    if (!adding->problem[0])
+        snprintf(adding->problem, sizeof adding->problem, "%s: %.250s; nothing was added", intake_line_text(line, place), reason);
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct adding *adding = context;
+    buf_clear(&adding->item);
+    const enum err err = item_encode(&adding->item, item);
+    if (err != OK) on_refuse(adding, place, NULL, err_text(err));
+    if (adding->items.size + adding->item.size > ITEMS_BYTES_MAX) {
+        on_refuse(adding, place, NULL, "these are too many records at once");
+        return ERR_LIMIT;
+    }
+    pack_write_bin(&adding->items, bytes_of_buf(&adding->item));
+    adding->count++;
+    return buf_result(&adding->items);
+}
+
+/* Returns null, or why the text gives no records. */
+static const char *text_read(struct adding *adding, const struct console_ask *ask) {
+    struct bytes text = console_field(ask, "text");
+    const struct marks marks = {.personal = true};
+    struct survey survey = {0};
+    struct intake_options options = {.now_ms = clock_wall_ms(),
+                                     .marks = console_field(ask, "personal").size > 0 ? &marks : NULL,
+                                     .context = adding,
+                                     .accept = on_accept,
+                                     .refuse = on_refuse};
+    if (!tlp_parse(&options.tlp, console_text(ask, "tlp"))) return "the label is unknown";
+    memcpy(options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
+    enum err err = intake_survey(&survey, &options, intake_input_of(&text));
+    if (err == OK) err = intake_read(&options, intake_input_of(&text), NULL);
+    survey_free(&survey);
+    return adding->problem[0] ? adding->problem : err != OK ? err_text(err) : adding->count == 0 ? "there is nothing to add" : NULL;
+}
+
+void console_records(struct console_ask *ask, struct buf *out) {
+    struct ask_case_add asked = {.name = console_text(ask, "case")};
+    struct adding adding = {0};
+    struct buf done = {0};
+    uint64_t counts[3];
+    /* An empty addition comes first, so that nobody without the right has this process parse a text. */
+    if (!console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), NULL, out)) return;
+    const char *problem = text_read(&adding, ask);
+    asked.items = (struct schema_list){adding.count, bytes_of_buf(&adding.items)};
+    if (problem) {
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, problem);
+    } else if (console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), &done, out)) {
+        struct json_out json = json_out_of(out);
+        out->failed |= !told_counts_read(counts, 3, bytes_of_buf(&done));
+        if (!out->failed) json_out_map(&json, KEY("added", counts[0]), KEY("known", counts[1]));
+    }
+    buf_free(&adding.items);
+    buf_free(&adding.item);
+    buf_free(&done);
+}
