@@ -3,7 +3,7 @@
 #   make demo                the sample of deploy/demo/sample.json
 #   make demo FILE=feed.json your own file: STIX, a list of values, or CSV
 #   make demo KEEP=1         leaves the nodes running and says how to talk to them
-# On a terminal it ends with links into the three consoles, and waits for Enter.
+# On a terminal it goes on with some weeks of invented work (weeks.sh), gives links into the three consoles, and waits for Enter.
 # A publishes a third of the file to B as TLP:AMBER, a third to B as TLP:RED, and the rest to all as TLP:GREEN. Then B must have
 # all of it, C only the green part, and nothing of B's part may stand in C's files in clear.
 set -u
@@ -16,10 +16,20 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/comity-demo.XXXXXX")
 declare -A pid port
 broken=0
 said=""
+consoles=${KEEP:-}
+if [ -t 0 ] && [ -t 1 ]; then consoles=1; fi
+hours_ago=0 # by which the nodes' clocks are set back
 
 say() { printf '%s\n' "$@"; }
 fail() { say "" "FAILED: $*"; exit 1; }
-as() { local node=$1 verb=$2; shift 2; "$comity" "$verb" "$@" --dir "$work/$node"; }
+as() { # agency, command. Without the warning about the clock, which every command would print.
+    local node=$1 verb=$2 code
+    shift 2
+    COMITY_CLOCK_OFFSET_MS=$((-hours_ago * 3600000)) "$comity" "$verb" "$@" --dir "$work/$node" 2>"$work/said"
+    code=$?
+    grep -v "wall time is shifted" "$work/said" >&2
+    return $code
+}
 fingerprint() { "$comity" card show "$1" --json | jq -r .fingerprint; }
 # Progress: one line that changes on a terminal, a line every ten seconds elsewhere.
 tell() {
@@ -72,7 +82,7 @@ wait_for() {
         tell "waiting: $what" $((SECONDS - started))
         sleep 0.2
     done
-    told "$what"
+    if [ -n "${quiet:-}" ]; then told ""; else told "$what"; fi
 }
 
 port_free() { ! (exec 3<>/dev/tcp/127.0.0.1/"$1") 2>/dev/null; }
@@ -89,6 +99,9 @@ port_choose() {
 [ -x "$comity" ] || fail "$comity is not built: run make"
 [ -r "$file" ] || fail "$file cannot be read"
 command -v jq >/dev/null || fail "jq is missing: apt install jq"
+
+# The consoles show earlier weeks, so the nodes begin five weeks ago.
+[ -z "$consoles" ] || hours_ago=840
 
 # --- 1. three agencies -----------------------------------------------------------------------------------------------------
 say "1. Three agencies, each with keys and a directory of its own"
@@ -117,10 +130,13 @@ for node in $A $B $C; do
     done
 done
 say "3. Three nodes start and link"
-for node in $A $B $C; do
-    "$comity" run --dir "$work/$node" >"$work/$node.log" 2>&1 </dev/null &
-    pid[$node]=$!
-done
+nodes_start() {
+    for node in $A $B $C; do
+        COMITY_CLOCK_OFFSET_MS=$((-hours_ago * 3600000)) "$comity" run --dir "$work/$node" >>"$work/$node.log" 2>&1 </dev/null &
+        pid[$node]=$!
+    done
+}
+nodes_start
 status_ok() { as "$1" status; }
 linked() { [ "$(as "$1" status --json | jq .links)" -ge 2 ]; }
 for node in $A $B $C; do
@@ -232,31 +248,16 @@ grep -r -a -i -F -q -e "$C" "$work/$C" || { say "   FAILED: not even C's own nam
 say "" "All of it held: B reads what was meant for B, C carries it and cannot read it, and all have what was for all."
 
 # --- 5. the consoles -------------------------------------------------------------------------------------------------------
-if [ -z "${KEEP:-}" ] && ! { [ -t 0 ] && [ -t 1 ]; }; then
+if [ -z "$consoles" ]; then
     say "On a terminal, or with KEEP=1, the demonstration goes on to the agencies' consoles."
     exit 0
 fi
-act() { as "$@" >"$work/act.out" 2>&1 || fail "$1 $2: $(cat "$work/act.out")"; }
-has_matter() { [ "$(as "$1" matter list --kind "$2" --json | jq '.matters | length')" -ge 1 ]; }
-value=${green[0]}
-say "" "8. A morning's work, to look at in the consoles"
-# The other two report one of A's values as well, and some invented ones of their own.
-act $B publish - --tlp green --to-all < <(printf '%s\n' "$value" login-{bank,tax,parcel}.example)
-act $C publish - --tlp green --to-all < <(printf '%s\n' "$value" login-tax.example update-{mail,vpn}.example)
-act $C observed start --purpose "find break-ins"
-as $C match --remember - <<<"10.0.0.7 GET http://invoice-portal.example/load 200" >/dev/null 2>&1
-act $B publish - --tlp amber --to "$A,$C" <<<invoice-portal.example
-act $B request send --to $A --kind context --deadline 2d --about "$value" --text "This came up in a case of ours. What else do you know?"
-act $A request send --to $B --kind sample --deadline 5d --text "Do you have a sample of the loader?"
-act $A alert send --kind warning --tlp amber --to-all --text "Phishing for tax logins is rising this week."
-act $A group create nightfall --tlp-max amber
-act $A group add nightfall $B
-wait_for 60 "$A is asked for information" has_matter $A request
-wait_for 60 "$B has an alert" has_matter $B alert
-wait_for 60 "$C finds a new indicator in its earlier logs" has_matter $C seen
-say "" "Open a link and choose a password. The browser warns, since each node signed its own certificate. Then search for" "  $value"
+say "" "8. Some weeks of invented work, to look at in the consoles"
+# shellcheck source=deploy/demo/weeks.sh
+. "$root/deploy/demo/weeks.sh"
+say "" "Open a link and choose a passphrase; begin with $A. The browser warns, since each node signed its own certificate."
 for node in $A $B $C; do
-    link=$(as $node user add guest --role officer) || fail "user of $node"
+    link=$(as $node user add guest --role officer --may act,records,cases,hold,pass-on,evidence) || fail "user of $node"
     printf '  %-14s %s\n' $node "$link"
 done
 if [ -z "${KEEP:-}" ]; then

@@ -172,6 +172,8 @@ def demo_on_a_terminal(place):
                 check(page.status == 200, "the console of %s answers" % agency)
             kinds = {each["kind"] for each in comity("matter", "list", "--json", "--dir", folder).value["matters"]}
             check(kinds & {"request", "seen"} and "problem" not in kinds, "work waits there, and no problem", kinds)
+            guest = comity("user", "list", "--json", "--dir", folder).value["users"][0]
+            check("share" in guest["rights"], "its guest can act", guest)
         os.write(master, b"\n")
         check_equal((demo.wait(30 * PATIENCE), os.listdir(place.dir)), (0, []), "Enter ends it")
     finally:
