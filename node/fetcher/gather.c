@@ -18,15 +18,15 @@
 #define PAGE_OBJECTS 1000
 
 struct work {
+    crypto_generichash_state digest; /* of the input */
     const struct fetcher_job *job;
     struct download *download;
+    struct gathered *out;
     struct download_answer answer;
     struct origin_url address;
-    int fd;
-    crypto_generichash_state digest; /* of the input */
-    bool same;                       /* the server says so */
     struct buf url, page;
-    struct gathered *out;
+    int fd;
+    bool same; /* as the last edition: the server says so */
 };
 
 #define FAIL(work, ...) (snprintf((work)->out->error, FETCHER_ERROR_BYTES, __VA_ARGS__), false)

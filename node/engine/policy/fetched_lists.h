@@ -49,7 +49,7 @@ size_t fetched_list_find(const struct engine *engine, struct bytes name, struct 
 /* Stores the row at `index`, or with SIZE_MAX as a new one. */
 enum err fetched_list_keep(struct engine *engine, size_t index, const struct fetched_list *list) MUST_USE;
 
-/* Reads the operator's recipients into `ids`, to which `list` then points. Returns the name that is unknown; empty: all are known. */
+/* Reads the operator's recipients into `ids`, to which `list` then points. Returns a name that is unknown, if any. */
 struct bytes fetched_list_to_read(const struct engine *engine, struct bytes to, struct buf *ids, struct fetched_list *list);
 /* The recipients as `--to` takes them; a group by its id if `exact`. Partners that are no longer pinned are left out. */
 void fetched_list_to(const struct engine *engine, const struct fetched_list *list, bool exact, char out[static FETCHER_TEXT_BYTES]);

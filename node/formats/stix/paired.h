@@ -1,5 +1,6 @@
 /* paired: recognises the STIX patterns that join a server's address or name with its port, or a name with its address: MISP's
-   ip-dst|port, ip-src|port, hostname|port and domain|ip. Neither half may be blocked alone, but a sensor can look for both. Pure. */
+   ip-dst|port, ip-src|port, hostname|port and domain|ip. Neither half may be blocked alone, but a sensor can look for both.
+   Pure. */
 #ifndef NODE_PAIRED_H
 #define NODE_PAIRED_H
 
