@@ -101,7 +101,7 @@ static bool refusable(const struct run *run, const struct step *step) {
         if (model_belief(&run->model, step->slot, TOPIC_PIN(agency_of(step->slot), whom)) != SURELY_ON ||
             model_barred(&run->model, step->slot, whom, step->label) != SURELY_OFF)
             return true;
-    return step->to == TO_GROUP || disk_harmed(run, step->slot);
+    return step->to == TO_GROUP || disk_harmed(run, step->slot) || strstr(world_blamed(run->world), "certificate has expired");
 }
 
 bool step_publish(struct run *run, const struct step *step) {
