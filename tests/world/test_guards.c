@@ -263,6 +263,7 @@ static void test_what_stays_is_no_transfer(void **state) {
     world_must(world, A, SUSPECT " --to b --exception 'Art. 38'", person(world, PERSON_ID(1), "Berta Muster"));
     mistake_recall(world, "--tlp amber --personal");
     world_must(world, B, "get " PERSON_ID(1));
+    assert_true(has(world_must(world, A, "ledger transfers --to b --json"), "\"objects\":1,\"transfers\":1}]"));
     world_close(world);
 }
 

@@ -301,15 +301,21 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     return err;
 }
 
-enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
+/* `stays`: its readers have it already, so the ledger counts no transfer. */
+static enum err copy_put(struct engine *engine, struct publication *publication, struct bytes encoded, bool stays,
+                         struct item_verdict *verdict) {
     struct item item;
     enum err err = publisher_room(engine, 2);
     if (err == OK) err = item_decode(&item, encoded);
     if (err != OK) return err;
     const struct verdict *decision = items_decide(engine, publication, &item);
-    refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
+    refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->allow && stays ? "recall" : decision->rule, decision->reason);
     if (ends_bar(engine, &item, false)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
     return verdict->err == OK ? item_put(engine, publication, &item, encoded, 0, decision->carriage, verdict) : OK;
+}
+
+enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
+    return copy_put(engine, publication, encoded, false, verdict);
 }
 
 enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
@@ -323,7 +329,7 @@ enum err items_keep(struct engine *engine, struct publication *publication, stru
         outbox_wake_at(engine, engine_monotonic_ms(engine) + KEEP_PAUSE_MS);
         return ERR_BUSY;
     }
-    err = items_copy(engine, publication, encoded, verdict);
+    err = copy_put(engine, publication, encoded, true, verdict);
     if (err != OK || verdict->err != OK) return err;
     struct buf *effects = &publication->builders[items_decide(engine, publication, &item)->carriage].effects;
     buf_put_u8(effects, EFFECT_NONE);
