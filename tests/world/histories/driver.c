@@ -87,6 +87,7 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_RESEND] = step_resend,
     [STEP_CORRECT] = step_correct,
     [STEP_RECALL] = step_recall,
+    [STEP_WITHDRAW] = step_withdraw,
     [STEP_ERASE] = step_erase,
     [STEP_SHARE] = step_share,
     [STEP_HOLD] = step_hold,

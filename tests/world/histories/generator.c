@@ -109,6 +109,16 @@ static void recall(struct generator *g) {
     address(g, back);
 }
 
+/* Mostly after a part has gone to other readers too. */
+static void withdraw(struct generator *g) {
+    struct step *step = by_author(g, chance(g, 70) ? STEP_RESEND : STEP_WITHDRAW);
+    if (step->kind == STEP_WITHDRAW) return;
+    step->how = HOW_NEWEST;
+    address(g, step);
+    unsigned slot = node_of(g, agency_of(step->slot));
+    later(g, soon(g), STEP_WITHDRAW, slot)->objects = step->objects;
+}
+
 static void erase(struct generator *g) {
     struct step *step = by_author(g, STEP_ERASE);
     if (chance(g, 60)) step->slot = member_of(g, g->slots);
@@ -240,7 +250,7 @@ static const struct theme {
     {resend, 4, 60},    {recall, 6, 60},  {erase, 3, 50},      {hold, 1, 30},    {share, 5, 50},   {roster, 6, 50},
     {pins, 4, 50},      {add, 2, 40},     {revoke, 1, 40},     {restore, 3, 40}, {down, 7, 60},    {cut, 4, 40},
     {slow, 2, 30},      {absence, 1, 30}, {list, 2, 50},       {reload, 1, 30},  {request, 2, 25}, {suspension, 3, 30},
-    {agreement, 2, 20}, {theft, 2, 20},   {unreadable, 4, 25},
+    {agreement, 2, 20}, {theft, 2, 20}, {withdraw, 4, 35},   {unreadable, 4, 25},
 };
 #define THEMES (sizeof themes / sizeof *themes)
 

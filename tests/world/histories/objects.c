@@ -122,6 +122,7 @@ bool step_publish(struct run *run, const struct step *step) {
                   world_said(run->world));
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
         if (HAS(objects, object)) model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE);
+    if (result != REFUSED) publication_note(run, step, objects, VERSIONS_MAX, result == DONE);
     return true;
 }
 
@@ -135,7 +136,7 @@ static struct object *object_for(struct run *run, const struct step *step, bool 
 bool step_resend(struct run *run, const struct step *step) {
     const struct object *object = object_for(run, step, true);
     char file[1024] = "", again[64] = "";
-    if (!object || !addressable(run, step)) return false;
+    if (!object || object->shared || !addressable(run, step)) return false;
     unsigned number = first_of(step->objects), index = step->how == HOW_FIRST ? 0 : object->count - 1;
     const struct version *version = &object->versions[index];
     /* A file with the date of a later version would be the latest of the two. */
@@ -149,6 +150,7 @@ bool step_resend(struct run *run, const struct step *step) {
     if (result == REFUSED) return true;
     if (again[0]) model_again(&run->model, step->slot, number, step->to, result == DONE);
     if (!again[0]) model_resend(&run->model, step->slot, number, index, step->to, result == DONE);
+    publication_note(run, step, BIT(number), index, result == DONE);
     return true;
 }
 

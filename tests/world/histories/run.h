@@ -100,6 +100,11 @@ void run_calm(struct run *run);
 /* The indicator's value, such as "o3x1.example"; valid until the next call (objects.c). */
 const char *value_text(unsigned object, unsigned value);
 
+/* --- publications.c --- */
+step_function step_withdraw;
+/* After the model has heard of a `publish` of these objects. `version`: VERSIONS_MAX for the newest of each. */
+void publication_note(struct run *run, const struct step *step, unsigned objects, unsigned version, bool sure);
+
 /* --- guards.c --- */
 step_function step_suspend, step_two_persons, step_agree, step_terminate, step_plant;
 /* Like mesh_ask, for a command that `two_persons` holds back. A second person then confirms it. */
