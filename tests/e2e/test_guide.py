@@ -157,6 +157,8 @@ class Scene:
             return self.place.path("idle")
         if command == "join":
             self.words["CODE"] = self.inviter.start()("invite", "--yes", "--json").value["code"]
+        if command == "publication":
+            self.own.publish_good(bundle([indicator("misdirected.example")]), "green", ["police.example"])
         if command == "client":
             self.words["KEY"] = comity("client", "keygen", self.place.path("other.key"), "--json").value["key"]
         if command == "matter":  # the examples of `request` have answered the first one

@@ -267,6 +267,17 @@ static void test_outside_the_register(void **state) {
     world_close(world);
 }
 
+static void test_a_kept_list_is_received(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 11);
+    world_must(world, A, "publish %s --tlp clear --to self --edition drop", world_file(world, "input", "one.example\ntwo.example\n"));
+    assert_has(world_must(world, A, "publication list --received --json"), "\"author\":\"list:drop\"");
+    assert_lacks(world_must(world, A, "publication list --json"), "\"title\"");
+    world_must(world, A, "publish %s --tlp clear --to self --edition rules", world_file(world, "input", "alert ip any any -> any any (sid:1;)\n"));
+    assert_has(world_must(world, A, "rule list --json"), "\"state\":\"waits\"");
+    world_close(world);
+}
+
 static void test_users(void **state) {
     (void)state;
     struct world *world = world_open(2, 10);
@@ -304,6 +315,7 @@ int main(void) {
         world_test(test_parts_that_wait_in_the_outbox),
         world_test(test_rows),
         world_test(test_outside_the_register),
+        world_test(test_a_kept_list_is_received),
         world_test(test_users),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

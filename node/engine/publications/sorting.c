@@ -2,6 +2,7 @@
 
 #include "node/engine/blocking/sight.h"
 #include "node/engine/memory/address.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/ownlog/recipients.h"
@@ -261,7 +262,9 @@ static uint64_t pages_skip(void *context, uint64_t cursor) {
         if (sorting->runs[i].wanted && sorting->runs[i].end > end) end = sorting->runs[i].end;
     for (size_t i = 0; i < SKIPPED_MAX && store_page_head(sorting->engine->store, cursor, &head) == OK; i++) {
         if (head.cursor >= end) return store_cursor_end(sorting->engine->store);
-        if (is_own(sorting->engine, head.agency_id) == sorting->own && (head.cursor < sorting->until || run_open(sorting, &head)))
+        /* Own pages also have the lists that the agency keeps for itself, whose objects are their source's. */
+        const bool lists = !sorting->own && memory_count(sorting->engine, FACT_LIST) > 0;
+        if ((lists || is_own(sorting->engine, head.agency_id) == sorting->own) && (head.cursor < sorting->until || run_open(sorting, &head)))
             break;
         cursor = head.cursor + head.item_count;
     }
