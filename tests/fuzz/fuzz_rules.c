@@ -1,5 +1,5 @@
-/* Any text as a file of rules in each language, and as one rule of a partner. What the export writes must be read again as rules that
-   fit: no text can smuggle in what may never enter. */
+/* Any text as a file of rules in each language, and as one rule of a partner. What the export writes must be read again as rules
+   that fit: no text can smuggle in what may never enter. */
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/rules/ruleset.h"
 #include "node/formats/rules/suricata_text.h"
@@ -9,14 +9,16 @@
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct buf out = {0};
-    (void)context, (void)place;
+    (void)context;
+    (void)place;
     if (item->observable_count > 0 || item_encode(&out, item) != OK) abort();
     buf_free(&out);
     return OK;
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)id;
+    (void)context;
+    (void)id;
     if (reason[0] == 0 || place->line == 0) abort();
 }
 

@@ -270,10 +270,12 @@ static void test_outside_the_register(void **state) {
 static void test_a_kept_list_is_received(void **state) {
     (void)state;
     struct world *world = world_open(1, 11);
-    world_must(world, A, "publish %s --tlp clear --to self --edition drop", world_file(world, "input", "one.example\ntwo.example\n"));
+    world_must(world, A, "publish %s --tlp clear --to self --edition drop",
+               world_file(world, "input", "one.example\ntwo.example\n"));
     assert_has(world_must(world, A, "publication list --received --json"), "\"author\":\"list:drop\"");
     assert_lacks(world_must(world, A, "publication list --json"), "\"title\"");
-    world_must(world, A, "publish %s --tlp clear --to self --edition rules", world_file(world, "input", "alert ip any any -> any any (sid:1;)\n"));
+    world_must(world, A, "publish %s --tlp clear --to self --edition rules",
+               world_file(world, "input", "alert ip any any -> any any (sid:1;)\n"));
     assert_has(world_must(world, A, "rule list --json"), "\"state\":\"waits\"");
     world_close(world);
 }

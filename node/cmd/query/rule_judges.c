@@ -164,7 +164,9 @@ static size_t suricata_faults_take(struct ruleset *set, struct bytes output, con
 }
 
 static int entry_remove(const char *path, const struct stat *status, int type, struct FTW *place) {
-    (void)status, (void)type, (void)place;
+    (void)status;
+    (void)type;
+    (void)place;
     return remove(path);
 }
 

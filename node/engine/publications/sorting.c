@@ -264,7 +264,8 @@ static uint64_t pages_skip(void *context, uint64_t cursor) {
         if (head.cursor >= end) return store_cursor_end(sorting->engine->store);
         /* Own pages also have the lists that the agency keeps for itself, whose objects are their source's. */
         const bool lists = !sorting->own && memory_count(sorting->engine, FACT_LIST) > 0;
-        if ((lists || is_own(sorting->engine, head.agency_id) == sorting->own) && (head.cursor < sorting->until || run_open(sorting, &head)))
+        if ((lists || is_own(sorting->engine, head.agency_id) == sorting->own) &&
+            (head.cursor < sorting->until || run_open(sorting, &head)))
             break;
         cursor = head.cursor + head.item_count;
     }

@@ -313,7 +313,8 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     const struct row *row = sorting_found(sorting, engine, &client->principal);
     if (!row) return server_refuse(client, ERR_NOT_FOUND, NO_PUBLICATION);
     if (!sorting->own)
-        return server_refuse(client, ERR_DENIED, "this was received, and only its author can recall it; a list for `self` ends by its next edition");
+        return server_refuse(client, ERR_DENIED,
+                             "this was received, and only its author can recall it; a list for `self` ends by its next edition");
     asking->id = row->id;
     err = sorting_head(engine, row, &head, &readers) ? OK : ERR_CORRUPT;
     if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&

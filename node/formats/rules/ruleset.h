@@ -1,6 +1,6 @@
-/* ruleset: joins the rules of several authors into one file for a sensor. A rule that is broken, or that may never enter, is left out
-   with its reason. Of rules with the same name, id or sid, the first keeps it: this agency's, then by author. The others get one that
-   stays the same from export to export. Pure. */
+/* ruleset: joins the rules of several authors into one file for a sensor. A rule that is broken, or that may never enter, is left
+   out with its reason. Of rules with the same name, id or sid, the first keeps it: this agency's, then by author. The others get
+   one that stays the same from export to export. Pure. */
 #ifndef NODE_RULESET_H
 #define NODE_RULESET_H
 

@@ -1,5 +1,5 @@
-/* suricata_text: Suricata's rules, read as Suricata 7 reads them. The check knows its keywords and the common mistakes; only Suricata
-   itself can say that a rule loads with a given configuration. Pure. */
+/* suricata_text: Suricata's rules, read as Suricata 7 reads them. The check knows its keywords and the common mistakes; only
+   Suricata itself can say that a rule loads with a given configuration. Pure. */
 #ifndef NODE_SURICATA_TEXT_H
 #define NODE_SURICATA_TEXT_H
 

@@ -1,5 +1,5 @@
-/* yara_text: YARA's source, as far as is needed to cut a file into rules and to join rules of several authors into one file. Whether
-   a rule is valid, only YARA's compiler can say. Pure. */
+/* yara_text: YARA's source, as far as is needed to cut a file into rules and to join rules of several authors into one file.
+   Whether a rule is valid, only YARA's compiler can say. Pure. */
 #ifndef NODE_YARA_TEXT_H
 #define NODE_YARA_TEXT_H
 

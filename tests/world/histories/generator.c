@@ -246,11 +246,11 @@ static const struct theme {
     void (*make)(struct generator *g);
     unsigned weight, percent; /* how often it comes in a history that has it; the share of histories that have it */
 } themes[] = {
-    {publish, 6, 100},  {poll, 3, 100},   {version, 10, 75},   {ending, 3, 50},  {tie, 2, 30},     {correct, 4, 60},
-    {resend, 4, 60},    {recall, 6, 60},  {erase, 3, 50},      {hold, 1, 30},    {share, 5, 50},   {roster, 6, 50},
-    {pins, 4, 50},      {add, 2, 40},     {revoke, 1, 40},     {restore, 3, 40}, {down, 7, 60},    {cut, 4, 40},
-    {slow, 2, 30},      {absence, 1, 30}, {list, 2, 50},       {reload, 1, 30},  {request, 2, 25}, {suspension, 3, 30},
-    {agreement, 2, 20}, {theft, 2, 20}, {withdraw, 4, 35},   {unreadable, 4, 25},
+    {publish, 6, 100},  {poll, 3, 100},   {version, 10, 75}, {ending, 3, 50},     {tie, 2, 30},     {correct, 4, 60},
+    {resend, 4, 60},    {recall, 6, 60},  {erase, 3, 50},    {hold, 1, 30},       {share, 5, 50},   {roster, 6, 50},
+    {pins, 4, 50},      {add, 2, 40},     {revoke, 1, 40},   {restore, 3, 40},    {down, 7, 60},    {cut, 4, 40},
+    {slow, 2, 30},      {absence, 1, 30}, {list, 2, 50},     {reload, 1, 30},     {request, 2, 25}, {suspension, 3, 30},
+    {agreement, 2, 20}, {theft, 2, 20},   {withdraw, 4, 35}, {unreadable, 4, 25},
 };
 #define THEMES (sizeof themes / sizeof *themes)
 

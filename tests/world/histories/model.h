@@ -23,7 +23,7 @@
     X(TWO_AUDIENCES, "two-audiences") /* a closed group's object that was also sent to others */                                   \
     X(OTHER_NODE, "other-node")       /* `--again-to` of what another node published */                                            \
     X(ONLY_NODE, "only-node")         /* an only node's restore forgets its erasures since the backup */                           \
-    X(SHARED_PART, "shared-part") /* a part of a recalled publication that another one has in an older version, or for a group or all */ \
+    X(SHARED_PART, "shared-part")     /* a recalled part that another publication may keep at this reader */                       \
     X(NOT_SHOWN, "not-shown")         /* an erasure of a value that the node did not show */
 
 #define X(name, text) EXEMPT_##name,
@@ -44,8 +44,8 @@ enum way { WAY_NAMED = 1, WAY_ALL = 2, WAY_GROUP = 4, WAY_SHARE = 8 };
 #define TOPIC_AGREED(one, other)                                                                                                   \
     (TOPIC_SUSPENDED(AGENCIES, 0) + ((one) < (other) ? AGENCIES * (one) + (other) : AGENCIES * (other) + (one)))
 #define TOPIC_CLOSED          TOPIC_AGREED(AGENCIES, AGENCIES + 1)
-#define TOPIC_WHOLES (TOPIC_CLOSED + 1)
-#define TOPIC_HISTORY (TOPIC_WHOLES + 1)
+#define TOPIC_WHOLES          (TOPIC_CLOSED + 1)
+#define TOPIC_HISTORY         (TOPIC_WHOLES + 1)
 #define TOPIC_REQUEST(object) (TOPIC_HISTORY + 1 + (object))
 
 struct fact {
@@ -79,7 +79,7 @@ struct version {
 struct object {
     unsigned author, count;
     bool taken_back;                           /* a recall or an erasure may have met it */
-    bool shared; /* a recall of one of its publications may have left it to some readers */
+    bool shared;                               /* a recall of one of its publications may have left it to some readers */
     struct version versions[VERSIONS_MAX + 1]; /* an empty one follows the last */
 };
 

@@ -1,5 +1,5 @@
-/* Publications as wholes: the step that recalls one, and the model's rule for it. A part ends everywhere, unless another publication
-   has it too. Then it ends at the readers that only the recalled one names, and stays at those that the other names. */
+/* Publications as wholes: the step that recalls one, and the model's rule for it. A part ends everywhere, unless another
+   publication has it too. Then it ends at the readers that only the recalled one names, and stays at those that the other names. */
 #include "tests/world/histories/run.h"
 
 #include <string.h>
@@ -19,7 +19,8 @@ void publication_note(struct run *run, const struct step *step, unsigned objects
     memcpy(whole->id, id, sizeof id);
     (void)model_fact(model, step->slot, TOPIC_WHOLES, true);
     for (unsigned object = 0; object < OBJECTS; object++)
-        if (HAS(objects, object)) whole->versions[object] |= BIT(version < VERSIONS_MAX ? version : model->objects[object].count - 1);
+        if (HAS(objects, object))
+            whole->versions[object] |= BIT(version < VERSIONS_MAX ? version : model->objects[object].count - 1);
 }
 
 /* What the other publications of an object say, as sets of agencies. */
@@ -34,7 +35,8 @@ static struct others others_of(const struct model *model, const struct whole *re
     for (const struct whole *whole = model->wholes; whole < model->wholes + model->whole_count; whole++) {
         if (whole == recalled || whole->recalled || !whole->versions[number]) continue;
         others.maybe |= whole->to & OPEN ? TO_ALL - 1 : whole->to;
-        if (whole->id[0] && !whole->doubted && !(whole->to & OPEN) && HAS(whole->versions[number], object->count - 1) && !object->taken_back)
+        if (whole->id[0] && !whole->doubted && !(whole->to & OPEN) && HAS(whole->versions[number], object->count - 1) &&
+            !object->taken_back)
             others.named |= whole->to;
     }
     return others;

@@ -29,8 +29,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(RESEND, "resend", "noth")    /* the file of the newest or first version once more; or the newest with --again */             \
     X(CORRECT, "correct", "no")                                                                                                    \
     X(RECALL, "recall", "noh")                                                                                                     \
-    X(WITHDRAW, "withdraw", "no") /* the object's oldest publication, as a whole */ \
-    X(ERASE, "erase", "noh") /* the value of the newest or first version */                                                        \
+    X(WITHDRAW, "withdraw", "no") /* the object's oldest publication, as a whole */                                                \
+    X(ERASE, "erase", "noh")      /* the value of the newest or first version */                                                   \
     X(SHARE, "share", "now")                                                                                                       \
     X(REQUEST, "request", "now") /* for information about the first value */                                                       \
     X(HOLD, "hold", "no")                                                                                                          \

@@ -25,7 +25,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context, (void)id, (void)reason;
+    (void)context;
+    (void)id;
+    (void)reason;
     buf_put_format(&told, "%u refused;", (unsigned)place->line);
 }
 
