@@ -76,7 +76,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
     memcpy(record.group_id, stay->group_id, HASH_BYTES);
     err = agencies.failed ? ERR_MEMORY : outbox_record_write(&head, &record);
     struct buf *out = step->records, *end = out + step->record_count;
-    while (out < end && (out->size < head.size || memcmp(out->data, head.data, head.size) != 0)) out++;
+    while (out < end && (out->size < head.size || !bytes_equal(bytes_of(out->data, head.size), bytes_of_buf(&head)))) out++;
     if (err == OK && out == end && (out = array_room(step->records, step->record_count, &step->record_capacity, sizeof *out))) {
         step->records = out;
         out += step->record_count++;
