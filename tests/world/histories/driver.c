@@ -125,6 +125,8 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_PLANT] = step_plant,
     [STEP_UNREADABLE] = step_unreadable,
     [STEP_MEND] = step_mend,
+    [STEP_EDITION] = step_edition,
+    [STEP_UNLIST] = step_unlist,
 };
 
 static void announce(const struct run *run, const struct step *step) {
@@ -176,6 +178,7 @@ void run_history(struct run *run, const struct history *history) {
     for (unsigned slot = 0; slot < SLOTS; slot++)
         if (step_restore(run, &(struct step){.slot = slot})) run_calm(run);
     judge(run);
+    lists_check(run);
     run->outcome->digest = run->world->digest;
     /* One node is enough, in thousands of histories: the last that a step names besides a1. */
     unsigned slot = A1;

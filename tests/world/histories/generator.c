@@ -264,6 +264,22 @@ static void group_begin(struct generator *g) {
     (void)now(g, STEP_SETTLE, 0);
 }
 
+/* Lists have values of their own, so their steps are mixed into a finished history. */
+static void editions_mix(struct generator *g) {
+    struct history *history = g->history;
+    for (unsigned left = chance(g, 35) ? 4 + below(g, 6) : 0; left > 0 && history->count < STEPS_MAX; left--) {
+        struct step step = {.kind = chance(g, 15) ? STEP_UNLIST : STEP_EDITION, .slot = node_of(g, 0)};
+        step.objects = step.kind == STEP_UNLIST ? BIT(below(g, OBJECTS)) : 1 + below(g, BIT(OBJECTS) - 1);
+        if (step.kind == STEP_EDITION) {
+            step.how = ONE_OF(g, HOW_FIRST, HOW_FIRST, HOW_NEWEST, HOW_SELF);
+            step.to = (1 + below(g, BIT(AGENCIES - 1) - 1)) << 1;
+        }
+        const size_t at = below(g, (unsigned)history->count + 1);
+        for (size_t i = history->count++; i > at; i--) history->steps[i] = history->steps[i - 1];
+        history->steps[at] = step;
+    }
+}
+
 void history_generate(struct history *history, uint64_t seed) {
     struct generator generator = {.history = history, .slots = (BIT(SLOTS) - 1) & ~BIT(A3) & ~BIT(B2)}, *g = &generator;
     uint8_t bytes[RANDOM_SEED_BYTES] = {2};
@@ -288,4 +304,5 @@ void history_generate(struct history *history, uint64_t seed) {
         if (pause < 45) (void)now(g, STEP_SETTLE, 0);
         if (pause >= 80) now(g, STEP_WAIT, 0)->number = ms;
     }
+    editions_mix(g);
 }

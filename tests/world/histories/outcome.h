@@ -16,6 +16,7 @@
     X(CLOSED, "shows-closed")                                                                                                      \
     X(EXPIRED, "shows-expired")                                                                                                    \
     X(REPLACED, "shows-replaced")                                                                                                  \
+    X(UNLISTED, "shows-unlisted") /* a value that has left its lists, or whose list is not for this agency */                      \
     X(LACKS, "lacks")                                                                                                              \
     X(GOES_BACK, "goes-back") /* to an older version, or to one that it had withdrawn */                                           \
     X(REFUSED, "publish-refused")                                                                                                  \

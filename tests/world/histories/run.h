@@ -38,6 +38,18 @@ struct place {
     } followers[FOLLOWERS];
 };
 
+#define LISTS 3
+struct lists_model {
+    struct listed {
+        unsigned to;        /* agencies; none: the list is kept */
+        unsigned values;    /* of the last edition */
+        unsigned lingering; /* values that may have stayed, because an edition failed or raced with another */
+        unsigned slots;     /* that have published it */
+    } each[LISTS];
+    unsigned recalled;
+    bool raced; /* a recall may have missed an edition, or the other way round */
+};
+
 struct run {
     struct outcome *outcome;
     const char *folder;
@@ -45,6 +57,7 @@ struct run {
     unsigned ignored;
     struct world *world;
     struct model model;
+    struct lists_model lists;
     struct place places[SLOTS];
     char ids[OBJECTS][ID_TEXT];   /* that of a list's value is empty until a node has shown it */
     unsigned held;                /* objects under an evidence hold somewhere */
@@ -104,6 +117,10 @@ const char *value_text(unsigned object, unsigned value);
 step_function step_withdraw;
 /* After the model has heard of a `publish` of these objects. `version`: VERSIONS_MAX for the newest of each. */
 void publication_note(struct run *run, const struct step *step, unsigned objects, unsigned version, bool sure);
+
+/* --- lists.c --- */
+step_function step_edition, step_unlist;
+void lists_check(struct run *run); /* at rest; it publishes */
 
 /* --- guards.c --- */
 step_function step_suspend, step_two_persons, step_agree, step_terminate, step_plant;

@@ -36,6 +36,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(HOLD, "hold", "no")                                                                                                          \
     X(STANDING, "standing-hold", "no") /* on the first value, whenever it comes */                                                 \
     X(AGAIN_TO, "again-to", "nw")                                                                                                  \
+    X(EDITION, "edition", "noth") /* of the list "first" or "newest", or of one for "self" */                                      \
+    X(UNLIST, "unlist", "no")     /* a recall of one of their values */                                                            \
     X(GROUP, "group", "nh")                                                                                                        \
     X(ADMIT, "admit", "nw")                                                                                                        \
     X(REMOVE, "remove", "nw")                                                                                                      \
@@ -80,6 +82,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(NEWEST, "newest")                                                                                                            \
     X(FIRST, "first")                                                                                                              \
     X(AGAIN, "again")                                                                                                              \
+    X(SELF, "self")                                                                                                                \
     X(ID, "id")                                                                                                                    \
     X(FILTER, "filter")                                                                                                            \
     X(HISTORY, "history")                                                                                                          \
@@ -101,7 +104,7 @@ enum how { STEP_HOWS(X) HOW_COUNT };
 struct step {
     enum step_kind kind;
     unsigned slot, other; /* enum slot */
-    unsigned objects;     /* a set; only `publish` takes more than one */
+    unsigned objects;     /* a set; only `publish` and `edition` take more than one */
     unsigned label, to, whom, how, number;
 };
 
