@@ -230,6 +230,9 @@ static void test_national_number(void **state) {
         fclose(policy) == 0);
     world_must(world, B, "reload");
     assert_int_equal(world_ask(world, A, "hit ask Lark '+30 694 555 0102'"), 0);
+    assert_false(says(world, "only as one of your own country"));
+    assert_int_equal(world_ask(world, A, "hit ask Lark phone:6945550102"), 1);
+    assert_true(says(world, "only as one of your own country"));
     assert_int_equal(world_ask(world, A, "hit ask Lark '+49 694 555 0102'"), 1);
     assert_null(police_offer(world, B, "delivery"));
     assert_false(police_says(world, B, "case show Heron", "+30"));

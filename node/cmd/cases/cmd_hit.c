@@ -92,10 +92,17 @@ static void skipped_put(struct buf *out, struct bytes document, const char *colu
     if (more > 0) buf_put_format(out, "Up to %llu more records were not wholly compared.\n", (unsigned long long)more);
 }
 
+static void national_note(void *national, struct bytes row) {
+    const struct bytes value = document_string(row, "value");
+    *(bool *)national |=
+        bytes_equal_text(document_string(row, "kind"), "phone") && value.size > 0 && !memchr(value.data, '+', value.size);
+}
+
 static enum err question_words(struct buf *out, struct bytes document) {
     static const struct print_own cells[] = {{"result", result_cell}, {0}};
     const struct bytes id = document_string(document, "id");
     const size_t count = document_count(document, "values");
+    bool national = false;
     print_facts(out, document, "question: id, case, asked (UTC): asked, by");
     print_line(out, "values", "%zu%s", count, count == 0 ? ": they were erased" : "");
     buf_put_u8(out, '\n');
@@ -104,6 +111,10 @@ static enum err question_words(struct buf *out, struct bytes document) {
     print_table(out, document, "unanswered", "not answered by: agency, kind, values, why", NULL);
     document_each(document, "unanswered", unanswered_put, &(struct unanswered){.out = out, .document = document});
     skipped_put(out, document, "not asked: value, why");
+    document_each(document, "values", national_note, &national);
+    if (national)
+        buf_put_text(out,
+                     "A number without its country was compared only as one of your own country. Write a foreign one with +.\n");
     if (document_flag(document, "waiting"))
         buf_put_format(out, "`comity hit show %.*s` has the answers that arrive within a minute.\n", (int)id.size,
                        (const char *)id.data);
