@@ -83,6 +83,26 @@ static void test_answer_from_a_case(void **state) {
     world_close(world);
 }
 
+/* Two agencies seldom work under the same order. The record leaves under the answer's basis, or its own if there is none. */
+static void test_answer_from_a_case_of_another_basis(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    world_must(world, B, "case open Dipper --purpose investigation --legal-basis 'warrant 52' --retain-until 2027-06-01");
+    world_must(world, B, "case add Dipper %s --personal", police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ""));
+    world_must(world, B, "case add Dipper %s --personal", police_person(world, PERSON_ID(2), "Bert Muster", "1971-08-09", ""));
+    world_must(world, B, "case add Dipper %s --personal", police_person(world, PERSON_ID(3), "Cora Probe", "1964-10-12", ""));
+    answer(world, ask(world, "Anna Beispiel"), "--record " ANNA);
+    assert_true(police_says(world, A, "get " ANNA " --json", "order 7") && !world_holds(world, A, "warrant 52"));
+    answer(world, ask(world, "Bert Muster"), "--record " PERSON_ID(2) " --legal-basis 'treaty 3'");
+    assert_true(police_says(world, A, "get " PERSON_ID(2) " --json", "treaty 3"));
+    world_must(world, A, "request send --to b --kind context --about probe.example --json");
+    const char *id = police_string(world, "id");
+    world_run(world, 5 * SECOND);
+    answer(world, id, "--record " PERSON_ID(3));
+    assert_true(police_says(world, A, "get " PERSON_ID(3) " --json", "warrant 52"));
+    world_close(world);
+}
+
 /* The offered command grants the one request that the matter names, with the handling code. The letters name who got the record. */
 static void test_consent_and_letters(void **state) {
     (void)state;
@@ -249,6 +269,8 @@ static void test_own_records_stay_for_the_court(void **state) {
     world_must(world, A, "case erase Wren --reason done");
     assert_non_null(strstr(world_must(world, A, "ledger erase 'Jonas Probemann 1979-06-21' --reason asked"), "1 stay as evidence"));
     assert_true(!police_says(world, A, "case find Probemann", person) && exported(world, A, person));
+    assert_int_equal(world_ask(world, A, "evidence export %s", file), 3);
+    assert_non_null(strstr(world_blamed(world), "of the versions and their parts could not be proved"));
     world_must(world, A, "evidence export %s --out %s", file, copy);
     assert_true(police_same_files(photo, copy));
     assert_true(police_says(world, A, "ledger subject 'Mila Musterkind'", "KEPT BY A COURT'S ORDER"));
@@ -381,16 +403,13 @@ static void test_letter_is_plain_and_whole(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_hold_covers_what_comes_later),
-                                       world_test(test_own_records_stay_for_the_court),
-                                       world_test(test_preservation_and_production),
-                                       world_test(test_extension_moves_the_retention),
-                                       world_test(test_letter_is_plain_and_whole),
-                                       world_test(test_answers),
-                                       world_test(test_answer_from_a_case),
-                                       world_test(test_consent_and_letters),
-                                       world_test(test_held_photograph),
-                                       world_test(test_tasks_under_an_agreement)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_hold_covers_what_comes_later), world_test(test_own_records_stay_for_the_court),
+        world_test(test_preservation_and_production),  world_test(test_extension_moves_the_retention),
+        world_test(test_letter_is_plain_and_whole),    world_test(test_answers),
+        world_test(test_answer_from_a_case),           world_test(test_answer_from_a_case_of_another_basis),
+        world_test(test_consent_and_letters),          world_test(test_held_photograph),
+        world_test(test_tasks_under_an_agreement)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -108,7 +108,7 @@ static enum outcome export_run(const struct invocation *invocation) {
     struct buf bundle = {0};
     if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), &bundle);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, name_of(invocation), bytes_of(NULL, 0), &bundle);
     if (outcome == OUTCOME_SUCCESS)
         outcome = private_file_open(&file, invocation, invocation->argument_count > 2 ? invocation->arguments[2] : "-");
     if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &bundle);

@@ -61,6 +61,7 @@ struct bundling {
     struct answer_reader reader;
     const struct invocation *invocation;
     struct bytes name;
+    struct bytes legal_basis;
     struct bytes id; /* the one record that is wanted; empty: all */
     struct schema_list chosen;
     bool found;
@@ -78,12 +79,13 @@ static enum err text_take(void *context, struct bytes text) {
     return buf_result(context);
 }
 
-static enum err without_case(struct buf *out, const struct item *item) {
+static enum err without_case(struct buf *out, const struct item *item, struct bytes legal_basis) {
     struct item copy = *item;
     struct marks marks;
     struct buf encoded = {0};
     enum err err = marks_decode(&marks, item->marks);
     marks.case_ref = bytes_of(NULL, 0);
+    if (legal_basis.size > 0) marks.legal_basis = legal_basis;
     if (err == OK && !marks_empty(&marks)) err = marks_write(&encoded, &marks);
     copy.marks = bytes_of_buf(&encoded);
     if (err == OK) err = item_encode(out, &copy);
@@ -114,7 +116,7 @@ static enum err bundle_add(void *context, const struct told_own_record *told, co
     if (!chosen && roles != 0) left_out_note(bundling, item, roles);
     if (of_case && chosen != (roles != 0)) return OK;
     if (chosen) bundling->part_count += file_object_parts(&bundling->parts, item);
-    enum err err = of_case ? OK : without_case(&encoded, item);
+    enum err err = of_case ? OK : without_case(&encoded, item, bundling->legal_basis);
     if (err == OK)
         err = answer_of_item(&bundling->reader, told->number, bytes_of(NULL, 0), item->tlp, told->changed_ms,
                              of_case ? told->encoded : bytes_of_buf(&encoded));
@@ -149,12 +151,13 @@ static struct schema_list chosen_read(const struct invocation *invocation, struc
     return (struct schema_list){count, bytes_of_buf(ids)};
 }
 
-enum outcome own_records_bundle(struct client *client, struct bytes name, struct buf *out) {
+enum outcome own_records_bundle(struct client *client, struct bytes name, struct bytes legal_basis, struct buf *out) {
     const struct export_options options = {.format = &export_stix, .sink = {out, text_begin, text_take}, .now_ms = clock_wall_ms()};
     struct buf ids = {0};
     struct bundling bundling = {.work = export_new(&options),
                                 .invocation = client->invocation,
                                 .name = name,
+                                .legal_basis = legal_basis,
                                 .chosen = chosen_read(client->invocation, &ids)};
     enum outcome outcome =
         bundling.work && answer_reader_init(&bundling.reader) == OK ? OUTCOME_SUCCESS : client_lost(client, ERR_MEMORY);

@@ -19,8 +19,8 @@ enum outcome own_records_rows(struct client *client, struct bytes name, struct b
 
 /* Appends a STIX bundle with the records that --record names and, unless `name` is empty, with all of that case but those of
    witnesses, victims and minors, which a note names. Files bring their parts along. Without a case, records lose the reference to
-   theirs. */
-enum outcome own_records_bundle(struct client *client, struct bytes name, struct buf *out) MUST_USE;
+   theirs, and `legal_basis`, unless it is empty, replaces their own. */
+enum outcome own_records_bundle(struct client *client, struct bytes name, struct bytes legal_basis, struct buf *out) MUST_USE;
 /* Replaces the case's record that has the id of this encoded item. It keeps its label and marks. */
 enum outcome own_record_replace(struct client *client, struct bytes name, struct bytes encoded) MUST_USE;
 

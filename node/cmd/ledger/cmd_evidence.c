@@ -82,8 +82,9 @@ static enum outcome export_object(const struct invocation *invocation) {
     outcome = private_file_finish(&file, outcome);
     if (outcome == OUTCOME_SUCCESS && exporting.unproved > 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
-                               "%" PRIu64 " of %" PRIu64 " versions could not be proved to be their author's: see \"problem\"",
-                               exporting.unproved, exporting.count);
+                               "%" PRIu64 " of the versions and their parts could not be proved to be their author's: see "
+                               "\"problem\"",
+                               exporting.unproved);
     if (outcome == OUTCOME_SUCCESS && exporting.missing > 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "the file's content is incomplete: %" PRIu64 " of its parts are not here", exporting.missing);

@@ -58,10 +58,10 @@ static enum outcome objects_publish(const struct invocation *invocation, const s
     return command_fail(invocation, OUTCOME_REFUSED, "%s contains no object: the request is not answered", task->path);
 }
 
-static enum outcome records_collect(const struct invocation *invocation, struct buf *bundle) {
+static enum outcome records_collect(const struct invocation *invocation, struct bytes legal_basis, struct buf *bundle) {
     struct client client = {.link.channel.fd = -1};
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, bytes_of(NULL, 0), bundle);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_bundle(&client, bytes_of(NULL, 0), legal_basis, bundle);
     client_close(&client);
     return outcome;
 }
@@ -108,11 +108,11 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
     if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, path ? path : "", &file);
-    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "record")) outcome = records_collect(invocation, &records);
+    const bool recorded = command_has(invocation, "record");
     /* The answer's text normally travels in the reply message, under the request's label and marks. If it is long, or the options
        give it a stricter label or any marks, it is published as an object instead. */
     const bool protected = outcome == OUTCOME_SUCCESS && (request.tlp > answered.tlp || !marks_empty(&marks));
-    const bool worded = command_has(invocation, "text") || command_has(invocation, "none") || (!path && records.size == 0);
+    const bool worded = command_has(invocation, "text") || command_has(invocation, "none") || (!path && !recorded);
     if (outcome == OUTCOME_SUCCESS && worded && (protected || out->words.size > INQUIRY_WORD_BYTES_MAX)) {
         outcome = note_write(invocation, &note, out->words);
         out->words = bytes_of(NULL, 0);
@@ -121,6 +121,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
         marks_inherit(&marks, &answered.marks);
         marks.personal |= command_has(invocation, "about");
     }
+    if (outcome == OUTCOME_SUCCESS && recorded) outcome = records_collect(invocation, marks.legal_basis, &records);
     struct publish_task task = {.request = &request, .marks = &marks, .path = path, .data = bytes_of_buf(&file), .ids = &out->ids};
     if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
     if (outcome == OUTCOME_SUCCESS && path) outcome = objects_publish(invocation, &task);
