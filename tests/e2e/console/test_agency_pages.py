@@ -1,10 +1,13 @@
 #!/usr/bin/python3
 """The agency's own pages in Chromium: one-time codes, tools, partners, groups, users, the ledger, and single sign-on."""
+import functools
 import glob
+import http.server
 import os
 import re
 import subprocess
 import sys
+import threading
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -263,6 +266,29 @@ def agency(place):
         sign_on(page, node, mock)
         check(page.driver.title.endswith("Comity"), "no text has become a script", page.driver.title)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
+    finally:
+        page.close()
+
+
+@story
+def fetched(place):
+    """An officer sees a list that the node fetches."""
+    node = place.node("cert.example")
+    web.enable(node)
+    web.start(place, node, link=False)
+    place.path("drop.txt", b"one.example\ntwo.example\n")
+    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=place.dir)
+    with http.server.HTTPServer(("127.0.0.1", 0), handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        added = node("fetch", "add", "drop", "http://127.0.0.1:%d/drop.txt" % server.server_port)
+        server.shutdown()
+    check_equal(added.code, 0, "an operator sets it", added)
+    page = Browser()
+    try:
+        page.enter(node, "olga", "officer")
+        page.go("Partners")
+        page.sees("Fetched lists", "drop", "current", "this agency alone")
+        page.judge("fetched")
     finally:
         page.close()
 

@@ -1,6 +1,6 @@
 // Partners: each pinned agency with its link, reliability, agreements and groups; the mesh; invitations.
 import "./partners.words.js";
-import { may, request } from "./act.js";
+import { may, request, told } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";
 import { invitations } from "./invite.js";
@@ -17,13 +17,17 @@ import {
   picture,
   plain,
   put,
+  section,
   svg,
   svg_text,
   table,
+  tlp,
 } from "./show.js";
 import { number, t, t_or } from "./words.js";
 
 const RATED_LEAST = 10; // judged reports, below which a percentage would mislead
+
+const is_officer = (user) => ["officer", "operator"].includes(user.role);
 
 async function load(signal) {
   const [{ documents }, { peers, links }] = await Promise.all([request("partners", {}, signal), ask("mesh", {}, signal)]);
@@ -85,9 +89,7 @@ const reason = (each) =>
   );
 
 function partner_card(partner, user) {
-  const ledger = ["officer", "operator"].includes(user.role)
-    ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger"))
-    : null;
+  const ledger = is_officer(user) ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger")) : null;
   const node = card(
     el(
       "div",
@@ -187,10 +189,38 @@ function mesh(own, partners) {
   return node;
 }
 
+// --- lists that the node fetches; only the command line sets them ---
+
+function fetched(lists) {
+  const tones = { current: "good", failing: "bad" };
+  const state = (row) => [
+    badge(t_or("fetched." + row.state, row.state), tones[row.state]),
+    row.error && el("p", { class: "quiet note", lang: "en" }, foreign(row.error, 200)),
+  ];
+  const columns = [
+    {
+      head: t("name"),
+      cell: (row) => [el("strong", {}, foreign(row.name, 64)), el("p", { class: "quiet note" }, foreign(row.url, 80))],
+    },
+    { head: t("state"), cell: state },
+    { head: t("fetched.checked"), cell: (row) => (row.checked ? distance(row.checked) : "–"), class: "tight" },
+    { head: t("objects"), cell: (row) => number(row.objects), class: "number" },
+    { head: t("fetched.to"), cell: (row) => [tlp(row.label), " ", row.to === "self" ? t("fetched.self") : foreign(row.to, 80)] },
+  ];
+  return (
+    lists.length > 0 &&
+    section(t("fetched"), table(t("fetched"), columns, lists), el("p", { class: "quiet note" }, t("fetched.note")))
+  );
+}
+
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, signal, user } = page;
-  const [partners, invite] = await Promise.all([load(signal), may("pin") ? invitations(page) : null]);
+  const [partners, invite, sources] = await Promise.all([
+    load(signal),
+    may("pin") ? invitations(page) : null,
+    is_officer(user) ? told("fetch list", {}, signal) : null,
+  ]);
   const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
   const cards = el(
     "div",
@@ -208,6 +238,7 @@ export async function show(page) {
     partners.length === 0
       ? empty(t("partners.none"), invite ? t("partners.none.invite") : t("partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
+    sources && fetched(sources.lists),
   );
   const states = (rows) => rows.map((each) => each.agency + each.state).join();
   const look = async () =>

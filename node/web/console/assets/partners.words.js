@@ -88,4 +88,13 @@ words({
   "partners.standing.member": ["member", "Mitglied"],
   "partners.standing.third-country": ["third country", "Drittstaat"],
   "partners.standing.suspended": ["suspended", "ausgesetzt"],
+  "fetched": ["Fetched lists", "Abgerufene Listen"],
+  "fetched.new": ["not fetched yet", "noch nicht abgerufen"],
+  "fetched.fetching": ["being fetched", "wird abgerufen"],
+  "fetched.current": ["current", "aktuell"],
+  "fetched.failing": ["failing", "gestört"],
+  "fetched.checked": ["Last good fetch", "Letzter gelungener Abruf"],
+  "fetched.to": ["Goes to", "Geht an"],
+  "fetched.self": ["this agency alone", "nur diese Behörde"],
+  "fetched.note": ["An operator sets these at the command line.", "Diese richtet ein Betreiber an der Kommandozeile ein."],
 });
