@@ -150,7 +150,8 @@ def lists_that_fit(place):
     check_equal(web("/lists/url.paloalto").headers["x-comity-left-out"], "bad-characters=2, other-scheme=1, too-long=1, port=1",
                 "and what it cannot carry")
     check_equal(lines("url.fortinet"), ["http://four.example/", long, "http://one.example/a", "http://six.example/a^b",
-                                        "http://three.example:81/", "http://two.example:8080/b", "https://one.example/a"], "Fortinet's")
+                                        "http://three.example:81/", "http://two.example:8080/b", "https://one.example/a"],
+                "Fortinet's")
     for form in ("hosts", "nftables", "zeek", "suricata", "paloalto"):
         check_equal(web("/lists/all." + form).body, b("export", form, "--tlp-max", "green", "--quiet").out, form + " is the export")
     check_equal(lines("all.suricata-datasets/comity-domains.lst"), ["bmFtZS5leGFtcGxl"], "one file of several")
@@ -254,9 +255,11 @@ def pairs(place):
     with open(os.path.join(b.dir, "hooks.yaml"), "w", encoding="ascii") as file:
         file.write("version: 1\nhooks:\n  kept:\n    file: %s\n    format: suricata\n    max-label: TLP:GREEN\n" % path)
     place.start(a, b)
-    told = [("ip-dst|port", capture.SERVER + "|8443"), ("ip-dst|port", capture.SERVER + "|8444"), ("ip-src|port", capture.SERVER + "|25"),
+    told = [("ip-dst|port", capture.SERVER + "|8443"), ("ip-dst|port", capture.SERVER + "|8444"),
+            ("ip-src|port", capture.SERVER + "|25"),
             ("hostname|port", "port.example|8080"), ("domain|ip", "here.example|" + capture.SERVER),
-            ("domain|ip", "there.example|2001:db8::7"), ("domain|ip", "inner.example|10.0.0.1"), ("hostname|port", "youtube.com|80")]
+            ("domain|ip", "there.example|2001:db8::7"), ("domain|ip", "inner.example|10.0.0.1"),
+            ("hostname|port", "youtube.com|80")]
     event = {"uuid": str(uuid.uuid4()), "info": "servers", "date": "2026-01-01", "timestamp": "1767225600", "distribution": "3",
              "Attribute": [{"uuid": str(uuid.uuid4()), "type": kind, "category": "Network activity", "value": value, "to_ids": True,
                             "timestamp": "1767225600"} for kind, value in told]}
@@ -264,7 +267,8 @@ def pairs(place):
     check_equal(result.code, OK, "the event is published", result)
     read = lambda: open(path, "rb").read() if os.path.exists(path) else b""
     must(lambda: read().count(b"alert ") == 9, 20, "a rule for each address, and two for each name that may be looked for", read)
-    check_equal((b("export", "suricata", "--quiet").out, b("export", "list", "--quiet").out), (read(), b""), "only the sensor gets them")
+    check_equal((b("export", "suricata", "--quiet").out, b("export", "list", "--quiet").out), (read(), b""),
+                "only the sensor gets them")
     if not shutil.which("suricata"):
         skip("suricata is not installed")
     request = lambda host: capture.http(host, "/")
@@ -274,7 +278,8 @@ def pairs(place):
     others = [(8445, request("any.example")), (80, request("port.example")), (8080, request("sub.port.example")),
               (80, request("there.example"))]
     found = events(place, path, meant + others, "app-layer: {protocols: {http: {enabled: yes}, tls: {enabled: yes}}}\n")
-    check_equal({max(each["src_port"], each["dest_port"]) - capture.PORT for each in found}, set(range(len(meant))), "the alarms", found)
+    check_equal({max(each["src_port"], each["dest_port"]) - capture.PORT for each in found}, set(range(len(meant))), "the alarms",
+                found)
 
 
 @story

@@ -204,7 +204,8 @@ def first_visit(place):
     a = place.node("agency.a", relayed=False)
     port = free_port()
     configure(a, "web.listen", "127.0.0.1:%d" % port)
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=node",
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
+                    "/CN=node",
                     "-addext", "subjectAltName=DNS:*.cert.example,DNS:node.cert.example", "-keyout", "own.key", "-out", "own.crt"],
                    cwd=a.dir, capture_output=True, check=True)
     configure(a, "web.certificate", os.path.join(a.dir, "own.crt"))
@@ -216,7 +217,8 @@ def first_visit(place):
     context.check_hostname = False
 
     def answer(accept):
-        with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPSConnection("127.0.0.1", port, context=context)) as line:
+        with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPSConnection("127.0.0.1", port,
+                                                                                          context=context)) as line:
             line.request("GET", "/", headers={"Accept": accept})
             return line.getresponse()
 

@@ -147,7 +147,8 @@ def kinds_of_input(place):
     with Nginx(place) as nginx:
         nginx.put("drop.txt", gzip.compress(b"where,tlp\none.example,\ntwo.example,TLP:AMBER\nnot a name,\n"))
         code, row = fetch(node, "add", "table", nginx.url + "moved", "--column", "where=domain")
-        check_equal((code, row["objects"], row["refused"], row["refusal"][:7]), (OK, 2, 1, "line 4:"), "a bad row costs itself only", row)
+        check_equal((code, row["objects"], row["refused"], row["refusal"][:7]), (OK, 2, 1, "line 4:"),
+                    "a bad row costs itself only", row)
         check_equal(node("export", "list", "--tlp-max", "green", "--quiet").text, "one.example\n", "a label in the data counts")
         check_equal(node("fetch", "remove", "table").code, OK, "it is removed")
 
@@ -158,7 +159,8 @@ def kinds_of_input(place):
             for key, value in values.items():
                 attribute = {"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": "domain", "category": "Network activity",
                              "value": value, "to_ids": True, "timestamp": str(times[key])}
-                nginx.put(key + ".json", json.dumps({"Event": {"uuid": key, "info": "phishing", "date": "2026-01-01", "distribution": "3",
+                nginx.put(key + ".json",
+                          json.dumps({"Event": {"uuid": key, "info": "phishing", "date": "2026-01-01", "distribution": "3",
                                                                "timestamp": str(times[key]), "Attribute": [attribute]}}))
             nginx.put("manifest.json", json.dumps({key: {"info": "phishing", "timestamp": str(times[key])} for key in values}))
             nginx.asked()
@@ -207,8 +209,10 @@ def from_a_node(place):
     check_equal(blocked(c), [], "the other partner has nothing")
     ours = indicator("ours.example")
     a.publish_good([ours], "TLP:GREEN", [b])
-    forged = dict(ours, pattern="[domain-name:value = 'forged.example']", modified=time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime()))
-    check_equal(source("publish", "-", "--tlp", "green", "--to", "self", input=json.dumps(forged).encode()).code, OK, "a version of ours")
+    forged = dict(ours, pattern="[domain-name:value = 'forged.example']",
+                  modified=time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime()))
+    check_equal(source("publish", "-", "--tlp", "green", "--to", "self", input=json.dumps(forged).encode()).code, OK,
+                "a version of ours")
     code, row = fetch(a, "now", "theirs")
     check_equal((code, row["refused"], blocked(a)), (OK, 1, names(25)[1:] + ["ours.example"]), "does not replace ours", row)
     check_equal(a("fetch", "remove", "theirs").code, OK, "the list is removed")
@@ -230,7 +234,8 @@ def failures(place):
         time.sleep(3)
         return 200, {}, whole
 
-    with server(lambda _: answers[-1]()) as url, server(lambda request: elsewhere.append(request.path) or (200, {}, whole)) as other:
+    with server(lambda _: answers[-1]()) as url, \
+            server(lambda request: elsewhere.append(request.path) or (200, {}, whole)) as other:
         code, row = fetch(node, "add", "bad", url + "list?key=hidden", "--max-size", "20K", "--timeout", "2s")
         check_equal((code, blocked(node)), (OK, names(40)), "a good edition", row)
         for said, answer in (("another origin", lambda: (302, {"Location": other}, b"")),
@@ -246,8 +251,10 @@ def failures(place):
                              ("429", lambda: (429, {"Retry-After": "40000"}, b"later"))):
             answers.append(answer)
             code, row = fetch(node, "now", "bad")
-            check(code == REFUSED and re.search(said, row["error"]) and blocked(node) == names(40), "changes nothing: " + row["error"], row)
-        check_equal((elsewhere, row["failures"], row["next_s"] > 39000), ([], 11, True), "no other server was asked, and this one not soon")
+            check(code == REFUSED and re.search(said, row["error"]) and blocked(node) == names(40),
+                  "changes nothing: " + row["error"], row)
+        check_equal((elsewhere, row["failures"], row["next_s"] > 39000), ([], 11, True),
+                    "no other server was asked, and this one not soon")
         told = node("status").text + node("fetch", "list").text + node("matter", "list").text + node.log()
         check("could not be fetched 11 times" in told and "hidden" not in told, "a matter says so, without the address's key", told)
         answers.append(lambda: (200, {}, b"n0.example\n"))
@@ -259,7 +266,8 @@ def failures(place):
                     "which was asked for it; its values can outlast it")
         for code, words in ((USAGE, ["x", "ftp://127.0.0.1/"]), (USAGE, ["x", url.replace("//", "//me:word@")]),
                             (USAGE, ["x", url, "--every", "soon"]), (USAGE, ["x", url, "--format", "pdf"]),
-                            (USAGE, ["x", url, "--to", "agency.b"]), (USAGE, ["x", url, "--tlp", "red", "--credentials", place.path("empty", "")]),
+                            (USAGE, ["x", url, "--to", "agency.b"]),
+                            (USAGE, ["x", url, "--tlp", "red", "--credentials", place.path("empty", "")]),
                             (REFUSED, ["bad", url]), (REFUSED, ["../x", url])):
             check_equal(node("fetch", "add", *words).code, code, "refused: " + " ".join(words[2:] or words))
 

@@ -165,13 +165,15 @@ def pages(place):
 def look_up_first(place):
     """A look-up of a value is answered before the catalogue is made, follows versions and recalls, and agrees with the feed."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
-    moved, recalled, kept = (dict(indicator(name), pattern="[domain-name:value = '%s.example']" % name) for name in ("old", "gone", "kept"))
+    moved, recalled, kept = (dict(indicator(name), pattern="[domain-name:value = '%s.example']" % name)
+                             for name in ("old", "gone", "kept"))
     node.publish_good(indicators("many", 2500)[0] + [moved, recalled, kept], "green", [partner])
     node.publish_good([dict(indicator("amber"), pattern="[domain-name:value = 'amber.example']")], "amber", [partner])
     tool = Tool(node, "soc", "--tlp-max", "green")
     early = {name: tool.attributes(value=name + ".example") for name in ("old", "gone", "kept", "amber")}
     check_equal([len(each) for each in early.values()], [1, 1, 1, 0], "each value that the token may see is found")
-    node.publish_good([dict(moved, pattern="[domain-name:value = 'new.example']", modified="2026-06-01T00:00:00.000Z")], "green", [partner])
+    node.publish_good([dict(moved, pattern="[domain-name:value = 'new.example']", modified="2026-06-01T00:00:00.000Z")], "green",
+                      [partner])
     check_equal(node("recall", recalled["id"], "--reason", "wrong").code, OK, "one is recalled")
     check_equal([len(tool.attributes(value=name + ".example")) for name in ("old", "gone", "new")], [0, 0, 1], "look-ups follow")
     every = {each["value"]: (each["uuid"], each["event_id"]) for each in tool.attributes()}
