@@ -11,13 +11,15 @@ VERB(ASK_DOSSIER, "gather", "dossier gather", TABLE(ask_gather), BY_LOGIN | BY_U
    own, revoked, techniques, title, tlp, type}...]}. */
 VERB(ASK_DOSSIER, "list", "dossier list", TABLE(ask_subjects), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_list)
 /* Looks up to DOSSIER_ASKED_MAX texts up as values. Reply: for each a document {authors: [{agency}...], dossiers: [{id, title,
-   type}...], found, kind, matched: the rows of node/engine/dossiers/matched.h, never_block: the list that has it, score, value, verdict, verdict_detail, verdict_reason}. */
+   type}...], found, kind, matched: the rows of node/engine/dossiers/matched.h, never_block: the list that has it, score, value,
+   verdict, verdict_detail, verdict_reason}. */
 VERB(ASK_DOSSIER, "values", "dossier values", TABLE(ask_texts), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_values)
 /* One value in full. Reply: a document as for "values", with normal: its normal form, events: [{agency, at_ms, count, until_ms,
    what}...] and scores: [{at_ms, points}...], the score from the last event on if nothing else happens. */
 VERB(ASK_DOSSIER, "value", "dossier value", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_value)
-/* One step of counting the figures of The week (node/engine/dossiers/week.c). Reply: a document {cursor: `before` for the next step,
-   or 0 at the end; objects: [{agency, at_ms, id, title, tlp, type, valued}...]; sums: [{agency, count, figure, week}...]}. */
+/* One step of counting the figures of The week (node/engine/dossiers/week.c). Reply: a document {cursor: `before` for the next
+   step, or 0 at the end; objects: [{agency, at_ms, id, title, tlp, type, valued}...]; sums: [{agency, count, figure,
+   week}...]}. */
 REQUEST(220, ASK_WEEK, "week", TABLE(ask_week), BY_LOGIN | BY_USERS, SHOWS, week_ask)
 
 #elif !defined NODE_REQUESTS_DOSSIERS_H

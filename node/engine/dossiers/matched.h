@@ -1,6 +1,6 @@
-/* matched: what `comity match` finds in a text: a listed domain above a link's host, a telephone number in any spelling, a name with
-   its date of birth. The same scanner (node/formats/values/logscan.h) asks the index in place of a copy of all values. The index
-   cannot list URLs by their beginning, so a stored URL is not found by a link that has another query, or none. */
+/* matched: what `comity match` finds in a text: a listed domain above a link's host, a telephone number in any spelling, a name
+   with its date of birth. The same scanner (node/formats/values/logscan.h) asks the index in place of a copy of all values. The
+   index cannot list URLs by their beginning, so a stored URL is not found by a link that has another query, or none. */
 #ifndef NODE_DOSSIERS_MATCHED_H
 #define NODE_DOSSIERS_MATCHED_H
 
