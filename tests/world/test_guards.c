@@ -27,6 +27,17 @@ static const char *person(struct world *world, const char *id, const char *name)
 
 /* --- effects --- */
 
+static void test_confirmed_erasure_counts(void **state) {
+    struct world *world = *state = world_open(2, 483);
+    police_policy(world, A, "two_persons: [erase]\n");
+    world_publish(world, B, "subject.example", "green", "a");
+    world_run(world, 10 * SECOND);
+    world_refused(world, A, WAITS, "ledger erase subject.example --reason wish");
+    world_user(world, 2);
+    assert_non_null(strstr(world_must(world, A, "%s --json", police_offer(world, A, "signature")), "\"others\":1"));
+    world_close(world);
+}
+
 /* Whatever would destroy own records waits, and nothing else about a case does. */
 static void test_destruction_waits(void **state) {
     struct world *world = *state = world_open(1, 470);
@@ -530,6 +541,7 @@ static void test_relay_sees_no_audience(void **state) {
 
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(test_destruction_waits),
+                                       world_test(test_confirmed_erasure_counts),
                                        world_test(test_undeclared_effect),
                                        world_test(test_exception_after_the_end),
                                        world_test(test_terminate_says_what_opens),

@@ -6,6 +6,8 @@
 #include "node/cmd/cli/print.h"
 #include "node/engine/matters/acknowledgements.h"
 #include "node/formats/json/document.h"
+#include "node/formats/json/document_map.h"
+#include "node/control/requests_ledger.h"
 
 #include <string.h>
 
@@ -40,14 +42,28 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- approval by a second person --- */
 
-/* Callback for the replies to `comity matter confirm`, which are those of the approved action itself: keeps the last document among
-   them in `context`. */
+struct act_reply {
+    struct buf document; /* the last one */
+    bool erased;
+    struct told_erased told;
+};
+
+/* Callback for the replies to `comity matter confirm`, which are those of the approved action itself. An erasure's document counts
+   only what is recalled, so its other counts are added. */
 static enum err act_take(void *context, const struct frame *frame) {
-    struct buf *document = context;
+    struct act_reply *reply = context;
+    const struct bytes body = frame->body;
+    if (frame->type == FRAME_ANSWER_LEDGER) reply->erased = told_erased_read(&reply->told, body);
     if (frame->type != FRAME_ANSWER_DOCUMENT) return OK;
-    buf_clear(document);
-    buf_put(document, frame->body);
-    return buf_result(document);
+    buf_clear(&reply->document);
+    if (reply->erased)
+        document_map(&reply->document, KEY("blocks", document_number(body, "blocks")), KEY("dry_run", (bool)false),
+                     KEY("objects", document_number(body, "objects")), KEY("others", reply->told.others),
+                     KEY("records", reply->told.records), KEY("rows", reply->told.rows),
+                     KEY("versions", document_number(body, "versions")));
+    else
+        buf_put(&reply->document, body);
+    return buf_result(&reply->document);
 }
 
 /* After a second person has approved an erasure at this node, asks the agency's other nodes to erase the same value. */
@@ -73,15 +89,16 @@ static enum err act_document(struct buf *out, struct bytes act) {
 static enum outcome second(const struct invocation *invocation, const char *id) {
     const char *verb = invocation->arguments[0];
     struct client client = {.link.channel.fd = -1};
-    struct buf act = {0}, document = {0}, out = {0};
+    struct buf act = {0}, out = {0};
+    struct act_reply reply = {0};
     const bool confirms = strcmp(verb, "confirm") == 0;
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION(MATTER, ask_named, asked_text("act"), asked_text(id)), &act);
     if (outcome == OUTCOME_SUCCESS)
-        outcome =
-            client_exchange(&client, QUESTION(MATTER, ask_named, asked_text(verb), asked_text(id)), act_take, &document, NULL);
-    if (outcome == OUTCOME_SUCCESS && document.size > 0) outcome = client_document_print(invocation, bytes_of_buf(&document), NULL);
+        outcome = client_exchange(&client, QUESTION(MATTER, ask_named, asked_text(verb), asked_text(id)), act_take, &reply, NULL);
+    if (outcome == OUTCOME_SUCCESS && reply.document.size > 0)
+        outcome = client_document_print(invocation, bytes_of_buf(&reply.document), NULL);
     if (outcome == OUTCOME_SUCCESS) act_words(&out, bytes_of_buf(&act));
     if (outcome == OUTCOME_SUCCESS && confirms && bytes_equal_text(document_string(bytes_of_buf(&act), "name"), "erase"))
         outcome = erase_elsewhere(&client, bytes_of_buf(&act), &out);
@@ -89,7 +106,7 @@ static enum outcome second(const struct invocation *invocation, const char *id) 
     if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
     client_close(&client);
     buf_free(&act);
-    buf_free(&document);
+    buf_free(&reply.document);
     buf_free(&out);
     return outcome;
 }
