@@ -1,5 +1,6 @@
 /* A person's status: what every check shows, what a correction leaves behind, and the persons whom the policy protects. All persons
    are invented. */
+#include "node/base/dir.h"
 #include "tests/world/police.h"
 
 #include <setjmp.h>
@@ -193,6 +194,20 @@ static void test_witnesses_stay_in_their_case(void **state) {
     world_close(world);
 }
 
+/* Whoever protects witnesses at one node must not believe that the others do so already. */
+static void test_reload_names_its_reach(void **state) {
+    struct world *world = world_open(2, 58);
+    const struct bytes policy = bytes_of_text("version: 1\nprotected_persons: [witness]\n");
+    (void)state;
+    (void)police_sibling(world, A);
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", policy, 0600), OK);
+    assert_int_equal(dir_write(world_dir(world, B), "policy.yaml", policy, 0600), OK);
+    assert_true(police_says(world, A, "reload", "other nodes"));
+    assert_false(police_says(world, A, "reload", "other nodes"));
+    assert_false(police_says(world, B, "reload", "other nodes"));
+    world_close(world);
+}
+
 static void test_case_warns_before_it_ends(void **state) {
     struct world *world = world_open(2, 54);
     (void)state;
@@ -211,6 +226,6 @@ int main(void) {
         world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
         world_test(test_tasks_and_requests),          world_test(test_correction_names_and_mends_the_rest),
         world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case),
-        world_test(test_case_warns_before_it_ends)};
+        world_test(test_reload_names_its_reach),      world_test(test_case_warns_before_it_ends)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -22,6 +22,16 @@ static void yields_put(struct buf *out, const char *dir) {
     policy_file_free(&settings);
 }
 
+/* The other nodes are sent the file, and go on under the previous policy. */
+static void reach_put(struct buf *out, const struct invocation *invocation) {
+    struct card_file own;
+    size_t nodes = 0;
+    if (setup_own_card(invocation, &own) == OUTCOME_SUCCESS)
+        for (size_t i = 0; i < own.card.agency.node_count; i++) nodes += !own.card.agency.nodes[i].revoked;
+    if (nodes > 1) buf_put_text(out, "At this agency's other nodes it applies only after `comity reload` there, or a restart.\n");
+    card_file_free(&own);
+}
+
 static void reloaded_print(const struct invocation *invocation, const uint64_t told[static RELOADED_COUNT]) {
     struct buf out = {0};
     if (invocation->json) {
@@ -32,6 +42,7 @@ static void reloaded_print(const struct invocation *invocation, const uint64_t t
         json_out_line(&json);
     } else {
         buf_put_text(&out, told[RELOADED_POLICY_CHANGED] ? "The new policy is in force.\n" : "The policy is unchanged.\n");
+        if (told[RELOADED_POLICY_CHANGED]) reach_put(&out, invocation);
         if (told[RELOADED_POLICY_CHANGED]) yields_put(&out, invocation->dir);
         if (told[RELOADED_TWO_PERSONS_KEPT])
             buf_put_text(&out, "Acts that were deleted from two_persons still need two persons: see `comity matter`.\n");
