@@ -151,6 +151,7 @@ static bool transfer_put(void *context, uint64_t number, const struct disclosure
 
 static enum err transfers_turn(struct engine *engine, struct looks *looks) {
     uint8_t hash[HASH_BYTES];
+    store_wait(engine->store); /* a row that is still being written would be reported as unreadable */
     const uint64_t last = store_disclosure_last(engine->store, hash), from = looks->next_row;
     if (from > last || looks->cut) return OK;
     looks->next_row = last - from < LEDGER_RUN_ROWS ? last + 1 : from + LEDGER_RUN_ROWS;
