@@ -419,7 +419,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         outcome = work->folder ? folder_read(work) : input_read(work, fd);
         if (outcome == OUTCOME_SUCCESS) outcome = cover_publish(work);
         commit = publication_commit(work->publication, &work->counts);
-        if (commit == OUTCOME_SUCCESS) id_fetch(work, client);
+        if (commit == OUTCOME_SUCCESS && !request->edition) id_fetch(work, client);
         progress_end(&work->progress);
         if (outcome == OUTCOME_SUCCESS) outcome = commit;
         if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
