@@ -1,5 +1,6 @@
 #include "node/engine/blocking/rule_gate.h"
 
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/runtime/runtime.h"
@@ -40,11 +41,20 @@ static enum err decision_get(uint8_t out[static DECISION_BYTES], struct engine *
     return err;
 }
 
+/* May a server have put this own object into its list? */
+static bool is_fetched(const struct engine *engine, const struct object_view *view) {
+    const struct list_id list = list_of_block(engine, view->head.node_id, view->head.seq);
+    const struct list_row *row = list_row_find(engine, list);
+    return row ? row->fetched : list_set(list);
+}
+
 enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule) {
     uint8_t decision[DECISION_BYTES];
     if (decision_get(decision, engine, view, rule) != OK || decision[8] > RULE_RELEASED) return RULE_REFUSED;
-    if (memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0) return RULE_OWN;
+    const bool ours = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    if (ours && !is_fetched(engine, view)) return RULE_OWN;
     if (decision[8] == RULE_RELEASED) return RULE_RELEASED;
+    if (ours) return RULE_WAITS;
     return policy_names_has(&engine->policy.trust_rules, bytes_of_text(engine_agency_name(engine, view->author))) ? RULE_TRUSTED
                                                                                                                   : RULE_WAITS;
 }

@@ -1,6 +1,7 @@
 /* rule_gate: which detection rules may enter the files for this agency's sensors. A partner's rule is code: it needs a person's
-   release, or an author that the policy names under trust_rules. A decision holds for that text of that author, so a changed rule
-   waits again. It is a fact of the agency's memory, and the latest one counts. gossip/AGENCY.md 6.8 */
+   release, or an author that the policy names under trust_rules. A rule that the node fetched for partners needs a release too.
+   A decision holds for that text of that author, so a changed rule waits again. It is a fact of the agency's memory, and the latest
+   one counts. gossip/AGENCY.md 6.8 */
 #ifndef NODE_RULE_GATE_H
 #define NODE_RULE_GATE_H
 

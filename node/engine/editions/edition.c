@@ -69,7 +69,10 @@ static bool is_broken(char out[static LIST_FAULT_BYTES], const struct ask_editio
 static enum err edition_refuse(struct engine *engine, struct client *client, const char *fault, const char *effect) {
     const struct edition *edition = edition_of(client);
     const struct list_row *known = list_row_find(engine, edition->list);
-    const bool cut = edition->asked.cut;
+    char advice[LIST_NAME_BYTES_MAX + 80] = ". If it is right, publish it again with --recall-missing";
+    if (known && client->principal.role == BY_FETCH)
+        snprintf(advice, sizeof advice, ". If it is right: `comity fetch now %s --recall-missing`", known->name);
+    if (edition->asked.cut) advice[0] = 0;
     if (known && !edition->lint) {
         struct list_row row = *known;
         if (!row.fault[0]) row.fault_ms = engine_wall_ms(engine);
@@ -77,8 +80,7 @@ static enum err edition_refuse(struct engine *engine, struct client *client, con
         list_row_put(engine, row);
     }
     edition_left(engine, client);
-    return server_refuse(client, ERR_DENIED, "this edition is not taken: %s. %s%s", fault, effect,
-                         cut ? "" : ". If it is right, publish it again with --recall-missing");
+    return server_refuse(client, ERR_DENIED, "this edition is not taken: %s. %s%s", fault, effect, advice);
 }
 
 static uint64_t last_count(const struct engine *engine, struct list_id list) {

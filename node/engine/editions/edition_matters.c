@@ -12,8 +12,11 @@ static void fault_tell(const struct list_row *row, const struct matter_visitor *
     matter_id(&matter, MATTER_PROBLEM, "edition-%s-%llu", hex, (unsigned long long)(row->fault_ms / 1000));
     matter_cause(&matter, "edition.refused", "the list %s keeps its last edition, because a later one was not taken: %s", row->name,
                  row->fault);
-    matter_command(&matter, "comity publish FILE --edition %s --to %s --dry-run", row->name,
-                   list_kept(row->id) ? LIST_SELF : "NAMES");
+    if (row->fetched)
+        matter_command(&matter, "comity fetch list");
+    else
+        matter_command(&matter, "comity publish FILE --edition %s --to %s --dry-run", row->name,
+                       list_kept(row->id) ? LIST_SELF : "NAMES");
     visitor->visit(visitor->context, &matter);
 }
 

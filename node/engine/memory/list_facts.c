@@ -10,7 +10,7 @@
 #define KEY_BYTES (NODE_ID_BYTES + 8)
 #define NO_MEMORY "out of memory for the agency's lists"
 
-LAYOUT(list_row, U64(time_ms), FIXED(id.bytes), CHARS8(name), U64(count), CHARS8(fault), U64(fault_ms));
+LAYOUT(list_row, U64(time_ms), FIXED(id.bytes), CHARS8(name), U64(count), CHARS8(fault), U64(fault_ms), FLAG(fetched));
 
 /* --- lists --- */
 

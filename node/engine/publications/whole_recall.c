@@ -314,7 +314,8 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     if (!row) return server_refuse(client, ERR_NOT_FOUND, NO_PUBLICATION);
     if (!sorting->own)
         return server_refuse(client, ERR_DENIED,
-                             "this was received, and only its author can recall it; a list for `self` ends by its next edition");
+                             "this was received, and only its author can recall it. A list for self ends by its next edition, or "
+                             "as a whole by `comity recall --filter 'author=\"list:NAME\"' --reason TEXT`");
     asking->id = row->id;
     err = sorting_head(engine, row, &head, &readers) ? OK : ERR_CORRUPT;
     if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&

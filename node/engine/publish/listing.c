@@ -40,8 +40,11 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
 }
 
 void listing_open(struct engine *engine, const struct publication *publication, const struct ask_publish *ask) {
-    struct list_row row = {.id = publication->list};
-    if (!list_set(publication->list) || publication->lint || list_row_find(engine, publication->list)) return;
+    if (!list_set(publication->list) || publication->lint) return;
+    const struct list_row *known = list_row_find(engine, publication->list);
+    if (known && (known->fetched || !publication->user.fetches)) return;
+    struct list_row row = known ? *known : (struct list_row){.id = publication->list};
+    row.fetched = publication->user.fetches;
     snprintf(row.name, sizeof row.name, "%.*s", (int)ask->list.size, (const char *)ask->list.data);
     list_row_put(engine, row);
 }

@@ -15,6 +15,7 @@ struct list_row {
     uint64_t count;               /* objects in the last edition that was taken */
     char fault[LIST_FAULT_BYTES]; /* why a later edition was not taken; "": none was refused */
     uint64_t fault_ms;            /* when the first such edition came */
+    bool fetched;                 /* a fetch process has written to it, so no person has seen all that it has */
     /* Not stored: */
     char author[LIST_NAME_BYTES_MAX + 1]; /* the name of a kept list as an author; no longer than an agency's */
 };

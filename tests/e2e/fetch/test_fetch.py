@@ -224,6 +224,45 @@ def from_a_node(place):
 
 
 @story
+def fetched_rules(place):
+    """A server's rules wait for a release, also in a list that goes to partners in our name. A person's edition does not."""
+    a, b = place.mesh("agency.a", "agency.b")
+    rule = lambda sid, port=80: b'alert tcp any any -> any %d (msg:"a rule"; sid:%d;)\n' % (port, sid)
+    sensor = lambda: sorted(re.findall(r"sid:(\d+)", a("export", "suricata-rules").text))
+    served = {"/kept": rule(7001), "/shared": rule(7002)}
+    sending = ["--tlp", "green", "--to", "agency.b"]
+    check_equal(a("publish", place.path("own.rules", rule(7003)), *sending, "--edition", "own").code, OK, "a person's edition")
+    with server(lambda request: (200, {}, served[request.path])) as url:
+        check_equal(fetch(a, "add", "kept", url + "kept")[0], OK, "a list for self")
+        check_equal(fetch(a, "add", "shared", url + "shared", *sending)[0], OK, "a list for a partner")
+        check_equal(sensor(), ["7003"], "only the person's rule reaches the sensor")
+        check_equal(a("rule", "release", "--waiting", "--from", "agency.a").code, OK, "a person releases the shared list's")
+        check_equal(sensor(), ["7002", "7003"], "which reaches it then")
+        served["/shared"] = rule(7002, 443)
+        check_equal((fetch(a, "now", "shared")[0], sensor()), (OK, ["7003"]), "a changed rule waits again")
+    check("control.refused" not in a.log(), "a fetch that works leaves no warning", a.log)
+    check_equal(a("fetch", "remove", "shared", "--keep").code, OK, "the list is no longer fetched")
+    a.stop()
+    place.start(a)
+    check_equal(sensor(), ["7003"], "its rule still waits, also after a restart")
+
+
+@story
+def advice_works(place):
+    """The commands that refusals name for a fetched list do what they say."""
+    node, served = fresh(place), names(12)
+    with server(lambda request: (200, {}, "\n".join(served).encode())) as url:
+        check_equal(fetch(node, "add", "few", url)[0], OK, "a list")
+        del served[2:]
+        advice = re.search("`comity (.*)`", fetch(node, "now", "few")[1]["error"])
+        check(advice and "publish FILE" not in node("matter", "list").text, "a small edition's error and matter name no file")
+        check_equal((node(*advice.group(1).split()).code, blocked(node)), (OK, served), "the error's command takes it")
+    advice = re.search("`comity (.*)`", node("publication", "recall", served[0], "--reason", "a mistake").err.decode())
+    check(advice, "a list for self is no publication of the agency, and the refusal names a command")
+    check_equal((node(*shlex.split(advice.group(1).replace("NAME", "few"))).code, blocked(node)), (OK, []), "which recalls it")
+
+
+@story
 def failures(place):
     """Whatever a server does wrong, the values stay, and the error says what it was."""
     node = fresh(place)
