@@ -12,6 +12,9 @@
 #include <string.h>
 
 enum intake_format rulefile_format(struct bytes head) {
+    /* `comity export suricata` makes its rules of values, and is read back as those values. */
+    static const char of_values[] = "# Suricata rules, made by comity export";
+    if (head.size >= sizeof of_values - 1 && memcmp(head.data, of_values, sizeof of_values - 1) == 0) return INTAKE_AUTO;
     return yara_likely(head)       ? INTAKE_YARA
            : sigma_likely(head)    ? INTAKE_SIGMA
            : suricata_likely(head) ? INTAKE_SURICATA
