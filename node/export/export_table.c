@@ -301,6 +301,7 @@ enum err export_table_put(struct export_table *table, const struct answer *answe
         table->timed++;
     else
         table->labels[tlp_of(held)][pap_of(held)]++;
+    if (!timed(held) && held->from_ms > table->from_latest_ms) table->from_latest_ms = held->from_ms;
     table->changed = true;
     const uint8_t *record = records_of(held);
     for (size_t i = 0; err == OK && i < held->value_count; i++, record = record_next(record)) err = order_add(table, record);
@@ -461,16 +462,17 @@ static bool row_next(void *context, struct export_row *row) {
 /* The strictest of what is written. */
 static struct markrefs_label label_of(const struct export_table *table, uint64_t now_ms) {
     struct markrefs_label label = {TLP_NONE, PAP_NONE};
-    for (unsigned tlp = TLP_NONE; tlp <= TLP_RED; tlp++)
+    const bool set_back = now_ms < table->from_latest_ms; /* the clock: then any object may be not yet in force */
+    for (unsigned tlp = TLP_NONE; !set_back && tlp <= TLP_RED; tlp++)
         for (unsigned pap = PAP_NONE; pap <= PAP_RED; pap++) {
             if (table->labels[tlp][pap] == 0) continue;
             label.tlp = (enum tlp)tlp;
             if (pap > label.pap) label.pap = (enum pap)pap;
         }
-    for (size_t i = 0; table->timed > 0 && i < table->place_count; i++) {
+    for (size_t i = 0; (set_back || table->timed > 0) && i < table->place_count; i++) {
         const struct export_held *held = table->places[i];
         if (i + AHEAD < table->place_count) __builtin_prefetch(table->places[i + AHEAD]);
-        if (!held || !timed(held) || !in_force(held, now_ms)) continue;
+        if (!held || !in_force(held, now_ms)) continue;
         label.tlp = tlp_stricter(label.tlp, tlp_of(held));
         if (pap_of(held) > label.pap) label.pap = pap_of(held);
     }
