@@ -32,7 +32,7 @@ struct export_table {
     struct bytes *authors; /* names; owned */
     size_t author_count, author_last;
     uint32_t labels[TLP_RED + 1][PAP_RED + 1]; /* how many objects have each, of those that are in force for ever */
-    uint64_t from_latest_ms; /* the latest start of an object that is counted in `labels` */
+    uint64_t from_latest_ms;                   /* the latest start of an object that is counted in `labels` */
     size_t timed;                              /* the others */
     size_t conditioned;                        /* objects that have conditions of use which the format tells */
     size_t shown;                              /* objects in force when it was written last */

@@ -97,6 +97,10 @@ def readers_look_alike(place):
     begun = lambda node: next(log["head"] for log in node.status()["logs"] if log["own"]) >= 3  # its keys, and the end of its ledger
     must(lambda: all(begun(node) for node in (a, b, c, d)), 45, "all have said what nodes say at their start", c.log_tail)
     must(lambda: all(log["head"] >= 3 for log in c.status()["logs"]), 45, "and C has heard it", c.log_tail)
+    must(lambda: all(log["head"] >= 3 for log in a.status()["logs"]), 45, "and so has A", a.log_tail)
+    # The first publication, for whomever, also brings the ML-KEM ciphertexts for all partners.
+    a.publish_good(indicators("first", 1)[0], "TLP:AMBER", [c])
+    must_hold(c, 1, 45, "C has the first", c.log_tail)
     for number, reader in enumerate([b, d, b, d]):
         before = dict(counters(c.status()))
         objects, _ = indicators("alike%d" % number, 64)

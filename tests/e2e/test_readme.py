@@ -80,7 +80,7 @@ def pages(place):
     del place
     with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as file:
         text = file.read()
-    named = re.findall(r"\]\(([^)]+)\)", text) + re.findall(r"`((?:deploy|node|tests|gossip)/[\w./-]+)`", text)
+    named = re.findall(r"\]\(([^)#]+)[^)]*\)", text) + re.findall(r"`((?:deploy|node|tests|gossip)/[\w./-]+)`", text)
     check(len(named) > 10, "it names pages", named)
     check_equal([name for name in named if not os.path.exists(os.path.join(ROOT, name))], [], "all are there")
     check_equal([each for each in text.split("```")[1::2] if "#" in each], [], "no block has a comment: zsh would take it for arguments")

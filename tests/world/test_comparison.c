@@ -28,9 +28,9 @@
 
 #define EVERY_RIGHT "act,records,evidence,groups,pin,accounts,confirm"
 
-/* Roles that no TLP label limits: a local login, another node of the agency, and the web and hook processes, which serve all their
-   users. */
-#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO)
+/* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, and the web
+   and hook processes, which serve all their users. */
+#define UNLIMITED (BY_LOGIN | BY_NODE | BY_WEB | BY_HOOKS | BY_SSO | BY_FETCH)
 
 /* --- the scenario; all requests go to agency a --- */
 
