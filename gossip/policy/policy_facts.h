@@ -127,9 +127,9 @@ struct policy_errors {
 /* The periods of requests to preserve and to produce data. */
 struct policy_preservation {
     bool given;             /* the file says something; else the defaults hold */
-    uint64_t period_ms;     /* for which data are preserved */
-    uint64_t reminder_ms;   /* the requester is reminded this long before the end */
-    uint64_t production_ms; /* the time for answering a request to produce data */
+    uint64_t period_days;     /* for which data are preserved */
+    uint64_t reminder_days;   /* the requester is reminded this long before the end */
+    uint64_t production_days; /* the time for answering a request to produce data */
 };
 
 /* The node's policy as its file says it. */

@@ -397,7 +397,8 @@ static void test_letter_is_plain_and_whole(void **state) {
     snprintf(known, sizeof known, "%s", police_read(letter));
     assert_true(strstr(known, "neither confirm nor deny") && !strstr(known, "1979"));
     assert_int_equal(world_ask(world, A, "ledger subject 'Jonas Niemandes' --answer %s --neutral", letter), 1);
-    memcpy(strstr(known, "Probemann"), "Niemandes", 9);
+    char *name = strstr(known, "Probemann");
+    for (size_t i = 0; i < strlen("Niemandes"); i++) name[i] = "Niemandes"[i];
     assert_string_equal(known, police_read(letter));
     world_close(world);
 }

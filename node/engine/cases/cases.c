@@ -227,7 +227,8 @@ void cases_expiry_matters(struct engine *engine, const struct matter_visitor *vi
         case_name_quoted(name, file.name);
         moment_text(day, end_ms);
         /* A new date gives a new id, so that an earlier acknowledgement does not hide it. */
-        matter_id(&matter, MATTER_RETENTION, "%016llx", (unsigned long long)(get_be64(file.id) + end_ms));
+        const uint64_t mark = get_be64(file.id) + end_ms;
+        matter_id(&matter, MATTER_RETENTION, "%016llx", (unsigned long long)mark);
         matter_cause(&matter, "case.ends",
                      "the case %s will be erased with its records on %.10s. If it is still needed, `comity case open` with "
                      "--retain-until sets a later date",

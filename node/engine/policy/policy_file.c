@@ -133,10 +133,12 @@ static bool stale_whole(struct yaml_tree *tree, const struct yaml_node *map, voi
     return kinds_spread(((struct policy_stale *)record)->days);
 }
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): the argument is the name of a member */
 #define DAYS(key, member) DURATION(key, member, 1000, 36500 * DAY_MS, .unit = DAY_MS)
 #define DAYS_BY_KIND(days)                                                                                                         \
     DAYS("address", days[OBSERVABLE_IPV4]), DAYS("domain", days[OBSERVABLE_DOMAIN]), DAYS("url", days[OBSERVABLE_URL]),            \
         DAYS("email", days[OBSERVABLE_EMAIL]), DAYS("hash", days[OBSERVABLE_MD5]), DAYS("other", days[OBSERVABLE_TEXT])
+/* NOLINTEND(bugprone-macro-parentheses) */
 static YAML_TABLE(half_life_table, policy_score, "kind of value", half_life_whole, {DAYS_BY_KIND(half_life_days)});
 static YAML_TABLE(stale_table, policy_stale, "kind of value", stale_whole, {DAYS_BY_KIND(days)});
 
@@ -159,7 +161,7 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
 /* --- preservation: deploy/manual/LAW.md has the sources of the defaults --- */
 
 static const struct policy_preservation preservation_defaults = {
-    .period_ms = 60 * DAY_MS, .reminder_ms = 14 * DAY_MS, .production_ms = 10 * DAY_MS};
+    .period_days = 60, .reminder_days = 14, .production_days = 10};
 
 const struct policy_preservation *policy_preservation_of(const struct policy_settings *settings) {
     return settings->preservation.given ? &settings->preservation : &preservation_defaults;
@@ -167,9 +169,9 @@ const struct policy_preservation *policy_preservation_of(const struct policy_set
 
 static YAML_TABLE(preservation_table, policy_preservation, "period of preservation", NULL,
                   {
-                      DURATION("period", period_ms, 1000, 366 * DAY_MS, .json = "period_ms"),
-                      DURATION("reminder", reminder_ms, 1000, 366 * DAY_MS, .json = "reminder_ms"),
-                      DURATION("production", production_ms, 1000, 366 * DAY_MS, .json = "production_ms"),
+                      DURATION("period", period_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "period_days"),
+                      DURATION("reminder", reminder_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "reminder_days"),
+                      DURATION("production", production_days, 1000, 366 * DAY_MS, .unit = DAY_MS, .json = "production_days"),
                   });
 
 /* --- never_block: which MISP warninglists keep values out of blocklists (read by node/neverblock/collect.h) --- */

@@ -112,7 +112,7 @@ static void preserved_tell(struct engine *engine, const struct matter_visitor *v
         matter_command(&matter, "comity request extend %s --by %llud --reason 'as requested'", id,
                        (unsigned long long)MIN((row->wished_ms - due_ms + day_ms - 1) / day_ms, 366));
     } else {
-        if (due_ms > visitor->now_ms + policy_preservation_of(&engine->policy)->reminder_ms) return;
+        if (due_ms > visitor->now_ms + policy_preservation_of(&engine->policy)->reminder_days * 24 * INQUIRY_HOUR_MS) return;
         if (inquiry_production_follows(engine, row->inquiry.id, false)) return;
         matter_cause(&matter, "request.preserve.ends",
                      "%s preserves data only until %.10s: ask for them (--kind production --follows), ask for more time (`comity "
