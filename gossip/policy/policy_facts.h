@@ -126,7 +126,7 @@ struct policy_errors {
 
 /* The periods of requests to preserve and to produce data. */
 struct policy_preservation {
-    bool given;             /* the file says something; else the defaults hold */
+    bool given;               /* the file says something; else the defaults hold */
     uint64_t period_days;     /* for which data are preserved */
     uint64_t reminder_days;   /* the requester is reminded this long before the end */
     uint64_t production_days; /* the time for answering a request to produce data */

@@ -161,9 +161,13 @@ class Scene:
             self.own.publish_good(bundle([indicator("misdirected.example")]), "green", ["police.example"])
         if command == "client":
             self.words["KEY"] = comity("client", "keygen", self.place.path("other.key"), "--json").value["key"]
-        if command == "matter":  # the examples of `request` have answered the first one
+        if command == "request":
+            self.preservation_ask()
+        if command == "matter":  # the examples of `request` have answered the first ones
             self.police("request", "send", "--to", "cert.example", "--kind", "context", "--about", "two.example")
-            must(lambda: "request-3" in self.own("matter").text, 20, "another request arrives", self.own("matter"))
+            waiting = lambda: re.search(r"request-\d+", self.own("matter", "list", "--kind", "request").text)
+            must(waiting, 20, "another request arrives", self.own("matter"))
+            self.words["request-3"] = waiting()[0]
         if command == "hit":
             self.hits_allow()
         if command == "policy":
@@ -173,6 +177,16 @@ class Scene:
         if command == "scrub" and not self.own.process:
             self.own.start()
         return self.own.dir
+
+    def preservation_ask(self):
+        for node, other in (self.own, "police.example"), (self.police, "cert.example"):
+            self.place.path(node.name + "/policy.yaml", "version: 1\nagencies: {%s: {police: yes}}\n" % other)
+            node("reload")
+        sent = self.police("request", "send", "--to", "cert.example", "--kind", "preservation", "--about", "kept.example",
+                           "--text", "Fraud", "--purpose", "investigation", "--legal-basis", "article 29", "--json")
+        check_equal(sent.code, 0, "a partner asks to preserve data", sent)
+        self.words["5d1c09af"] = sent.value["id"]
+        must(lambda: sent.value["id"] in self.own("request", "list", "--json").text, 20, "that request arrives")
 
     def hits_allow(self):
         """police.example lists the suspect whom the examples of `case` have given to cert.example."""

@@ -181,7 +181,7 @@ def completed(place):
         (["node", "revoke", "--a"], ["--after"]),
         (["node", "revoke", "s"], ["self"]),
         (["root", "rotate", "one", "two", ""], [":file"]),
-        (["help", "pub"], ["publish"]),
+        (["help", "pub"], ["publication", "publish"]),
         (["nonesuch", ""], []),
     ]
     for line, wanted in table:

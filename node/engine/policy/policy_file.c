@@ -160,8 +160,7 @@ static YAML_TABLE(errors_table, policy_errors, "bound for false reports", NULL,
 
 /* --- preservation: deploy/manual/LAW.md has the sources of the defaults --- */
 
-static const struct policy_preservation preservation_defaults = {
-    .period_days = 60, .reminder_days = 14, .production_days = 10};
+static const struct policy_preservation preservation_defaults = {.period_days = 60, .reminder_days = 14, .production_days = 10};
 
 const struct policy_preservation *policy_preservation_of(const struct policy_settings *settings) {
     return settings->preservation.given ? &settings->preservation : &preservation_defaults;

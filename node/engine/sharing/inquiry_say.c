@@ -121,7 +121,8 @@ static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
     const struct policy_preservation *periods = policy_preservation_of(&engine->policy);
     const bool production = inquiry->kind == INQUIRY_KIND_PRODUCTION && inquiry->urgency == INQUIRY_NORMAL;
     if (inquiry->deadline_ms == 0)
-        inquiry->deadline_ms = inquiry->asked_ms + (production ? periods->production_days * 24 * INQUIRY_HOUR_MS : INQUIRY_SPAN_MS(inquiry->urgency));
+        inquiry->deadline_ms =
+            inquiry->asked_ms + (production ? periods->production_days * 24 * INQUIRY_HOUR_MS : INQUIRY_SPAN_MS(inquiry->urgency));
     if (inquiry->kind != INQUIRY_KIND_PRESERVATION)
         inquiry->period_ms = 0;
     else if (inquiry->period_ms == 0)
