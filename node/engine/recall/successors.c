@@ -1,11 +1,11 @@
 #include "node/engine/recall/successors.h"
 
-#include "gossip/records/marks.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/markings/conditions.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -14,26 +14,10 @@ static bool sealed_to(struct engine *engine, const uint8_t *node_id, uint64_t bl
     return sent_to_agency(engine, &address_of(engine, node_id, block)->readers, agency->id);
 }
 
-static bool names_within(const struct marks_names *part, const struct marks_names *whole) {
-    for (size_t i = 0; i < part->count; i++)
-        if (!marks_names_has(whole, part->names[i])) return false;
-    return true;
-}
-
 static bool marks_stricter(struct bytes earlier, struct bytes later) {
     struct marks old, new;
     if (bytes_equal(earlier, later)) return false;
-    if (marks_decode(&old, earlier) != OK || marks_decode(&new, later) != OK) return true;
-    if (new.pap > old.pap || new.personal > old.personal || new.police > old.police || (new.handling & ~old.handling)) return true;
-    if (new.iep.id.size > 0 && !bytes_equal(new.iep.id, old.iep.id)) return true;
-    for (size_t i = 0; i < new.level_count; i++) {
-        const struct marks_level *a = &old.levels[i], *b = &new.levels[i];
-        if (i >= old.level_count || !bytes_equal(a->authority, b->authority) || !bytes_equal(a->level, b->level)) return true;
-        if (!names_within(&b->caveats, &a->caveats)) return true;
-        if (b->releasable_to.count > 0 && (a->releasable_to.count == 0 || !names_within(&a->releasable_to, &b->releasable_to)))
-            return true;
-    }
-    return false;
+    return marks_decode(&old, earlier) != OK || marks_decode(&new, later) != OK || conditions_stricter(&new, &old);
 }
 
 bool successors_restricts(const struct item *earlier, const struct item *later) {

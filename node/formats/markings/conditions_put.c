@@ -51,19 +51,11 @@ static size_t extensions_find(struct bytes text) {
     return looking.inside;
 }
 
-static bool says_anything(const struct marks *marks) {
-    return marks->level_count > 0 || marks->handling || marks->handling_text.size > 0 || marks->grade_count > 0 ||
-           marks->purposes.count > 0 || marks->legal_basis.size > 0 || marks->case_ref.size > 0 || marks->retain_until_ms ||
-           marks->personal || marks->police;
-}
-
 /* Appends the JSON object of Comity's STIX extension for these marks; false if the marks have no conditions of use that belong in
    it. */
 static bool extension_write(struct buf *out, struct bytes encoded) {
     struct marks *marks = malloc(sizeof *marks); /* on the heap, because the struct is large */
-    struct json_out json = json_out_of(out);
-    bool says = marks && marks_decode(marks, encoded) == OK && says_anything(marks);
-    if (says) conditions_extension(&json, marks);
+    const bool says = marks && marks_decode(marks, encoded) == OK && conditions_extension(out, marks);
     out->failed |= !marks;
     free(marks);
     return says;

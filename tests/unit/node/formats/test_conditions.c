@@ -91,7 +91,65 @@ static void test_bad(void **state) {
     }
 }
 
+static void test_stricter(void **state) {
+    static const struct {
+        const char *earlier, *later;
+        bool stricter;
+    } rows[] = {
+        {"", "", false},
+        {"", "actions PAP:GREEN", true},
+        {"actions PAP:GREEN", "actions PAP:RED", true},
+        {"actions PAP:RED", "actions PAP:GREEN", false},
+        {"actions PAP:RED", "", false},
+        {"data personal data", "data police data", true},
+        {"handling H1, H2", "handling H2", false},
+        {"handling H1", "handling H2", true},
+        {"handling H3: ask first", "handling H3: never name us", true},
+        {"level EU:R; level FR:DR", "level FR:DR; level EU:R", false},
+        {"level EU:R; level FR:DR", "level FR:DR", false},
+        {"level EU:R", "level EU:R (ORCON)", true},
+        {"level EU:R", "level EU:R, releasable to DE", true},
+        {"level EU:R, releasable to DE, FR", "level EU:R, releasable to DE", true},
+        {"level EU:R, releasable to DE", "level EU:R, releasable to FR", true},
+        {"level EU:R, releasable to DE", "level EU:R, releasable to DE, FR", false},
+        {"keep until 2036-01-01T00:00:00Z", "keep until 2035-01-01T00:00:00Z", true},
+        {"keep until 2035-01-01T00:00:00Z", "keep until 2036-01-01T00:00:00Z", false},
+        {"handling H1", "handling H1; keep until 2036-01-01T00:00:00Z", true},
+        {"handling H1; purpose a; basis b; case c; grading A1 (admiralty)",
+         "handling H1; purpose d; basis e; case f; grading B2 (admiralty)", false},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct marks earlier = {0}, later = {0};
+        assert_true(conditions_line_read(&earlier, bytes_of_text(rows[i].earlier)));
+        assert_true(conditions_line_read(&later, bytes_of_text(rows[i].later)));
+        if (conditions_stricter(&later, &earlier) != rows[i].stricter) fail_msg("%s after %s", rows[i].later, rows[i].earlier);
+    }
+}
+
+/* Other tools keep this text, so its keys and their order stay. */
+static void test_extension(void **state) {
+    const struct marks marks = marks_full(), label = {.pap = PAP_RED};
+    struct buf text = {0};
+    (void)state;
+    assert_false(conditions_extension(&text, &label));
+    buf_clear(&text);
+    assert_true(conditions_extension(&text, &marks));
+    buf_put_u8(&text, 0);
+    assert_string_equal(
+        (const char *)text.data,
+        "{\"extension_type\":\"property-extension\",\"levels\":[{\"authority\":\"FR\",\"level\":\"DIFFUSION RESTREINTE\"},"
+        "{\"authority\":\"EU\",\"level\":\"R-UE/EU-R\",\"caveats\":[\"ORCON\"],\"releasable_to\":[\"DE\",\"FR\"]}],"
+        "\"handling\":[\"H1\",\"H3\"],\"handling_text\":\"not to be named in court; ask first\","
+        "\"grading\":[{\"scheme\":\"europol-4x4\",\"source\":\"A\",\"information\":\"1\"},"
+        "{\"scheme\":\"admiralty\",\"information\":\"2\"}],\"purposes\":[\"investigation\",\"trial\"],"
+        "\"legal_basis\":\"order 7\",\"case_ref\":\"K-12\",\"retain_until\":\"2036-02-01T00:00:00.000Z\","
+        "\"data\":[\"personal\",\"police\"]}");
+    buf_free(&text);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_line), cmocka_unit_test(test_tags), cmocka_unit_test(test_bad)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_line), cmocka_unit_test(test_tags), cmocka_unit_test(test_bad),
+                                       cmocka_unit_test(test_stricter), cmocka_unit_test(test_extension)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
