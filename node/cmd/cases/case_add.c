@@ -159,12 +159,6 @@ static enum outcome object_begin(struct adding *adding, struct json_out *json, c
 
 /* A person becomes an identity, and so does whoever owns a telephone, an account, a vehicle or a document. */
 static enum outcome identity_write(struct adding *adding, struct buf *out, const struct typed *typed) {
-    static const char *const properties[IDENTIFIER_KIND_COUNT] = {[IDENTIFIER_PHONE] = "contact_information",
-                                                                  [IDENTIFIER_IBAN] = "x_iban",
-                                                                  [IDENTIFIER_WALLET] = "x_wallet",
-                                                                  [IDENTIFIER_PLATE] = "x_plate",
-                                                                  [IDENTIFIER_VIN] = "x_vin",
-                                                                  [IDENTIFIER_DOCUMENT] = "x_passport_number"};
     const struct particular *particular = &typed->particular;
     const bool person = particular->kind == PARTICULAR_PERSON;
     const unsigned born = person ? particular->born : 0;
@@ -175,7 +169,7 @@ static enum outcome identity_write(struct adding *adding, struct buf *out, const
                   KEY("name", bytes_of_buf(person ? &typed->name : &typed->text)));
     snprintf(date, sizeof date, born % 10000 ? "%04u-%02u-%02u" : "%04u", born / 10000, born / 100 % 100, born % 100);
     if (born) own_object_text(&json, "x_date_of_birth", date);
-    if (!person) own_object_text(&json, properties[particular->identifier.kind], particular->identifier.value);
+    if (!person) own_object_text(&json, person_fields[particular->identifier.kind].own_property, particular->identifier.value);
     own_object_text(&json, "description", command_value(adding->invocation, "text"));
     json_out_object_end(&json);
     return outcome;

@@ -29,18 +29,6 @@ static const char *const PROPERTIES[][2] = {{"created", "recorded on"},        {
                                             {"x_comity_roles", "recorded as"}, {"due", "to be done by"},
                                             {"action_at", "time of action"},   {"size", "size in bytes"}};
 
-static const char *const FIELDS[PERSON_FIELD_COUNT] = {[IDENTIFIER_PHONE] = "telephone number",
-                                                       [IDENTIFIER_IBAN] = "bank account",
-                                                       [IDENTIFIER_WALLET] = "cryptocurrency address",
-                                                       [IDENTIFIER_PLATE] = "number plate",
-                                                       [IDENTIFIER_VIN] = "vehicle's chassis number",
-                                                       [IDENTIFIER_DOCUMENT] = "number of an identity document",
-                                                       [PERSON_PASSPORT] = "passport number",
-                                                       [PERSON_FULL_NAME] = "name",
-                                                       [PERSON_ALIAS] = "also known as",
-                                                       [PERSON_BORN] = "date of birth",
-                                                       [PERSON_EMAIL] = "e-mail address"};
-
 static const char TECHNICAL[] =
     "id type spec_version identity_class pattern_type pattern_version lang revoked extension_type for_id "
     "task MD5 SHA-1 SHA-256 SHA-512 payload_bin x_comity_parts x_comity_corrected x_comity_changed";
@@ -58,7 +46,7 @@ static bool ends_in(const char *text, const char *end) {
 bool plain_property(struct buf *out, struct bytes key) {
     static const char *const prefixes[] = {"x_", "misp_", "opencti_", "comity_"};
     char name[128];
-    const char *at = name, *plain = FIELDS[person_field_of(key)];
+    const char *at = name, *plain = person_fields[person_field_of(key)].plain;
     (void)snprintf(name, sizeof name, "%.*s", (int)key.size, (const char *)key.data);
     if (name[0] && (fold_find(TECHNICAL, name) || ends_in(name, "_ref") || ends_in(name, "_refs"))) return false;
     for (size_t i = 0; i < sizeof PROPERTIES / sizeof *PROPERTIES; i++)

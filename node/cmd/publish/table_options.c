@@ -6,6 +6,15 @@
 #include <inttypes.h>
 #include <string.h>
 
+static enum outcome kind_refuse(const struct invocation *invocation, const char *option, const char *kind) {
+    struct buf valid = {0};
+    column_words(&valid);
+    const enum outcome outcome = command_usage(invocation, "--column %s: %s is not a kind; valid values: %.*s", option, kind,
+                                               (int)valid.size, valid.size > 0 ? (const char *)valid.data : "");
+    buf_free(&valid);
+    return outcome;
+}
+
 enum outcome table_options(const struct invocation *invocation, struct column_choices *out) {
     const char *order = command_value(invocation, "dates"), *text;
     *out = (struct column_choices){0};
@@ -16,8 +25,7 @@ enum outcome table_options(const struct invocation *invocation, struct column_ch
             return command_usage(invocation, "--column: given more than %d times", COLUMN_CHOICES_MAX);
         if (!equals || equals == text) return command_usage(invocation, "--column %s: write NAME=KIND, such as dst_ip=ip", text);
         choice->name = bytes_of(text, (size_t)(equals - text));
-        if (!column_of_word(bytes_of_text(equals + 1), &choice->column))
-            return command_usage(invocation, "--column %s: %s is not a kind; valid values: %s", text, equals + 1, column_words);
+        if (!column_of_word(bytes_of_text(equals + 1), &choice->column)) return kind_refuse(invocation, text, equals + 1);
         out->count++;
     }
     if (!order) return OUTCOME_SUCCESS;

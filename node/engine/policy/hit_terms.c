@@ -12,25 +12,12 @@
 
 static_assert(COMPARISON_KIND_COUNT <= POLICY_HIT_KINDS, "each kind has a budget");
 
-/* Each kind's default budget, and the narrowest range of values in which a guesser would look. Kinds whose range is small are
-   answered only if the policy gives them a budget. */
+#define GUESSING(kind, number, name, budget, values, range) [kind] = {budget, values, range},
 static const struct {
     unsigned budget;
     double values;
     const char *range;
-} kinds[COMPARISON_KIND_COUNT] = {
-    [COMPARISON_PERSON] = {1024, 1e8, "10^8 common names with a year of birth"},
-    [COMPARISON_PHONE] = {0, 1e8, "a mobile range of 10^8 numbers"},
-    [COMPARISON_IBAN] = {1024, 1e10, "10^10 account numbers of one bank"},
-    [COMPARISON_WALLET] = {1024, 1e9, "10^9 addresses of a public ledger"},
-    [COMPARISON_VEHICLE] = {256, 1e7, "10^7 plates of one region"},
-    [COMPARISON_DOCUMENT] = {1024, 1e8, "a series of 10^8 numbers"},
-    [COMPARISON_EMAIL] = {1024, 1e9, "10^9 known addresses"},
-    [COMPARISON_DOMAIN] = {1024, 1e8, "10^8 registered names"},
-    [COMPARISON_URL] = {1024, 0, NULL},
-    [COMPARISON_ADDRESS] = {0, 4294967296.0, "all of IPv4"},
-    [COMPARISON_HASH] = {1024, 0, NULL},
-};
+} kinds[COMPARISON_KIND_COUNT] = {COMPARISON_KINDS(GUESSING)};
 
 const char *hit_use_name(enum hit_use use) {
     static const char *const names[HIT_USE_COUNT] = {"questions", "deconfliction", "covert"};
@@ -121,21 +108,8 @@ YAML_TABLE(hit_terms_table, hit_terms, "line about hit/no-hit", terms_whole,
 
 /* --- the policy file --- */
 
-#define BUDGET(key, kind) NUMBER(key, budgets[kind], 0, BUDGET_MAX)
-static YAML_TABLE(budgets_table, policy_hits, "kind of value", NULL,
-                  {
-                      BUDGET("person", COMPARISON_PERSON),
-                      BUDGET("phone", COMPARISON_PHONE),
-                      BUDGET("iban", COMPARISON_IBAN),
-                      BUDGET("wallet", COMPARISON_WALLET),
-                      BUDGET("vehicle", COMPARISON_VEHICLE),
-                      BUDGET("document", COMPARISON_DOCUMENT),
-                      BUDGET("email", COMPARISON_EMAIL),
-                      BUDGET("domain", COMPARISON_DOMAIN),
-                      BUDGET("url", COMPARISON_URL),
-                      BUDGET("address", COMPARISON_ADDRESS),
-                      BUDGET("hash", COMPARISON_HASH),
-                  });
+#define BUDGET(kind, number, name, ...) NUMBER(name, budgets[kind], 0, BUDGET_MAX),
+static YAML_TABLE(budgets_table, policy_hits, "kind of value", NULL, {COMPARISON_KINDS(BUDGET)});
 
 bool hit_budgets_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     struct policy_hits *hits = member;

@@ -6,29 +6,10 @@
 
 #include <stdio.h>
 
-static const struct misp_person_type types[PERSON_FIELD_COUNT] = {
-    [IDENTIFIER_PHONE] = {"phone-number", "Person", "phone_number"},
-    [IDENTIFIER_IBAN] = {"iban", "Financial fraud", "iban"},
-    [IDENTIFIER_WALLET] = {"text", "Financial fraud", "wallet_address"},
-    [IDENTIFIER_PLATE] = {"text", "Other", "license_plate_number"},
-    [IDENTIFIER_VIN] = {"text", "Other", "vin"},
-    [IDENTIFIER_DOCUMENT] = {"identity-card-number", "Person", "identity_card_number"},
-    [PERSON_PASSPORT] = {"passport-number", "Person", "passport_number"},
-    [PERSON_FULL_NAME] = {"full-name", "Person", NULL},
-    [PERSON_FIRST_NAME] = {"first-name", "Person", NULL},
-    [PERSON_MIDDLE_NAME] = {"middle-name", "Person", NULL},
-    [PERSON_LAST_NAME] = {"last-name", "Person", NULL},
-    [PERSON_ALIAS] = {"text", "Person", NULL},
-    [PERSON_BORN] = {"date-of-birth", "Person", NULL},
-    [PERSON_BIRTHPLACE] = {"place-of-birth", "Person", NULL},
-    [PERSON_NATIONALITY] = {"nationality", "Person", NULL},
-    [PERSON_GENDER] = {"gender", "Person", NULL},
-    [PERSON_EMAIL] = {"email-src", "Payload delivery", NULL},
-};
-
 struct misp_person_type misp_person_type(enum person_field field, struct bytes value) {
     char address[IDENTIFIER_BYTES];
-    struct misp_person_type type = types[field];
+    const struct person_field_misp *row = &person_fields[field].misp;
+    struct misp_person_type type = {row->type, row->category, row->property};
     if (field == PERSON_BORN && value.size == sizeof "YYYY" - 1) type.type = "text"; /* MISP refuses a year as a date */
     if (person_field_identifier(field) != IDENTIFIER_WALLET) return type;
     snprintf(address, sizeof address, "%.*s", (int)value.size, (const char *)value.data);

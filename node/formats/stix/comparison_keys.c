@@ -10,8 +10,9 @@
 static_assert(COMPARISON_KEYS_MAX == 2 * NAME_KEYS_MAX + 1, "each key of a name comes in two grades, and one is as written");
 
 const char *comparison_kind_name(enum comparison_kind kind) {
-    static const char *const names[COMPARISON_KIND_COUNT] = {NULL,       "person", "phone",  "iban", "wallet",  "vehicle",
-                                                             "document", "email",  "domain", "url",  "address", "hash"};
+#define NAME(kind, number, name, ...) [kind] = (name),
+    static const char *const names[COMPARISON_KIND_COUNT] = {COMPARISON_KINDS(NAME)};
+#undef NAME
     return (unsigned)kind < COMPARISON_KIND_COUNT ? names[kind] : NULL;
 }
 
@@ -85,11 +86,7 @@ static const char *national_keys(const struct particular *particular, const stru
 }
 
 static enum comparison_kind kind_of(const struct particular *particular) {
-    static const enum comparison_kind identifiers[IDENTIFIER_KIND_COUNT] = {
-        [IDENTIFIER_PHONE] = COMPARISON_PHONE,   [IDENTIFIER_IBAN] = COMPARISON_IBAN,
-        [IDENTIFIER_WALLET] = COMPARISON_WALLET, [IDENTIFIER_PLATE] = COMPARISON_VEHICLE,
-        [IDENTIFIER_VIN] = COMPARISON_VEHICLE,   [IDENTIFIER_DOCUMENT] = COMPARISON_DOCUMENT};
-    if (particular->kind == PARTICULAR_IDENTIFIER) return identifiers[particular->identifier.kind];
+    if (particular->kind == PARTICULAR_IDENTIFIER) return person_fields[particular->identifier.kind].compared;
     switch (particular->observable.kind) {
     case OBSERVABLE_IPV4:
     case OBSERVABLE_IPV6: return COMPARISON_ADDRESS;

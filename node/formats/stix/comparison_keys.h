@@ -13,21 +13,6 @@
 #define COMPARISON_KEYS_MAX  113 /* of one particular; a usual name has 2 to 6 of each grade, and one as it is written */
 #define COMPARISON_KEY_BYTES (ITEM_VALUE_BYTES_MAX + 32)
 
-/* The numbers travel between nodes, and are never reused. */
-enum comparison_kind {
-    COMPARISON_PERSON = 1,
-    COMPARISON_PHONE = 2,
-    COMPARISON_IBAN = 3,
-    COMPARISON_WALLET = 4,
-    COMPARISON_VEHICLE = 5, /* plates and VINs */
-    COMPARISON_DOCUMENT = 6,
-    COMPARISON_EMAIL = 7,
-    COMPARISON_DOMAIN = 8,
-    COMPARISON_URL = 9,
-    COMPARISON_ADDRESS = 10, /* a network equals only the same network */
-    COMPARISON_HASH = 11,
-    COMPARISON_KIND_COUNT = 12
-};
 /* "person", "phone", ...; null for an unknown number. */
 const char *comparison_kind_name(enum comparison_kind kind);
 

@@ -62,11 +62,12 @@ static const struct word {
     {"status", COLUMN_STATUS, 0, "whether the row still holds"},
     {"none", COLUMN_LEFT_OUT, 0, "left out"},
 };
-const char column_words[] =
-    "value, ip, ipv4, ipv6, domain, url, email, hash, md5, sha1, sha256, sha512, ja3, ja3s, ja4, x509, type, netmask, "
-    "range_end, path, marking, valid_until, description, labels, confidence, to_ids, action, status and none; for people: "
-    "name, first_name, middle_name, last_name, alias, date_of_birth, place_of_birth, nationality, gender, phone, person_email, "
-    "iban, wallet, plate, vin, passport, id_document and role";
+
+void column_words(struct buf *out) {
+    for (size_t i = 0; i < sizeof words / sizeof *words; i++) buf_put_format(out, "%s%s", i > 0 ? ", " : "", words[i].word);
+    buf_put_text(out, "; for people: name");
+    for (enum person_field field = 1; field < PERSON_FIELD_COUNT; field++) buf_put_format(out, ", %s", person_field_word(field));
+}
 
 bool column_of_word(struct bytes word, struct column *out) {
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)

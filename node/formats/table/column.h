@@ -44,7 +44,7 @@ struct column column_of_name(struct bytes name);
 
 /* Parses an operator's word for a column ("sha256", "valid_until", "none"). False if the word is unknown. */
 bool column_of_word(struct bytes word, struct column *out);
-extern const char column_words[]; /* all valid words, for error messages */
+void column_words(struct buf *out); /* appends all valid words, for error messages */
 
 /* Describes a column for people: "SHA-256 hashes", "description". */
 const char *column_text(struct column column);

@@ -13,10 +13,6 @@
 #define PHONE_DIGITS_MIN 7
 #define PHONE_DIGITS_MAX 15 /* most digits in a telephone number (ITU-T E.164) */
 
-static const char *const names[IDENTIFIER_KIND_COUNT] = {"", "phone", "iban", "wallet", "plate", "vin", "document"};
-
-const char *identifier_kind_name(enum identifier_kind kind) { return names[kind]; }
-
 static bool digit(char letter) { return letter >= '0' && letter <= '9'; }
 static size_t digits_in(const char *text) {
     size_t count = 0;
@@ -126,20 +122,48 @@ static const char *iban_read(char out[static IDENTIFIER_BYTES], struct bytes tex
     return rest == 1 ? NULL : "the IBAN's check digits are wrong: a character is mistyped";
 }
 
+/* --- plates, VINs and documents --- */
+
+static size_t code_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
+    return compact(out, text, " -./:") ? strlen(out) : 0;
+}
+
+static const char *plate_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
+    const size_t size = code_read(out, text);
+    return size >= 2 && size <= 12 ? NULL : "a plate has 2 to 12 letters and digits";
+}
+
+static const char *vin_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
+    return code_read(out, text) == 17 && !strpbrk(out, "IOQ") ? NULL : "a VIN has 17 letters and digits, and no I, O or Q";
+}
+
+static const char *document_read(char out[static IDENTIFIER_BYTES], struct bytes text) {
+    const size_t size = code_read(out, text);
+    return size >= 5 && size <= 24 && digits_in(out) > 0 ? NULL : "a document's number has 5 to 24 letters and digits";
+}
+
 /* --- all kinds --- */
+
+/* The prefix of a kind's terms, and the function that writes its normal form, or says why the text has none. */
+static const struct {
+    const char *name;
+    const char *(*read)(char out[static IDENTIFIER_BYTES], struct bytes text);
+} kinds[IDENTIFIER_KIND_COUNT] = {
+    [IDENTIFIER_NONE] = {"", document_read},
+    [IDENTIFIER_PHONE] = {"phone", phone_read},
+    [IDENTIFIER_IBAN] = {"iban", iban_read},
+    [IDENTIFIER_WALLET] = {"wallet", wallet_read},
+    [IDENTIFIER_PLATE] = {"plate", plate_read},
+    [IDENTIFIER_VIN] = {"vin", vin_read},
+    [IDENTIFIER_DOCUMENT] = {"document", document_read},
+};
+
+const char *identifier_kind_name(enum identifier_kind kind) { return kinds[kind].name; }
 
 const char *identifier_read(struct identifier *out, enum identifier_kind kind, struct bytes text) {
     out->kind = kind;
     text = blanks_off(text);
-    if (text.size > TEXT_BYTES_MAX) return "the value is too long for its kind";
-    if (kind == IDENTIFIER_PHONE) return phone_read(out->value, text);
-    if (kind == IDENTIFIER_IBAN) return iban_read(out->value, text);
-    if (kind == IDENTIFIER_WALLET) return wallet_read(out->value, text);
-    const size_t size = compact(out->value, text, " -./:") ? strlen(out->value) : 0;
-    if (kind == IDENTIFIER_PLATE) return size >= 2 && size <= 12 ? NULL : "a plate has 2 to 12 letters and digits";
-    if (kind == IDENTIFIER_VIN)
-        return size == 17 && !strpbrk(out->value, "IOQ") ? NULL : "a VIN has 17 letters and digits, and no I, O or Q";
-    return size >= 5 && size <= 24 && digits_in(out->value) > 0 ? NULL : "a document's number has 5 to 24 letters and digits";
+    return text.size > TEXT_BYTES_MAX ? "the value is too long for its kind" : kinds[kind].read(out->value, text);
 }
 
 /* Digits in groups with dots alone are an address or a version, and those with one dash or slash after four digits a date. */
@@ -156,7 +180,7 @@ bool identifier_evident(struct identifier *out, struct bytes text) {
     text = blanks_off(text);
     for (enum identifier_kind kind = IDENTIFIER_PHONE; kind < IDENTIFIER_KIND_COUNT; kind++) {
         struct bytes rest = text;
-        if (begins(&rest, names[kind]) && begins(&rest, ":")) return !identifier_read(out, kind, rest);
+        if (begins(&rest, kinds[kind].name) && begins(&rest, ":")) return !identifier_read(out, kind, rest);
     }
     size_t digits = 0;
     for (size_t i = 0; i < text.size && i < TEXT_BYTES_MAX; i++) digits += digit((char)text.data[i]);
@@ -203,7 +227,7 @@ size_t identifier_guess(struct identifier out[static IDENTIFIER_GUESSES_MAX], st
 }
 
 struct bytes identifier_term(const struct identifier *identifier, char room[static IDENTIFIER_TERM_BYTES]) {
-    snprintf(room, IDENTIFIER_TERM_BYTES, "%s:%s", names[identifier->kind], identifier->value);
+    snprintf(room, IDENTIFIER_TERM_BYTES, "%s:%s", kinds[identifier->kind].name, identifier->value);
     return bytes_of_text(room);
 }
 

@@ -1,9 +1,11 @@
 /* identifier, particulars, comparison_keys: all ways to write a value or a person lead to one form, and wrong values to none. */
+#include "node/formats/misp/misp_type.h"
 #include "node/formats/stix/comparison_keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 #include <cmocka.h>
 
 #define MONERO "44AFFq5kSiGBoZ4NMDwYtN18obc8AemS33DBLWs3H7otXft3XjrpDtQGv7SqSsaBYBb98uNbr2VBBEt7f2wfn3RVGQBEP3"
@@ -170,10 +172,25 @@ static void test_no_keys(void **state) {
         assert_non_null(particulars_of_text(bytes_of_text(refused[i]), on_particular, NULL));
 }
 
+/* A new kind fails here until each table has it. */
+static void test_every_kind_is_whole(void **state) {
+    (void)state;
+    for (enum identifier_kind kind = 1; kind < IDENTIFIER_KIND_COUNT; kind++) {
+        const struct person_field_row *row = &person_fields[kind];
+        assert_true(identifier_kind_name(kind) && row->word && row->text && row->plain && row->own_property);
+        assert_true(row->misp.relation && row->misp.type && row->misp.category && row->misp.property);
+        assert_non_null(comparison_kind_name(row->compared));
+        assert_int_equal(person_field_of(bytes_of_text(row->word)), kind);
+        const struct misp_type *type = misp_type_identifier(bytes_of_text(row->misp.type), bytes_of_text(row->misp.relation));
+        assert_true(type && misp_type_use(type) == MISP_USE_VALUE);
+        assert_non_null(strstr(misp_type_language(type), row->misp.property));
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_normal_forms), cmocka_unit_test(test_objects), cmocka_unit_test(test_keys_meet),
-        cmocka_unit_test(test_keys_stay),    cmocka_unit_test(test_no_keys),
+        cmocka_unit_test(test_keys_stay),    cmocka_unit_test(test_no_keys), cmocka_unit_test(test_every_kind_is_whole),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
