@@ -64,6 +64,10 @@ done
 echo "agencies: {$B: {hit_no_hit: yes}}" >>"$work/$A/policy.yaml"
 echo "agencies: {$A: {hit_no_hit: yes}}" >>"$work/$B/policy.yaml"
 echo "portal.north.example" >>"$work/$A/never-block.txt"
+mkdir -p "$work/$A/lists/shared-hosting"
+jq -n '{name: "Shared hosting", description: "Many customers share these names.", version: 1, type: "hostname",
+        matching_attributes: ["domain", "hostname"], list: ["pages.example"]}' >"$work/$A/lists/shared-hosting/list.json"
+echo "never_block: {warninglists: $work/$A/lists, flag: all}" >>"$work/$A/policy.yaml"
 
 say "   four weeks ago"
 later 690
@@ -98,7 +102,7 @@ act $B publish "$work/nightfall.json" --tlp amber --to "$A,$C" --title "Nightfal
     --summary "Since Monday, **Grey Heron** has sent links to copies of two suppliers' login pages. They install the loader \
 Reedbed; one victim found the wiper Mudflat three days later."
 report $C green all "Pages that copy the portal of $A" "They ask constituents to renew a certificate." \
-    https://portal.north.example/renew.html cert-renewal.example north-portal.example
+    https://portal.north.example/renew.html cert-renewal.example north-portal.example north-{login,renew}.pages.example
 report $A green all "Servers of the loader Reedbed" "From our analysis of two samples." reedbed-{a,b,c,d,e}.example
 report $A amber "$B,$C" "Suspected relay hosts" "Not confirmed yet." relay-{1..3}.example
 seen $A grid-login.example vpn-login.example cert-renewal.example
@@ -136,6 +140,8 @@ soon "$B offers its case" as $B hit offer Nightfall --to $A
 soon "$A gets a hit" as $A hit ask Nightfall nightfall-panel.example
 act $B publish - --format csv --tlp amber --to $A --personal "${grounds[@]}" \
     <<<$'name,date_of_birth,phone,passport\nAnna Example,1980-03-04,+43 660 555 0123,P0000000'
+act $B publish "$root/deploy/demo/portrait.png" --file --about "Anna Example" --linked-to "$(id_of $B +436605550123)" \
+    --tlp amber --to $A "${grounds[@]}"
 act $B alert send --kind wanted --urgent --about "$(id_of $B +436605550123)" --tlp amber --to $A --personal "${grounds[@]}" \
     --text "Rented the servers of Nightfall. Do not contact her provider."
 act $C observed start --purpose "find break-ins"
@@ -149,7 +155,7 @@ tries="**Things to try in this demo**
 
 - Look up \`https://www.grid-login.example/a\`, or Anna Example
 - Read the report on Nightfall, and open a bundle in its graph
-- Answer the open request
+- Answer the open request, and decide on the quarantine
 - Share two values with a title, then recall them under Sent
 - Open the case Nightfall, and ask hit/no-hit
 - Print The week"

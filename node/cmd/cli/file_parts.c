@@ -8,8 +8,6 @@
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
 #include "node/formats/json/json_out.h"
-#include "node/formats/json/jsontree.h"
-#include "node/formats/stix/file_object.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/json/document.h"
 #include "node/formats/text/uuid.h"
@@ -173,46 +171,18 @@ struct joining {
     enum file_source source;
     struct bytes id; /* of the object that is asked for */
     char author[TRUST_NAME_BYTES_MAX + 1];
-    struct buf ids; /* ids of the artifact objects that hold the file's content, as MessagePack strings */
-    uint32_t count;
-    char sha256[2 * crypto_hash_sha256_BYTES + 1];
-    struct buf content;
-    bool found, damaged;
+    struct file_content file;
+    bool found;
 };
-
-static void payload_take(struct joining *joining, struct bytes text) {
-    size_t size = 0;
-    const size_t before = joining->content.size, room = text.size / 4 * 3 + 3;
-    uint8_t *place = before + room <= FILE_PARTS_BYTES_MAX + FILE_PART_BYTES ? buf_grow(&joining->content, room) : NULL;
-    if (!place ||
-        sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL, sodium_base64_VARIANT_ORIGINAL) != 0)
-        joining->damaged = true;
-    joining->content.size = before + size;
-}
 
 /* Reads the file object or one of its parts. If several authors have a file with this id, the first is used, and the parts must be
    that author's. */
 static enum err item_take(struct joining *joining, struct bytes author, const struct item *item) {
-    struct jsontree tree;
-    struct jsonwalk_fault fault;
-    uint32_t root;
     if (joining->found || !bytes_equal(item->id, joining->id)) return OK;
     if (joining->source != FILE_OWN_RECORD && joining->author[0] && !bytes_equal_text(author, joining->author)) return OK;
-    if (jsontree_init(&tree) != OK) return ERR_MEMORY;
     joining->found = true;
     snprintf(joining->author, sizeof joining->author, "%.*s", (int)author.size, (const char *)author.data);
-    if (jsontree_add(&tree, item->text, &root, &fault) != OK) {
-        joining->damaged = true;
-    } else if (bytes_equal_text(item->type, "file")) {
-        const uint32_t hashes = jsontree_member(&tree, root, bytes_of_text("hashes"));
-        const struct bytes hash = hashes ? jsontree_string(&tree, hashes, "SHA-256") : bytes_of(NULL, 0);
-        if (hash.size == sizeof joining->sha256 - 1) memcpy(joining->sha256, hash.data, hash.size);
-        joining->count = file_object_parts(&joining->ids, item);
-    } else {
-        payload_take(joining, jsontree_string(&tree, root, "payload_bin"));
-    }
-    jsontree_free(&tree);
-    return buf_result(&joining->ids);
+    return file_content_take(&joining->file, item);
 }
 
 static enum err stored_take(void *context, const struct answer *answer) {
@@ -245,30 +215,21 @@ static enum outcome object_ask(struct joining *joining, struct bytes id) {
                            client_answer, &answers, NULL);
 }
 
-static void joining_close(struct joining *joining) {
-    buf_free(&joining->ids);
-    buf_free(&joining->content);
-}
-
 enum outcome file_parts_ids(struct client *client, enum file_source source, struct bytes id, struct buf *ids, uint32_t *count) {
     struct joining joining = {.client = client, .source = source};
     if (!bytes_equal_text(stixid_type(id), "file")) return OUTCOME_SUCCESS;
     enum outcome outcome = object_ask(&joining, id);
     if (outcome == OUTCOME_SUCCESS) {
-        buf_put(ids, bytes_of_buf(&joining.ids));
-        *count += joining.count;
+        buf_put(ids, bytes_of_buf(&joining.file.ids));
+        *count += joining.file.count;
     }
-    joining_close(&joining);
+    file_content_free(&joining.file);
     return outcome;
 }
 
 /* Checks that all pieces of the file are present and match the author's hash. */
 static enum outcome whole(const struct invocation *invocation, const struct joining *joining, const char *id) {
-    uint8_t hash[crypto_hash_sha256_BYTES];
-    char text[2 * sizeof hash + 1];
-    crypto_hash_sha256(hash, joining->content.data, joining->content.size);
-    hex_encode(text, bytes_of(hash, sizeof hash));
-    if (!joining->damaged && !joining->content.failed && strcmp(text, joining->sha256) == 0) return OUTCOME_SUCCESS;
+    if (file_content_whole(&joining->file)) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "the content of %s does not match its author's hash; nothing was written", id);
 }
 
@@ -279,7 +240,7 @@ static enum outcome file_find(struct joining *joining, const char *id) {
         joining->source = FILE_OWN_RECORD;
         outcome = object_ask(joining, bytes_of_text(id));
     }
-    if (outcome != OUTCOME_SUCCESS || joining->count > 0) return outcome;
+    if (outcome != OUTCOME_SUCCESS || joining->file.count > 0) return outcome;
     struct buf held = {0};
     uint32_t count = 0;
     if (joining->source != FILE_EVIDENCE)
@@ -300,18 +261,18 @@ enum outcome file_parts_save(const struct invocation *invocation, enum file_sour
     snprintf(joining.author, sizeof joining.author, "%s", from ? from : "");
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = file_find(&joining, id);
-    struct pack_reader ids = pack_reader_of(bytes_of_buf(&joining.ids));
-    for (uint32_t i = 0; i < joining.count && outcome == OUTCOME_SUCCESS; i++) {
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&joining.file.ids));
+    for (uint32_t i = 0; i < joining.file.count && outcome == OUTCOME_SUCCESS; i++) {
         outcome = object_ask(&joining, pack_read_str(&ids));
         if (outcome == OUTCOME_SUCCESS && !joining.found)
             outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "part %u of %u of %s has not arrived yet, or was recalled", i + 1,
-                                   joining.count, id);
+                                   joining.file.count, id);
     }
     if (outcome == OUTCOME_SUCCESS) outcome = whole(invocation, &joining, id);
     if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, invocation, path);
-    if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &joining.content);
+    if (outcome == OUTCOME_SUCCESS) private_file_write(&file, &joining.file.content);
     outcome = private_file_finish(&file, outcome);
     client_close(&client);
-    joining_close(&joining);
+    file_content_free(&joining.file);
     return outcome;
 }

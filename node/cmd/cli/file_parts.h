@@ -4,9 +4,7 @@
 #define NODE_FILE_PARTS_H
 
 #include "node/cmd/cli/client.h"
-
-#define FILE_PARTS_BYTES_MAX (32u * 1024 * 1024)
-#define FILE_PART_BYTES      (128u * 1024)
+#include "node/formats/stix/file_object.h"
 
 /* Rows for the table of options of a command that takes --file; `verbs` begins their help. */
 #define FILE_LINK_OPTIONS(verbs)                                                                                                   \

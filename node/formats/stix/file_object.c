@@ -4,6 +4,9 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/values/stixid.h"
 
+#include <sodium.h>
+#include <string.h>
+
 uint32_t file_object_parts(struct buf *ids, const struct item *item) {
     struct jsontree tree;
     struct jsonwalk_fault fault;
@@ -24,4 +27,46 @@ uint32_t file_object_parts(struct buf *ids, const struct item *item) {
     }
     jsontree_free(&tree);
     return count;
+}
+
+static void payload_take(struct file_content *file, struct bytes text) {
+    size_t size = 0;
+    const size_t before = file->content.size, room = text.size / 4 * 3 + 3;
+    uint8_t *place = before + room <= FILE_PARTS_BYTES_MAX + FILE_PART_BYTES ? buf_grow(&file->content, room) : NULL;
+    if (!place ||
+        sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL, sodium_base64_VARIANT_ORIGINAL) != 0)
+        file->damaged = true;
+    file->content.size = before + size;
+}
+
+enum err file_content_take(struct file_content *file, const struct item *item) {
+    struct jsontree tree;
+    struct jsonwalk_fault fault;
+    uint32_t root;
+    if (jsontree_init(&tree) != OK) return ERR_MEMORY;
+    if (jsontree_add(&tree, item->text, &root, &fault) != OK) {
+        file->damaged = true;
+    } else if (bytes_equal_text(item->type, "file") && file->count == 0) {
+        const uint32_t hashes = jsontree_member(&tree, root, bytes_of_text("hashes"));
+        const struct bytes hash = hashes ? jsontree_string(&tree, hashes, "SHA-256") : bytes_of(NULL, 0);
+        if (hash.size == sizeof file->sha256 - 1) memcpy(file->sha256, hash.data, hash.size);
+        file->count = file_object_parts(&file->ids, item);
+    } else {
+        payload_take(file, jsontree_string(&tree, root, "payload_bin"));
+    }
+    jsontree_free(&tree);
+    return file->content.failed ? ERR_MEMORY : buf_result(&file->ids);
+}
+
+bool file_content_whole(const struct file_content *file) {
+    uint8_t hash[crypto_hash_sha256_BYTES];
+    char text[2 * sizeof hash + 1];
+    crypto_hash_sha256(hash, file->content.data, file->content.size);
+    hex_encode(text, bytes_of(hash, sizeof hash));
+    return !file->damaged && !file->content.failed && strcmp(text, file->sha256) == 0;
+}
+
+void file_content_free(struct file_content *file) {
+    buf_free(&file->ids);
+    buf_free(&file->content);
 }

@@ -7,9 +7,26 @@
 
 #define FILE_OBJECT_PARTS_KEY "x_comity_parts"
 #define FILE_OBJECT_PARTS_MAX 256
+#define FILE_PARTS_BYTES_MAX  (32u * 1024 * 1024)
+#define FILE_PART_BYTES       (128u * 1024)
 
 /* Appends the ids of the item's parts as MessagePack strings, and returns their number; 0 for any other object. Only ids of
    artifacts count. */
 uint32_t file_object_parts(struct buf *ids, const struct item *item);
+
+/* A file that is put together again. Begins as zeros. */
+struct file_content {
+    struct buf ids; /* of its parts, as file_object_parts gives them */
+    uint32_t count;
+    char sha256[65]; /* as its author says */
+    struct buf content;
+    bool damaged;
+};
+
+/* Takes the file object, and then each of its parts in order. ERR_MEMORY. */
+enum err file_content_take(struct file_content *file, const struct item *item) MUST_USE;
+/* Does the content match its author's hash? */
+bool file_content_whole(const struct file_content *file);
+void file_content_free(struct file_content *file);
 
 #endif

@@ -1,6 +1,7 @@
 #include "node/formats/stix/references.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/values/valueset.h"
@@ -94,16 +95,24 @@ bool references_is_id(struct bytes text) {
 }
 
 struct indexing {
-    struct bytes own_id;
+    const struct item *item;
     size_t count;
     references_visit *visit;
     void *context;
 };
 
+/* Is it a relationship from a file, such as the one that ties a photograph to a person? */
+static bool ties_file(const struct item *item) {
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    return bytes_equal_text(item->type, "relationship") &&
+           begins(jsonpick_string(item->text, "source_ref", room, sizeof room), "file--");
+}
+
 static void on_indexed(void *context, struct bytes id, enum reference_kind kind) {
     struct indexing *indexing = context;
-    if (indexing->count == REFERENCES_INDEXED_MAX || !references_is_id(id) || bytes_equal(id, indexing->own_id)) return;
-    if (begins(id, "identity--") || begins(id, "marking-definition--") || begins(id, "extension-definition--")) return;
+    if (indexing->count == REFERENCES_INDEXED_MAX || !references_is_id(id) || bytes_equal(id, indexing->item->id)) return;
+    if (begins(id, "identity--") && (kind != REFERENCE_PROPERTY || !ties_file(indexing->item))) return;
+    if (begins(id, "marking-definition--") || begins(id, "extension-definition--")) return;
     indexing->count++;
     indexing->visit(indexing->context, id, kind);
 }
@@ -131,7 +140,7 @@ static void hosts_visit(const struct item *item, references_visit *visit, void *
 
 bool references_indexed(const struct item *item, references_visit *visit, void *context) {
     hosts_visit(item, visit, context);
-    struct indexing indexing = {.own_id = item->id, .visit = visit, .context = context};
+    struct indexing indexing = {.item = item, .visit = visit, .context = context};
     uint8_t event[] = REFERENCES_EVENT "00000000-0000-0000-0000-000000000000";
     if (property_event(item->text, event + strlen(REFERENCES_EVENT)).size > 0)
         on_indexed(&indexing, bytes_of(event, sizeof event - 1), REFERENCE_OTHER);

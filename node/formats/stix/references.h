@@ -65,8 +65,8 @@ void references_list_each(struct bytes list, references_visit *visit, void *cont
 
 /* Visits the ids under which the store's index finds the object: its MISP event, the hosts of its URLs and, unless it is an
    indicator, all ids in its text. Its own id, identities, markings and extension definitions are left out, because nearly every
-   object names them. Stored indexes depend on this choice. False: out of memory. Invalid JSON is no error: a partner may have
-   signed any text. */
+   object names them; only an identity that a relationship ties a file to counts. Stored indexes depend on this choice. False: out
+   of memory. Invalid JSON is no error: a partner may have signed any text. */
 bool references_indexed(const struct item *item, references_visit *visit, void *context) MUST_USE;
 /* True if references_indexed would visit `id` for this item. */
 bool references_include(const struct item *item, struct bytes id);

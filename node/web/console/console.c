@@ -106,6 +106,7 @@ static const struct {
     {"subjects", console_subjects, false},
     {"value", console_value, false},
     {"values", console_values, false},
+    {"photograph", console_photograph, false},
 
     {"readers", console_readers, false},
     {"why", console_why, false},

@@ -1,12 +1,13 @@
 #!/usr/bin/python3
 """Police work in Chromium, without a shell. The command line checks what the console says."""
+import base64
 import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
-from browser import HOSTILE, Browser  # noqa: E402
-from lib import check_equal, main, must, story  # noqa: E402
+from browser import HOSTILE, Asker, Browser  # noqa: E402
+from lib import ROOT, check, check_equal, main, must, story  # noqa: E402
 
 
 def case(page, node, police):
@@ -36,7 +37,34 @@ def case(page, node, police):
                 [("K-17", police.name, "offered")], "`hit status` has the offer")
 
 
-def person(page, node, police, ministry):
+def files_send(place, node, police, record, grounds):
+    """A photograph in three parts, a drawing with a script under a photograph's name, and a picture that claims to be vast."""
+    with open(os.path.join(ROOT, "deploy", "demo", "portrait.png"), "rb") as file:
+        portrait = file.read()
+    files = {"face.png": portrait + bytes(300000), "vast.png": portrait[:16] + b"\0\1\0\0" * 2 + portrait[24:],
+             "drawing.jpg": b"<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>"}
+    for name, content in files.items():
+        sent = police("publish", place.path(name, content), "--file", "--linked-to", record, *grounds)
+        check_equal(sent.code, 0, name + " is sent", sent)
+    must(lambda: len(node.feed("--type", "relationship")) == len(files), 20, "the files arrive")
+    return files["face.png"]
+
+
+def photographs(page, node, content):
+    page.sees("it is no JPEG or PNG picture", "64 megapixels")
+    must(lambda: page.all(".photographs canvas"), 20, "the photograph is painted", page.text)
+    check_equal([each.get_attribute("width") for each in page.all(".photographs canvas")], ["240"], "and nothing else")
+    face = next(each["object"]["id"] for each in node.feed("--type", "file") if each["object"]["name"] == "face.png")
+    check_equal(Asker(node).enter("gert", "reader", "--tlp-max", "green")("photograph", id=face), (200, {"state": "absent"}),
+                "above a user's label it does not exist")
+    reader = Asker(node).enter("rita", "reader")
+    check_equal(reader("photograph", id=face, author="ministry.example")[1], {"state": "absent"}, "nor under another author")
+    check(base64.b64decode(reader("photograph", id=face)[1]["content"]) == content, "a reader gets it whole")
+    must(lambda: "user rita" in node("ledger", "subject", face).text, 20, "which the ledger records",
+         lambda: node("ledger", "subject", face))
+
+
+def person(page, place, node, police, ministry):
     """A partner's record of the same person, who is wanted. The officer places a hold, and passes it on with permission."""
     table = b"name,date_of_birth,phone,passport\nIlka Beispiel,1981-02-17,+43 664 555 0188,X7654321\n"
     grounds = ("--tlp", "amber", "--to", node.name, "--personal", "--purpose", "fraud", "--legal-basis", "Art. 3",
@@ -47,10 +75,12 @@ def person(page, node, police, ministry):
     check_equal(police("alert", "send", "--kind", "wanted", "--about", record, "--text", "May be armed", *grounds).code, 0,
                 "with an alert")
     must(lambda: node("matter", "list", "--kind", "alert", "--json").value["matters"], 20, "which arrives too")
+    portrait = files_send(place, node, police, record, grounds)
     page.open(node, "#search?value=Ilka+Beispiel")
     page.click("Ilka Beispiel", "main .object")
     page.sees("Wanted person", "May be armed", "1981-02-17", "X7654321", "+436645550188", "K-17")
     check_equal(page.texts("main h1"), ["Ilka Beispiel"], "the page is headed by the name")
+    photographs(page, node, portrait)
     page.judge("person")
     page.click("Place a legal hold")
     page.fill("The court's order", "12 St 7")
@@ -107,7 +137,7 @@ hit_no_hit: {kinds: [domain]}
         must(lambda: [each["about"] for each in police("request", "list", "--json").value["requests"]] == ["listed.example"], 20,
              "the drafted request arrives", page.text)
         case(page, node, police)
-        person(page, node, police, ministry)
+        person(page, place, node, police, ministry)
         page.go("Partners")
         page.sees("member")
         page.judge("partners")

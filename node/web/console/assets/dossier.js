@@ -235,7 +235,8 @@ export async function show(page) {
   // A record of a person is never merged with another agency's: each has a page of its own, one below the other.
   if (records.length > 0) {
     const pages = await Promise.all(records.map((each) => person_page(each, of(dossier, "file"), page)));
-    return put(main, pages, relationships(dossier), remarks(of(dossier, "remark")));
+    const others = dossier.relationships.filter((each) => dossier.parts[each.from].section !== "file");
+    return put(main, pages, relationships({ ...dossier, relationships: others }), remarks(of(dossier, "remark")));
   }
   const beside = involved(dossier),
     statements = el(

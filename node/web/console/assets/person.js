@@ -4,9 +4,10 @@ import "./inbox.words.js";
 import "./requests.words.js";
 import { may, request, told } from "./act.js";
 import { person_of, shown, status_badges, stored_facts } from "./object.js";
+import { photographs } from "./photograph.js";
 import { address, badge, card, el, empty, facts, foreign, head, section, table, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { joined, link_to, type_name } from "./terms.js";
+import { joined, type_name } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 function notice(row) {
@@ -88,15 +89,7 @@ export async function person_page(answer, files, page) {
       stored_facts(answer),
       el("div", { class: "buttons" }, slots.object?.(object, page), hit),
     ),
-    files.length > 0 &&
-      section(
-        t("person.files"),
-        el(
-          "ul",
-          { class: "plain names" },
-          files.map((each) => el("li", {}, link_to({ ...each, value: "" }))),
-        ),
-      ),
+    files.length > 0 && section(t("person.files"), photographs(files, page.signal)),
     cases && section(t("person.cases"), cases),
     slots.reach?.(object, page),
   ];
