@@ -40,6 +40,7 @@ enum frame_type {
         24, /* an invitation is open (gossip/statements/invitation.h); body: 32-byte secret key of its listener, 32-byte public key of the
                               one guest that is admitted there; answered by NET_INVITED. Empty: it is over */
     FRAME_NET_HOST = 25, /* body: one message to the guest */
+    FRAME_NET_JOIN = 26, /* dial as an invitation's guest; body: its 32-byte public and secret CURVE keys, then as NET_DIAL */
     /* net -> engine */
     FRAME_NET_UP = 30,      /* body: u8 outbound, 32-byte key of the peer, text of its address; inbound link numbers are even,
                                and begin with the first message: who dials speaks first, within 10 s */

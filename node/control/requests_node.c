@@ -10,6 +10,8 @@ SCHEMA(ask_entry, BIN(node_id), BOOL(last), UINT(seq));
 SCHEMA(told_entry, FIXED(node_id), UINT(seq), FIXED(id));
 SCHEMA_SHORT(ask_trust, 0, NULL, STR(name, 0, TRUST_NAME_BYTES_MAX));
 SCHEMA(ask_invite, WORD("make"), STR(as), STR(address), BOOL(accepted), STRS(partners));
+SCHEMA(ask_join, WORD("join"), STR(code, 0, 1024), STR(as));
+SCHEMA(ask_join_accept, WORD("join-accept"), STR(fingerprint), BOOL(alone));
 SCHEMA(ask_introduce, WORD("introduce"), STR(agency), STR(note), STRS(readers));
 SCHEMA(ask_preshared, WORD("preshared"), STR(agency), BIN(key));
 SCHEMA(ask_matters, WORD("list"), STR(kind), UINT(limit), UINT(place), STR(id));

@@ -59,6 +59,14 @@ VERB(ASK_INVITE, "show", "invite show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS,
 VERB(ASK_INVITE, "accept", "invite accept", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN) | WIDENS,
      invitation_ask_accept)
 VERB(ASK_INVITE, "end", "invite end", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(PIN), invitation_ask_end)
+/* The invited side (node/engine/trust/joining.h). Reply: a document {address, cause, fingerprint, introduced, name, others:
+   [{fingerprint, title}...], own: this agency's fingerprint; problem, removed, step: none, calling, review, agreed, done or
+   failed; title}. */
+VERB(ASK_INVITE, "join", "join", TABLE(ask_join), BY_LOGIN | BY_ANALYSTS, NEEDS(JOIN) | WIDENS | OWN_ROW, joining_ask_begin)
+VERB(ASK_INVITE, "join-show", "join show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(JOIN), joining_ask_show)
+VERB(ASK_INVITE, "join-accept", "join accept", TABLE(ask_join_accept), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(JOIN) | WIDENS, joining_ask_accept)
+VERB(ASK_INVITE, "join-end", "join end", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(JOIN), joining_ask_end)
 /* Introduces one partner to several others, and them to it. Reply: [number of agencies]. */
 VERB(ASK_INVITE, "introduce", "introduce", TABLE(ask_introduce), BY_LOGIN, CHANGES | NAME | DISCLOSES, introduction_ask_send)
 /* Lists the agencies that partners introduced and that wait to be accepted. Reply: a document {introductions: [{agency, card,
@@ -158,6 +166,20 @@ struct ask_invite {
     struct schema_list partners;
 };
 SCHEMA_FOR(ask_invite);
+
+/* `as`: our local name for the inviting agency; empty: the name that it gives itself. */
+struct ask_join {
+    struct bytes code;
+    struct bytes as;
+};
+SCHEMA_FOR(ask_join);
+
+/* `fingerprint`: of the agency that the person has reviewed. `alone`: do not pin the agencies that it introduces. */
+struct ask_join_accept {
+    struct bytes fingerprint;
+    bool alone;
+};
+SCHEMA_FOR(ask_join_accept);
 
 struct ask_introduce {
     struct bytes agency;

@@ -1,5 +1,6 @@
 #include "node/engine/engine.h"
 #include "node/engine/trust/invitations.h"
+#include "node/engine/trust/joining.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/policy/principals.h"
@@ -53,6 +54,10 @@ static void link_down(struct engine *engine, uint32_t number, struct bytes reaso
 void engine_on_net(struct engine *engine, const struct frame *frame) {
     struct event event = {0};
     struct cursor cursor = cursor_of(frame->body);
+    if (frame->tag & JOINING_LINK) {
+        joining_on_frame(engine, frame);
+        return;
+    }
     switch (frame->type) {
     case FRAME_NET_UP:
         event.kind = EVENT_LINK_UP;
@@ -143,6 +148,7 @@ static void net_restarted(struct engine *engine) {
     const uint8_t(*keys)[CURVE_KEY_BYTES] = gossip_allowed(engine->gossip, &count);
     engine_to_net(engine, FRAME_NET_ALLOW, 0, bytes_of(keys, count * CURVE_KEY_BYTES));
     invitation_net_restarted(engine);
+    joining_net_restarted(engine);
 }
 
 static void on_resolved(struct engine *engine, const struct frame *frame) {
@@ -184,7 +190,7 @@ void engine_on_parent(struct engine *engine, const struct frame *frame) {
     case FRAME_STOP: engine->stopping = true; break;
     case FRAME_RESTARTS: on_restarts(engine, frame->body); break;
     case FRAME_RELOADED: hooks_reloaded(engine, frame); break;
-    case FRAME_RESOLVED: on_resolved(engine, frame); break;
+    case FRAME_RESOLVED: (frame->tag & JOINING_LINK ? joining_on_frame : on_resolved)(engine, frame); break;
     case FRAME_HOOKS: principals_hooks(engine, frame->body); break;
     case FRAME_LOGIN: server_login(engine, frame); break;
     case FRAME_PEER:

@@ -30,6 +30,7 @@
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
 #include "node/engine/trust/invitations.h"
+#include "node/engine/trust/joining.h"
 #include "node/engine/trust/preshared_ask.h"
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/matters/matters.h"
@@ -427,6 +428,7 @@ static const struct module list[] = {
      .work = introductions_work,
      .matters = introductions_matters},
     {.name = "invitation", LATE_STATE(invitation), .work = invitation_work, .free = invitation_free, .matters = invitation_matters},
+    {.name = "joining", STATE(joining), .work = joining_work, .free = joining_free},
     {.name = "questions to other nodes",
      LATE_STATE(questions),
      .load = questions_load,

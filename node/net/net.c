@@ -50,7 +50,8 @@ static void engine_frame(struct net *net, const struct frame *frame) {
         net->listed = true;
         net_links_review(net);
         break;
-    case FRAME_NET_DIAL: net_dial(net, frame->tag, frame->body); break;
+    case FRAME_NET_DIAL:
+    case FRAME_NET_JOIN: net_dial(net, frame->tag, frame->body, frame->type == FRAME_NET_JOIN); break;
     case FRAME_NET_SEND:
         link = net_link_by_number(net, frame->tag);
         if (link != NULL) net_send(net, link, frame->body);

@@ -24,7 +24,8 @@ static bool address_good(const struct net *net, struct bytes endpoint, unsigned 
 
 /* Null, or the reason why no attempt could be started. */
 static const char *socket_connect(struct net *net, struct net_link *link, const char *endpoint) {
-    if (curve_socket_dealer(&link->socket, &net_limits, net->curve, net->curve + CURVE_KEY_BYTES, link->key) != OK ||
+    const uint8_t *curve = link->guest ? link->guest_curve : net->curve;
+    if (curve_socket_dealer(&link->socket, &net_limits, curve, curve + CURVE_KEY_BYTES, link->key) != OK ||
         curve_socket_monitor(&link->monitor, &link->socket) != OK)
         return "no socket could be created";
     return zmq_connect(link->socket.handle, endpoint) == 0 ? NULL : zmq_strerror(errno);
@@ -37,12 +38,13 @@ static const char *tunnel_begin(struct net *net, struct net_link *link, struct b
     return link->tunnel != NULL ? NULL : "no socket could be created";
 }
 
-void net_dial(struct net *net, uint64_t number, struct bytes body) {
+void net_dial(struct net *net, uint64_t number, struct bytes body, bool guest) {
     if (number % 2 == 0 || net_link_by_number(net, number) != NULL) {
         log_warn("the engine dials with link number %llu, which is not free: ignored", (unsigned long long)number);
         return;
     }
     struct cursor cursor = cursor_of(body);
+    struct bytes guest_curve = cursor_take(&cursor, guest ? 2 * CURVE_KEY_BYTES : 0);
     struct bytes key = cursor_take(&cursor, CURVE_KEY_BYTES);
     unsigned vouched = cursor_u8(&cursor);
     struct bytes endpoint = cursor_take(&cursor, cursor.left);
@@ -62,6 +64,8 @@ void net_dial(struct net *net, uint64_t number, struct bytes body) {
         dial_refuse(net, number, reach_text(REACH_FULL));
         return;
     }
+    link->guest = guest;
+    if (guest) memcpy(link->guest_curve, guest_curve.data, guest_curve.size);
     memcpy(link->key, key.data, key.size);
     memcpy(link->endpoint, endpoint.data, endpoint.size);
     link->deadline_ms = clock_monotonic_ms() + NET_DIAL_MS;

@@ -1,5 +1,6 @@
 /* net_link: the table of links: new, found, down, cut. */
 #include "node/net/net_state.h"
+#include "crypto/secret.h"
 #include "node/base/clock.h"
 
 #include <stdlib.h>
@@ -68,6 +69,7 @@ static void link_free(struct net *net, struct net_link *link) {
     }
     net->link_recent = net->link_inbound_recent = NULL;
     buf_free(&link->queue);
+    secret_wipe(link->guest_curve, sizeof link->guest_curve);
     free(link);
 }
 
@@ -106,7 +108,7 @@ void net_links_drop(struct net *net, const char *reason) {
 void net_links_review(struct net *net) {
     for (size_t i = net->link_count; i-- > 0;) {
         struct net_link *link = net->links[i];
-        if (!curve_zap_allowed(&net->door.zap, link->key)) net_link_cut(net, link, "its key may no longer connect");
+        if (!link->guest && !curve_zap_allowed(&net->door.zap, link->key)) net_link_cut(net, link, "its key may no longer connect");
     }
     /* An admitted peer that has sent nothing yet has no link to check, so all such peers must reconnect. */
     curve_guard_cut_strangers(&net->door.guard);

@@ -36,6 +36,8 @@ struct net_link {
     struct curve_origin origin; /* every message must be of the same */
 
     /* outbound */
+    bool guest; /* of an invitation: it has these keys instead of the node's, and needs no place in the list of allowed keys */
+    uint8_t guest_curve[2 * CURVE_KEY_BYTES];
     struct curve_socket socket, monitor;
     char endpoint[ENDPOINT_BYTES_MAX];
     struct tunnel *tunnel; /* through the proxy; null: the link is direct. `socket` is made once the tunnel is open */
@@ -110,7 +112,7 @@ void net_links_review(struct net *net);
 void net_links_closing(struct net *net);
 
 /* net_dial.c */
-void net_dial(struct net *net, uint64_t number, struct bytes body);
+void net_dial(struct net *net, uint64_t number, struct bytes body, bool guest);
 void net_dial_step(struct net *net, struct net_link *link, uint64_t now_ms); /* monitor events, deadline */
 
 /* net_send.c */

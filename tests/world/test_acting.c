@@ -58,6 +58,7 @@ static const struct {
     {RIGHT_CASES, ",case open,case close,case add,hit list,"},
     {RIGHT_HOLD, ",evidence hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,"},
+    {RIGHT_JOIN, ",join,join show,join accept,join end,"},
 };
 
 static unsigned right_listed(const struct request *request) {
@@ -121,7 +122,7 @@ static void test_second_factor(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);
     struct asker user;
-    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on");
+    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,join");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

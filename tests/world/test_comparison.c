@@ -26,7 +26,7 @@
 
 #define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
-#define EVERY_RIGHT "act,records,evidence,groups,pin,accounts,confirm"
+#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm"
 
 /* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, and the web
    and hook processes, which serve all their users. */
@@ -421,7 +421,7 @@ static size_t askers_open(const struct story *story, struct asker *out) {
 /* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c and
    test_console.c make them. */
 static bool administers(const struct request *request) {
-    const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_HOLD | RIGHT_PASS_ON;
+    const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_HOLD | RIGHT_PASS_ON;
     const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
     return changes || is(request, "invite show");
 }

@@ -140,7 +140,7 @@ const struct command cmd_user = {
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
         "answer), decide (permissions, quarantine, matters), act (these three), records (see own records), evidence, groups, pin\n"
         "(invite partners), accounts (users and tokens), confirm (as second person), cases (open them, add records, offer them),\n"
-        "hold (legal holds), pass-on (partners' objects), or none.\n"
+        "hold (legal holds), pass-on (partners' objects), join (by a partner's code), or none.\n"
         "`add` and `link` print a link that works once within three days; there the user chooses a passphrase. A session lasts\n"
         "twelve hours, or two hours without use. It survives a restart of the node, and ends when the user's passphrase changes.\n"
         "Users set up one-time codes in the console; a link does not replace them. For a lost device, `reset` takes away\n"

@@ -8,34 +8,21 @@
 #include "node/cmd/partners/newcomer.h"
 #include "node/cmd/cli/setup.h"
 #include "node/identity/card_text.h"
+#include "node/identity/guest.h"
 #include "node/identity/passphrase.h"
-#include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#define ANSWER_MS    20000
-#define LAST_WORD_MS 2000
 #define WAIT_SAID_MS 2000 /* time after which `comity join` prints that it is waiting for the inviting agency to accept */
 #define LINES_MAX    4    /* the most lines into which a mail program may have broken the code */
 
-/* A partner that the inviting agency introduces. */
-struct other {
-    struct card_file file;
-    char name[TRUST_NAME_BYTES_MAX + 1];
-};
-
 struct join {
-    struct other *others;
-    /* other_count: number of introduced agencies' cards kept in `others`. more: number of such cards that the inviting node
-       offers. */
-    uint32_t other_count, more;
     const struct invocation *invocation;
     struct guest_link line;
-    struct card_file own, host;
-    char name[TRUST_NAME_BYTES_MAX + 1];
+    struct guest guest;
     bool running;
     bool confirmed;                   /* the other side has acknowledged that it is pinned here */
     struct trust_admission admission; /* the check whether the inviting agency may be pinned */
@@ -77,65 +64,40 @@ static enum outcome answer_bad(struct join *join, const struct invitation_messag
 
 /* Connects and exchanges the cards. */
 static enum outcome cards_swap(struct join *join) {
-    struct invitation_message message = {.kind = INVITATION_CARD, .card = bytes_of_buf(&join->own.binary)};
+    struct invitation_message message = {.kind = INVITATION_CARD, .card = bytes_of_buf(&join->guest.own.binary)};
     enum err err = guest_link_open(&join->line);
     if (err != OK) return command_fail(join->invocation, OUTCOME_REFUSED, "%s", join->line.problem);
     err = guest_link_send(&join->line, &message);
-    if (err == OK) err = guest_link_receive(&join->line, &message, ANSWER_MS);
-    if (err != OK || message.kind != INVITATION_CARD) return answer_bad(join, &message, err);
-    join->more = message.more;
-    card_file_free(&join->host);
-    buf_put(&join->host.binary, message.card);
-    err = buf_result(&join->host.binary);
-    if (err == OK) err = card_read(&join->host.card, bytes_of_buf(&join->host.binary));
-    return err == OK ? OUTCOME_SUCCESS : answer_bad(join, &message, err);
+    if (err == OK) err = guest_link_receive(&join->line, &message, GUEST_ANSWER_MS);
+    if (err == OK && message.kind != INVITATION_REFUSED) err = guest_host_take(&join->guest, &message);
+    return err == OK && message.kind == INVITATION_CARD ? OUTCOME_SUCCESS : answer_bad(join, &message, err);
 }
 
-/* Checks whether an introduced agency may be pinned, under a local name that is still free, because two agencies may call
-   themselves the same. */
-static enum err other_admit(const struct join *join, struct other *other, struct trust_admission *out) {
-    *out = (struct trust_admission){
-        .dir = join->invocation->dir, .name = other->name, .file = &other->file, .own_id = join->own.card.agency.id};
-    snprintf(out->origin.introducers, sizeof out->origin.introducers, "%s", join->name);
-    enum err err = trust_name_for(out->dir, &other->file.card.agency, "", other->name);
-    return err == OK ? trust_admit(out) : err;
-}
-
-/* Takes the cards of the agencies that the other side introduces, except those that are pinned here or were removed. */
+/* Takes the cards of the agencies that the other side introduces. */
 static enum outcome others_take(struct join *join) {
+    struct guest *guest = &join->guest;
     struct trust_admission admission;
     struct invitation_message message;
-    join->others = command_has(join->invocation, "alone") ? NULL : calloc(join->more + 1, sizeof *join->others);
-    for (uint32_t i = 0; join->others && i < join->more; i++) {
-        struct other *other = &join->others[join->other_count];
-        enum err err = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_INTRODUCED, .more = i});
-        if (err == OK) err = guest_link_receive(&join->line, &message, ANSWER_MS);
-        if (err != OK || message.kind != INVITATION_INTRODUCED || message.more != i) return answer_bad(join, &message, err);
-        buf_put(&other->file.binary, message.card);
-        err = buf_result(&other->file.binary);
-        if (err == OK) err = card_read(&other->file.card, bytes_of_buf(&other->file.binary));
-        bool known = err == OK && (memcmp(other->file.card.agency.id, join->own.card.agency.id, AGENCY_ID_BYTES) == 0 ||
-                                   trust_name_of(join->invocation->dir, other->file.card.agency.id, other->name) != ERR_NOT_FOUND);
-        if (err == OK && !known && other_admit(join, other, &admission) == ERR_REVOKED) {
-            command_fail(join->invocation, OUTCOME_SUCCESS, "%s", admission.problem);
-            known = true;
-        }
-        if (err == OK && !known)
-            join->other_count++;
-        else
-            card_file_free(&other->file);
+    while (!command_has(join->invocation, "alone") && guest->heard < guest->offered) {
+        enum err err =
+            guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_INTRODUCED, .more = guest->heard});
+        if (err == OK) err = guest_link_receive(&join->line, &message, GUEST_ANSWER_MS);
+        if (err != OK || message.kind == INVITATION_REFUSED) return answer_bad(join, &message, err);
+        err = guest_other_take(guest, &message, &admission);
+        if (err == ERR_REVOKED) command_fail(join->invocation, OUTCOME_SUCCESS, "%s", admission.problem);
+        if (err != OK && err != ERR_REVOKED) return answer_bad(join, &message, err);
     }
     return OUTCOME_SUCCESS;
 }
 
 static void others_show(const struct join *join) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], safe[AGENCY_NAME_BYTES_MAX * 4 + 1];
-    if (join->other_count == 0) return;
-    fprintf(stderr, "\n%s introduces %u of its partners; they will be pinned as well, but not with --alone:\n", join->name,
-            (unsigned)join->other_count);
-    for (uint32_t i = 0; i < join->other_count; i++) {
-        agency_fingerprint(fingerprint, join->others[i].file.card.agency.id);
-        log_escape(safe, sizeof safe, bytes_of_text(join->others[i].file.card.agency.name));
+    if (join->guest.other_count == 0) return;
+    fprintf(stderr, "\n%s introduces %u of its partners; they will be pinned as well, but not with --alone:\n", join->guest.name,
+            (unsigned)join->guest.other_count);
+    for (uint32_t i = 0; i < join->guest.other_count; i++) {
+        agency_fingerprint(fingerprint, join->guest.others[i].file.card.agency.id);
+        log_escape(safe, sizeof safe, bytes_of_text(join->guest.others[i].file.card.agency.name));
         fprintf(stderr, "  %s  %s\n", fingerprint, safe);
     }
 }
@@ -143,9 +105,9 @@ static void others_show(const struct join *join) {
 static enum outcome others_pin(struct join *join) {
     const char *dir = join->invocation->dir;
     struct trust_admission admission;
-    for (uint32_t i = 0; i < join->other_count; i++) {
-        struct other *other = &join->others[i];
-        enum err err = other_admit(join, other, &admission);
+    for (uint32_t i = 0; i < join->guest.other_count; i++) {
+        struct guest_other *other = &join->guest.others[i];
+        enum err err = guest_other_admit(&join->guest, other, &admission);
         if (err == OK) err = trust_admitted_write(&admission);
         if (err != OK)
             return command_fail(join->invocation, OUTCOME_INTERNAL, "writing %s/trust: %s.\nTry the same code again", dir,
@@ -160,13 +122,11 @@ static enum outcome judge(struct join *join) {
     const struct invocation *invocation = join->invocation;
     const char *wanted = command_value(invocation, "as");
     const char *problem = join->admission.problem;
-    join->admission = (struct trust_admission){
-        .dir = invocation->dir, .name = join->name, .file = &join->host, .own_id = join->own.card.agency.id, .chosen = true};
-    enum err err = trust_name_for(invocation->dir, &join->host.card.agency, wanted ? wanted : "", join->name);
-    if (err == ERR_EXISTS) return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
-    if (err == OK) err = trust_admit(&join->admission);
-    if (join->admission.removed) newcomer_removed_note(invocation, join->name);
-    if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->name, problem);
+    const enum err err = guest_host_admit(&join->guest, wanted ? wanted : "", &join->admission);
+    if (err == ERR_EXISTS && !problem[0])
+        return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
+    if (join->admission.removed) newcomer_removed_note(invocation, join->guest.name);
+    if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->guest.name, problem);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
 }
@@ -180,7 +140,7 @@ static enum outcome agree(struct join *join) {
     for (;;) {
         err = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_AGREED});
         while (err == OK) {
-            err = guest_link_receive(&join->line, &message, said ? ANSWER_MS : WAIT_SAID_MS);
+            err = guest_link_receive(&join->line, &message, said ? GUEST_ANSWER_MS : WAIT_SAID_MS);
             if (err == OK && message.kind == INVITATION_AGREED) return OUTCOME_SUCCESS;
             if (err != ERR_TIMEOUT) break;
             if (clock_monotonic_ms() >= deadline_ms)
@@ -205,15 +165,15 @@ static enum outcome pin(struct join *join) {
     enum err err = trust_admitted_write(&join->admission);
     if (err != OK)
         return command_fail(invocation, OUTCOME_INTERNAL, "writing %s/trust/%s.card: %s.\nTry the same code again", invocation->dir,
-                            join->name, err_text(err));
-    enum outcome outcome = client_trust_reload(invocation, join->name, &join->running);
+                            join->guest.name, err_text(err));
+    enum outcome outcome = client_trust_reload(invocation, join->guest.name, &join->running);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = others_pin(join);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     /* Tell the inviting node that we have pinned it. Both agencies have pinned each other even if no answer comes; the invitation
        code then just stays valid until it expires. */
     join->confirmed = guest_link_send(&join->line, &(struct invitation_message){.kind = INVITATION_PINNED}) == OK &&
-                      guest_link_receive(&join->line, &message, LAST_WORD_MS) == OK;
+                      guest_link_receive(&join->line, &message, GUEST_LAST_WORD_MS) == OK;
     return OUTCOME_SUCCESS;
 }
 
@@ -223,36 +183,37 @@ static void done_print(struct join *join) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
         json_out_key(&json, "name");
-        json_out_text(&json, join->name);
+        json_out_text(&json, join->guest.name);
         json_out_key(&json, "introduced");
-        json_out_uint(&json, join->other_count);
+        json_out_uint(&json, join->guest.other_count);
         json_out_key(&json, "running");
         json_out_bool(&json, join->running);
-        card_json(&json, &join->host.card, clock_wall_ms());
+        card_json(&json, &join->guest.host.card, clock_wall_ms());
         json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
-        buf_put_format(&out, "%s and this agency have pinned each other%s.\n", join->name,
+        buf_put_format(&out, "%s and this agency have pinned each other%s.\n", join->guest.name,
                        join->running ? "" : "; the node applies it when it starts");
         if (!join->confirmed)
             buf_put_text(&out, "Its node has not confirmed that: `comity peers` shows whether the two are linked.\n");
-        if (join->other_count > 0)
+        if (join->guest.other_count > 0)
             buf_put_format(
                 &out,
                 "%u partner%s that it introduces %s pinned as well; whether they pin you is up to them: `comity peers` shows it.\n",
-                (unsigned)join->other_count, join->other_count == 1 ? "" : "s", join->other_count == 1 ? "is" : "are");
+                (unsigned)join->guest.other_count, join->guest.other_count == 1 ? "" : "s",
+                join->guest.other_count == 1 ? "is" : "are");
     }
     command_print_buf(&out);
     buf_free(&out);
 }
 
 static enum outcome run(const struct invocation *invocation) {
-    struct join join = {.invocation = invocation};
+    struct join join = {.invocation = invocation, .guest.dir = invocation->dir};
     struct invitation_code code;
     struct invitation_keys keys;
     struct config config;
     enum outcome outcome = code_get(invocation, &code);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.own);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &join.guest.own);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "yes") && !isatty(STDIN_FILENO))
         outcome = command_usage(invocation, "there is no terminal to ask on: --yes pins without asking");
@@ -263,16 +224,13 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) outcome = judge(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = others_take(&join);
         if (outcome == OUTCOME_SUCCESS) others_show(&join);
-        if (outcome == OUTCOME_SUCCESS) outcome = newcomer_confirm(invocation, &join.host.card, join.name);
+        if (outcome == OUTCOME_SUCCESS) outcome = newcomer_confirm(invocation, &join.guest.host.card, join.guest.name);
         if (outcome == OUTCOME_SUCCESS) outcome = agree(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = pin(&join);
         if (outcome == OUTCOME_SUCCESS) done_print(&join);
         guest_link_end(&join.line);
     }
-    for (uint32_t i = 0; i < join.other_count; i++) card_file_free(&join.others[i].file);
-    free(join.others);
-    card_file_free(&join.own);
-    card_file_free(&join.host);
+    guest_free(&join.guest);
     return outcome;
 }
 

@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "node/base/clock.h"
+#include "node/identity/guest.h"
 #include "node/net/net.h"
 #include "node/net/proxy.h"
 
@@ -12,9 +13,6 @@
 #define ADDRESSES_MAX 8
 #define CONNECT_MS    10000
 #define REACH_MS      1500
-/* connection attempts; the first always fails, and only shows the inviting node our address (node/net/net_invite.c) */
-#define TRIES_MAX    6
-#define TRY_PAUSE_MS 250
 
 void guest_link_start(struct guest_link *line, const struct invitation_code *code, const struct invitation_keys *keys,
                       const struct config *config) {
@@ -127,12 +125,12 @@ enum err guest_link_open(struct guest_link *line) {
     size_t count = resolve(line, endpoints);
     bool answered = false;
     for (size_t i = 0; i < count; i++) {
-        for (int tries = 0; tries < TRIES_MAX; tries++) {
+        for (int tries = 0; tries < GUEST_TRIES_MAX; tries++) {
             enum attempt result = attempt(line, endpoints[i]);
             if (result == ATTEMPT_UP) return OK;
             if (result == ATTEMPT_SILENT) break;
             answered = true;
-            zclock_sleep(TRY_PAUSE_MS);
+            zclock_sleep(GUEST_TRY_PAUSE_MS);
         }
     }
     line_close(line);

@@ -201,7 +201,7 @@ static enum err accept(struct engine *engine, const struct client *client, struc
     snprintf(origin.introducers, sizeof origin.introducers, "%s", newcomer->names);
     enum err err = trust_name_for(engine->settings.dir, &newcomer->file.card.agency, wanted, name);
     if (err == ERR_EXISTS) snprintf(problem, TRUST_PROBLEM_MAX, "another agency is pinned as %s", wanted);
-    return err == OK ? pin_card(engine, client, name, &newcomer->file, &origin, problem) : err;
+    return err == OK ? pin_card(engine, (struct pinner){.client = client}, name, &newcomer->file, &origin, problem) : err;
 }
 
 void introductions_work(struct engine *engine) {

@@ -122,7 +122,8 @@ static void go_on(struct engine *engine) {
     char problem[TRUST_PROBLEM_MAX];
     if (!invitation->accepted || !invitation->agreed) return;
     if (!invitation->pinned) {
-        enum err err = pin_card(engine, NULL, invitation->name, &invitation->guest, &(struct trust_origin){0}, problem);
+        const struct pinner pinner = {.by = invitation->by};
+        enum err err = pin_card(engine, pinner, invitation->name, &invitation->guest, &(struct trust_origin){0}, problem);
         if (err != OK) {
             engine_notice(engine, "%s used an invitation and cannot be pinned: %s", invitation->name, problem);
             end(engine, "the node that invited you cannot pin your card");

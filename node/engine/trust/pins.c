@@ -6,13 +6,12 @@
 #include "node/engine/trust/trust.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/sharing/origins.h"
-#include "node/engine/trust/invitations.h"
 #include "node/identity/trust_admission.h"
 
 #include <stdio.h>
 #include <string.h>
 
-enum err pin_card(struct engine *engine, const struct client *client, const char *name, const struct card_file *file,
+enum err pin_card(struct engine *engine, struct pinner pinner, const char *name, const struct card_file *file,
                   const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) {
     struct trust_admission admission = {.dir = engine->settings.dir,
                                         .name = name,
@@ -32,10 +31,10 @@ enum err pin_card(struct engine *engine, const struct client *client, const char
         return err;
     }
     trust_changed(engine, name);
-    if (client) origins_asked_by(engine, ACCESS_PIN, client);
-    if (!client) origins_asked(engine, ACCESS_PIN, origin->by_policy ? "the policy file" : invitation_of(engine)->by);
-    snprintf(about, sizeof about, "%.64s%s%.76s", name, origin->introducers[0] ? ", introduced by " : ", invited",
-             origin->introducers);
-    ledger_act(engine, NULL, client, "trust", about);
+    if (pinner.client) origins_asked_by(engine, ACCESS_PIN, pinner.client);
+    if (!pinner.client) origins_asked(engine, ACCESS_PIN, pinner.by ? pinner.by : "the policy file");
+    const char *how = origin->introducers[0] ? ", introduced by " : pinner.guest ? ", by its code" : ", invited";
+    snprintf(about, sizeof about, "%.64s%s%.76s", name, how, origin->introducers);
+    ledger_act(engine, NULL, pinner.client, "trust", about);
     return OK;
 }

@@ -1,5 +1,6 @@
 /* pins: the running node pins a card itself after a person or the policy has accepted it: the card of an invited agency
-   (invitations.h), or of an agency that partners introduce. Commands write DIR/trust themselves and then request a reload. */
+   (invitations.h), of an inviting one (joining.h), or of one that partners introduce. Commands write DIR/trust themselves and then
+   request a reload. */
 #ifndef NODE_PINS_H
 #define NODE_PINS_H
 
@@ -8,9 +9,15 @@
 struct engine;
 struct client;
 
-/* Pins the card as NAME, on disk and in the core. Writes a ledger row that names the introducers; without any, the agency was
-   invited. `client` null: the node acts by itself. On an error, `problem` contains a message for the operator. */
-enum err pin_card(struct engine *engine, const struct client *client, const char *name, const struct card_file *file,
+struct pinner {
+    const struct client *client; /* null: the node acts by itself */
+    const char *by;              /* then: who accepted the agency earlier; null: the policy file */
+    bool guest;                  /* this agency is the invited one */
+};
+
+/* Pins the card as NAME, on disk and in the core. Writes a ledger row that names the introducers; without any, there was an
+   invitation. On an error, `problem` contains a message for the operator. */
+enum err pin_card(struct engine *engine, struct pinner pinner, const char *name, const struct card_file *file,
                   const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) MUST_USE;
 
 #endif

@@ -3,8 +3,10 @@
 import functools
 import glob
 import http.server
+import json
 import os
 import re
+import signal
 import subprocess
 import sys
 import threading
@@ -14,7 +16,7 @@ sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 import providers
 import web
-from browser import HOSTILE, PASSPHRASE, Browser
+from browser import HOSTILE, PASSPHRASE, Asker, Browser
 from lib import COMITY, check, check_equal, indicator, main, must, story
 from one_time_codes import Phone
 
@@ -93,9 +95,9 @@ def invitation(page, place, node):
     page.sees("Give the address")
     page.fill("This node's address", "127.0.0.1:%d" % node.port)
     page.click("Make the code")
-    words = handed(page)[0].split()
+    code = handed(page)[0]
     page.judge("invite")
-    joining = subprocess.Popen([COMITY, *words[1:], "--yes", "--dir", guest.dir], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+    joining = subprocess.Popen([COMITY, "join", code, "--yes", "--dir", guest.dir], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
     try:
         page.sees("An agency has used the code", "agency.d", guest.fingerprint())
         check(b"customs" not in node("trust", "list").out, "nothing is pinned before a person has seen who came")
@@ -268,6 +270,60 @@ def agency(place):
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
     finally:
         page.close()
+
+
+@story
+def joins(place):
+    """Partners, Join by a code, Call the partner, Pin this agency. The inviting agency introduces a partner of its own."""
+    host, other = place.node("host.example", relayed=False), place.node("other.example")
+    host.trust(other)
+    place.kills = True
+    node = place.node("new.example")
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    place.start(host, node, link=False)
+    must(lambda: web.listens(node), 20, "the web process listens", node.log_tail)
+    spent = host("invite", "--json").value["code"]
+    host("invite", "end")
+    code = host("invite", "--introduce", "all", "--json").value["code"]
+    anybody = Asker(node).enter("paul", "operator", "--may", "act,pin,accounts")
+    check_equal(anybody("do", request="join", body=json.dumps({"code": code}))[0], 403, "joining is a right of its own")
+    page = Browser()
+    try:
+        page.enter(node, "olga", "analyst", "--may", "join")
+        page.go("Partners")
+        page.click("Join by a code")
+        page.fill("The code", code[:-1])
+        page.click("Call the partner")
+        page.sees("Check the code")
+        page.fill("The code", spent)
+        page.click("Call the partner")
+        page.sees("nothing was pinned", "does not know this code")
+        page.judge("join-failed")
+        page.click("Join by a code")
+        page.fill("The code", "comity join " + code.lower())
+        page.fill("Your name for the partner", "police")
+        page.click("Call the partner")
+        page.sees("This agency invites you", host.fingerprint(), other.fingerprint(), node.fingerprint())
+        page.judge("join-review")
+        olga = Asker(node, {each["name"]: each["value"] for each in page.driver.get_cookies()})
+        wrong = json.dumps({"fingerprint": other.fingerprint()})
+        check_equal(olga("do", request="join accept", body=wrong)[0], 404, "only the agency that was shown can be accepted")
+        os.kill(node.pid_of("net"), signal.SIGKILL)
+        page.click("Pin this agency")
+        page.sees("Waiting for the partner")
+        must(lambda: host("invite", "show", "--json").value["agreed"], 20, "the acceptance outlasts a broken connection", page.text)
+        check("police" not in node("trust", "list").text, "nothing is pinned before the other side accepts")
+        check_equal(host("invite", "accept", "--yes").code, 0, "it accepts")
+        page.sees("police and this agency have pinned each other", "One partner that it introduces", "other.example")
+        check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
+    finally:
+        page.close()
+    check(re.search(r"partner\s+police.*user olga", node("grant", "list").text), "the pin is recorded under her name",
+          lambda: node("grant", "list"))
+    check("introduced by police" in node("trust", "list").text, "the other one rests on the host's word", lambda: node("trust", "list"))
+    host.publish_good([indicator("welcome.example")], "TLP:GREEN", [node])
+    must(lambda: node.finds("welcome.example"), 30, "the new partner's objects arrive", node.log_tail)
 
 
 @story

@@ -21,6 +21,7 @@ words({
   "agency.right.evidence": ["export evidence", "Beweise exportieren"],
   "agency.right.groups": ["manage groups", "Gruppen verwalten"],
   "agency.right.pin": ["invite partners", "Partner einladen"],
+  "agency.right.join": ["join by a partner's code", "mit dem Code eines Partners beitreten"],
   "agency.right.accounts": ["manage users and tools", "Konten und Werkzeuge verwalten"],
   "agency.right.confirm": ["confirm as second person", "als zweite Person bestätigen"],
   "agency.right.cases": ["keep cases", "Vorgänge führen"],

@@ -23,7 +23,7 @@ async function make(reload) {
   if (await dialog(t("invite.make"), fields, t("invite.make.go"), (values) => send("invite", values))) await reload();
 }
 
-const identity = (title, name, fingerprint) => [
+export const identity = (title, name, fingerprint) => [
   facts([
     [t("invite.calls"), foreign(title, 120)],
     [t("invite.pinned.as"), foreign(name)],
@@ -37,7 +37,8 @@ function open_card(invitation, reload) {
   const steps = !invitation.name
     ? [
         el("h2", {}, t("invite.open")),
-        invitation.code ? handover(t("invite.types"), "comity join " + invitation.code) : null,
+        invitation.code ? handover(t("invite.types"), invitation.code) : null,
+        el("p", {}, t("invite.where")),
         el("p", { class: "quiet" }, sentence("invite.waits", { when: when(invitation.ends) })),
         el("div", { class: "buttons" }, end),
       ]
@@ -63,11 +64,11 @@ function introduced_card(each, reload) {
   );
 }
 
-// Follows an open invitation, and shows the page anew when the other side has moved.
-function follow(invitation, { signal, reload }) {
+/** Shows the page anew when one of these keys of an exchange's state has changed: the other side has moved. */
+export function follow(look, state, keys, { signal, reload }) {
   const timer = setInterval(async () => {
-    const now = await state_of(signal).catch(() => invitation);
-    if (signal.aborted || ["open", "name", "accepted"].every((key) => now[key] === invitation[key])) return;
+    const now = await look().catch(() => state);
+    if (signal.aborted || keys.every((key) => now[key] === state[key])) return;
     await reload();
   }, LOOK_MS);
   signal.addEventListener("abort", () => clearInterval(timer));
@@ -76,7 +77,7 @@ function follow(invitation, { signal, reload }) {
 /** The button for the page's head, and cards for what is under way. @param {import("./app.js").Page} page */
 export async function invitations(page) {
   const [invitation, { documents }] = await Promise.all([state_of(page.signal), request("introduced", {}, page.signal)]);
-  if (invitation.open) follow(invitation, page);
+  if (invitation.open) follow(() => state_of(page.signal), invitation, ["open", "name", "accepted"], page);
   else if (awaited && invitation.used) toast(t("invite.done", { name: plain(invitation.name) }));
   else if (awaited) toast(t("invite.failed", { text: plain(invitation.problem) }));
   awaited = invitation.open;

@@ -4,6 +4,7 @@ import { may, request, told } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";
 import { invitations } from "./invite.js";
+import { joining } from "./join.js";
 import {
   address,
   badge,
@@ -216,9 +217,10 @@ function fetched(lists) {
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, signal, user } = page;
-  const [partners, invite, sources] = await Promise.all([
+  const [partners, invite, join, sources] = await Promise.all([
     load(signal),
     may("pin") ? invitations(page) : null,
+    may("join") ? joining(page) : null,
     is_officer(user) ? told("fetch list", {}, signal) : null,
   ]);
   const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
@@ -232,11 +234,12 @@ export async function show(page) {
     head(
       t("page.partners"),
       partners.length > 0 ? el("span", { class: "quiet" }, linked) : null,
-      el("div", { class: "buttons" }, invite?.button),
+      el("div", { class: "buttons" }, join?.button, invite?.button),
     ),
     invite?.cards,
+    join?.cards,
     partners.length === 0
-      ? empty(t("partners.none"), invite ? t("partners.none.invite") : t("partners.none.ask"))
+      ? empty(t("partners.none"), t(invite ? "partners.none.invite" : join ? "partners.none.join" : "partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
     sources && fetched(sources.lists),
   );

@@ -1,4 +1,4 @@
-// The words of partners.js and invite.js, in English and German.
+// The words of partners.js, invite.js and join.js, in English and German.
 import { words } from "./words.js";
 
 words({
@@ -52,10 +52,14 @@ words({
   "invite.address": ["This node's address for the partner", "Adresse dieses Knotens für den Partner"],
   "invite.address.note": ["HOST:PORT. Empty: as the node is configured.", "HOST:PORT. Leer: wie im Knoten eingestellt."],
   "invite.open": ["An invitation is open", "Eine Einladung ist offen"],
-  "invite.types": ["Your partner types this on its node", "Das tippt Ihr Partner an seinem Knoten ein"],
+  "invite.types": ["The code for your partner", "Der Code für Ihren Partner"],
+  "invite.where": [
+    "Your partner enters it under Partners, Join by a code, or after the command comity join.",
+    "Ihr Partner gibt ihn unter Partner, Mit Code beitreten ein, oder nach dem Befehl comity join.",
+  ],
   "invite.waits": [
     "Read it out over the telephone, or send it privately. It is valid until {when}. This page shows who uses it.",
-    "Lesen Sie es am Telefon vor oder senden Sie es vertraulich. Es gilt bis {when}. Diese Seite zeigt, wer es benutzt.",
+    "Lesen Sie ihn am Telefon vor oder senden Sie ihn vertraulich. Er gilt bis {when}. Diese Seite zeigt, wer ihn benutzt.",
   ],
   "invite.end": ["Withdraw the invitation", "Einladung zurückziehen"],
   "invite.came": ["An agency has used the code", "Eine Behörde hat den Code benutzt"],
@@ -82,6 +86,46 @@ words({
     "Give the address at which the partner reaches this node, as HOST:PORT.",
     "Geben Sie die Adresse an, unter der der Partner diesen Knoten erreicht, als HOST:PORT.",
   ],
+  "partners.none.join": ["Ask a partner for an invitation code.", "Bitten Sie einen Partner um einen Einladungscode."],
+  "join.begin": ["Join by a code", "Mit Code beitreten"],
+  "join.go": ["Call the partner", "Partner anwählen"],
+  "join.how": [
+    "This node calls the address in the code and sends this agency's card. Nothing is pinned until you have seen who answers.",
+    "Der Knoten sendet die Karte dieser Behörde an die Adresse im Code. Eingetragen wird erst, wenn Sie sehen, wer antwortet.",
+  ],
+  "join.code": ["The code that your partner gave you", "Der Code, den Ihnen Ihr Partner gegeben hat"],
+  "join.like": ["It looks like node.cert.example/XXXX-…-XX.", "Er sieht aus wie node.cert.example/XXXX-…-XX."],
+  "join.calling": ["Calling {address} …", "{address} wird angewählt …"],
+  "join.came": ["This agency invites you", "Diese Behörde lädt Sie ein"],
+  "join.own": ["Your own fingerprint, to read to your partner", "Ihr eigener Fingerabdruck, zum Vorlesen für den Partner"],
+  "join.removed": ["It was a partner before, and was removed here.", "Sie war schon einmal Partner und wurde hier entfernt."],
+  "join.others": [
+    ["Also pin the partner that it introduces, on its word", "Also pin the {count} partners that it introduces, on its word"],
+    ["Auf ihr Wort auch den vorgestellten Partner eintragen", "Auf ihr Wort auch die {count} vorgestellten Partner eintragen"],
+  ],
+  "join.introduced": [
+    ["One partner that it introduces is pinned too.", "{count} partners that it introduces are pinned too."],
+    ["Ein vorgestellter Partner ist ebenfalls eingetragen.", "{count} vorgestellte Partner sind ebenfalls eingetragen."],
+  ],
+  "join.failed": ["Joining {address} failed; nothing was pinned", "Beitritt bei {address} gescheitert; nichts wurde eingetragen"],
+  "join.cause.code": [
+    "Compare the code with your partner's, character by character, or ask for a new one.",
+    "Vergleichen Sie den Code Zeichen für Zeichen mit dem Ihres Partners, oder bitten Sie um einen neuen.",
+  ],
+  "join.cause.unreached": [
+    "Is the address before the slash right, and is your partner's node running?",
+    "Stimmt die Adresse vor dem Schrägstrich, und läuft der Knoten Ihres Partners?",
+  ],
+  "join.cause.address": [
+    "An operator has to use this code at the command line.",
+    "Diesen Code muss ein Betreiber an der Kommandozeile verwenden.",
+  ],
+  "join.cause.refused": ["The other side refused:", "Die Gegenseite hat abgelehnt:"],
+  "join.cause.expired": ["The hour is over. Ask for a new code.", "Die Stunde ist um. Bitten Sie um einen neuen Code."],
+  "join.cause.other": ["This node says:", "Dieser Knoten meldet:"],
+  "join.ERR_SYNTAX": ["Check the code: {text}", "Prüfen Sie den Code: {text}"],
+  "join.ERR_BUSY": ["Another code is being used already.", "Es wird schon ein anderer Code verwendet."],
+  "join.ERR_NOT_FOUND": ["This is not open any more.", "Das ist nicht mehr offen."],
   "partners.few": ["too few reports to tell", "zu wenige Meldungen für ein Urteil"],
   "partners.lag": ["Lag", "Verzögerung"],
   "partners.standing": ["Standing", "Stellung"],
