@@ -8,17 +8,25 @@ s,\([a-z./]*/\)\{0\,1\}FILTER\.md,comity-filter(7),g
 s,\([a-z./]*/\)\{0\,1\}LIVE\.md,comity-live(7),g
 s,\([a-z./]*/\)\{0\,1\}CONSOLE\.md,comity-console(7),g
 s,\([a-z./]*/\)\{0\,1\}CONCEPTS\.md,comity-promises(7),g
+s,\([a-z./]*/\)\{0\,1\}concepts/[a-z-]*\.md,comity-promises(7),g
 s,\([a-z./]*/\)\{0\,1\}MONITOR\.md,comity-operations(8),g
+s,\([a-z./]*/\)\{0\,1\}monitor/[a-z-]*\.md,comity-operations(8),g
 s,\([a-z./]*/\)\{0\,1\}INSTALL\.md,comity-install(7),g
+s,\([a-z./]*/\)\{0\,1\}install/[a-z-]*\.md,comity-install(7),g
 s,\([a-z./]*/\)\{0\,1\}PUBLISH\.md,comity-publishing(7),g
+s,\([a-z./]*/\)\{0\,1\}publish/[a-z-]*\.md,comity-publishing(7),g
 s,\([a-z./]*/\)\{0\,1\}SEARCH\.md,comity-searching(7),g
+s,\([a-z./]*/\)\{0\,1\}search/[a-z-]*\.md,comity-searching(7),g
 s,\([a-z./]*/\)\{0\,1\}POLICE\.md,comity-police(7),g
 s,\([a-z./]*/\)\{0\,1\}GROUPS\.md,comity-groups(7),g
+s,\([a-z./]*/\)\{0\,1\}groups/[a-z-]*\.md,comity-groups(7),g
 s,\([a-z./]*/\)\{0\,1\}tools/hooks\.md,comity-hooks(5),g
 s,\([a-z./]*/\)\{0\,1\}tools/[a-z-]*\.md,comity-tools(7),g
 s,\([a-z./]*/\)\{0\,1\}TOOLS\.md,comity-tools(7),g
 s,\([a-z./]*/\)\{0\,1\}KEYS\.md,comity-keys(7),g
+s,\([a-z./]*/\)\{0\,1\}keys/[a-z-]*\.md,comity-keys(7),g
 s,\([a-z./]*/\)\{0\,1\}INCIDENTS\.md,comity-incidents(7),g
+s,\([a-z./]*/\)\{0\,1\}incidents/[a-z-]*\.md,comity-incidents(7),g
 s,\([a-z./]*/\)\{0\,1\}LAW\.md,comity-law(7),g
 s,\([a-z./]*/\)\{0\,1\}UPGRADES\.md,the page UPGRADES in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}SECURITY\.md,the threat model in /usr/share/doc/comity,g

@@ -28,6 +28,8 @@ function leave() { flush_text(); if (list) print ".El"; list = "" }
 function enter(kind) { if (list == kind) return; leave(); print ".Bl -" kind " -width Ds"; list = kind; fresh = 0 }
 function paragraph() { leave(); if (!fresh) print ".Pp"; fresh = 0 }
 
+/^ +```/ && list { if (code) print ".Ed"; else { flush_text(); print ".Bd -literal -offset indent" } code = !code; next } # in a list's item
+code && list { sub(/^ +/, "") }
 /^```/ { if (code) { print ".Ed"; code = 0; blank = 1; fresh = 0 } else { leave(); print ".Bd -literal -offset indent"; code = 1 } next }
 code { gsub(/\\/, "\\e"); gsub(/-/, "\\-"); if ($0 ~ /^[.']/) $0 = "\\&" $0; print; next }
 /^# / && !started { started = 1; fresh = 1; next }

@@ -238,7 +238,7 @@ def rules(_):
         check_equal(done.returncode, 0, "promtool %s" % " ".join(words), done.stdout.decode())
     with open(os.path.join(PROMETHEUS, "comity.rules.yml")) as file:
         alerts = re.findall(r"(?m)^ +- alert: (\w+)", file.read())
-    with open(os.path.join(ROOT, "deploy", "manual", "MONITOR.md")) as file:
+    with open(os.path.join(ROOT, "deploy", "manual", "monitor", "alerts.md")) as file:
         manual = file.read()
     check_equal([each for each in alerts if "| `%s` |" % each not in manual], [], "each of %d alerts is in the manual" % len(alerts))
     check_equal([each for each in re.findall(r"`(Comity[A-Z]\w+)`", manual) if each not in alerts], [], "which names no others")

@@ -138,7 +138,7 @@ for script in tests/mutants/*_mutants.py; do
 done >"$found"
 verdict "planted bugs name code that stands exactly once"
 
-/usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md >"$found" 2>&1
+/usr/bin/python3 -B tests/rules/named_tests.py deploy/manual/*.md deploy/manual/*/*.md >"$found" 2>&1
 verdict "the tests that the manual names exist"
 
 files '*' | xargs -r grep -HnoIE '\b[A-Z][A-Z0-9]+\.md\b' | while IFS=: read -r file line page; do

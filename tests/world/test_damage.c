@@ -185,7 +185,7 @@ static void key_renew(struct world *world, struct tally *tally) {
     tally->new_keys++;
 }
 
-/* INCIDENTS.md, "The store is damaged". */
+/* deploy/manual/incidents/damage.md. */
 static void repair(struct world *world, struct tally *tally) {
     world_stop(world, A);
     int code = world_ask(world, A, "rebuild --quiet");

@@ -1,5 +1,5 @@
 # An agreement between two agencies: cert.b may get indicators and malware for the defence of networks, and gives indicators back.
-# `comity agreement propose agreement.yaml` signs it and sends it to the other party; GROUPS.md describes each line.
+# `comity agreement propose agreement.yaml` signs it and sends it to the other party; comity-agreement(5) describes each line.
 agreement: "Exchange of threat indicators between CERT A and CERT B, 2026"
 parties: [self, cert.b]
 from: 2026-01-01T00:00:00Z

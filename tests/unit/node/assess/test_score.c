@@ -31,7 +31,7 @@ static void test_manual(void **state) {
     (void)state;
     char line[256];
     unsigned rows = 0;
-    FILE *manual = fopen("deploy/manual/SEARCH.md", "r");
+    FILE *manual = fopen("deploy/manual/search/score.md", "r");
     assert_non_null(manual);
     while (fgets(line, sizeof line, manual)) {
         char *cells[6] = {NULL}, *rest = line;
