@@ -65,7 +65,8 @@ struct name_sounds {
 void name_sounds(struct name_sounds *out, const struct name_word *word);
 
 /* The keys of a whole name: the sounds of any two of its words, in a fixed order ("KTP MHMT"); of a single word, its own. Visits
-   each once: first up to 32 of its own letters, then those of other spellings, then those of name_read_former. */
+   each once: first up to 32 of its own letters, then those of other spellings, of name_read_former, and of words that the Arabic
+   article joins. */
 #define NAME_KEYS_MAX  56
 #define NAME_KEY_BYTES (2 * NAME_SOUND_BYTES)
 typedef void name_key_visit(void *context, const char *key);

@@ -329,6 +329,77 @@ static void pairs_add(struct keys *keys, const struct unit *units, size_t count,
                     if (rank - i < readings_of(b, respelled)) key_add(keys, a->sounds.list[i], b->sounds.list[rank - i]);
 }
 
+/* --- words that the Arabic article joins --- */
+
+#define COMPOUND_UNITS_MAX 2
+#define SUN_LETTERS        "tdrzsn" /* before these the article's l is not spoken: "Nur al-Din", "Nureddin" */
+
+/* Is this the article, as a word of its own before `next`: "al", or "ur" before "Rahman"? */
+static bool article_alone(const char *word, size_t size, const struct name_word *next) {
+    const bool assimilated = size > 1 && strchr(SUN_LETTERS, word[1]) && begins(next->latin, word + 1);
+    return size > 1 && size < 4 && vowel(word[0]) && (assimilated || strcmp(word + 1, "l") == 0);
+}
+
+/* Takes the article off the one of two neighbours that has it: "Nurul Islam", "نور الإسلام". False: neither has. */
+static bool article_off(struct name_word *first, struct name_word *second) {
+    if (second->script == LATIN_ABJAD && second->size > 3 && begins(second->latin, "al")) {
+        second->size -= 2;
+        memmove(second->latin, second->latin + 2, second->size + 1);
+        return true;
+    }
+    if (first->script != LATIN_PLAIN || first->size < 4 || !strchr("uo", first->latin[first->size - 2])) return false;
+    if (!article_alone(first->latin + first->size - 2, 2, second)) return false;
+    first->latin[--first->size] = 0;
+    return true;
+}
+
+/* The sounds of two words that are written as one, with the article between them. */
+static void compound_sounds(struct name_sounds *out, const struct name_word *first, const struct name_word *second) {
+    /* A y adds no consonant, and keeps its neighbours from being read as one. */
+    static const struct name_word links[] = {{.latin = "l", .size = 1}, {.latin = "y", .size = 1}};
+    out->count = 0;
+    for (size_t i = 0; i < (strchr(SUN_LETTERS, second->latin[0]) ? 2 : 1); i++) {
+        const struct name_word front = name_word_joined(first, &links[i]);
+        struct name_word whole = name_word_joined(&front, second);
+        char room[NAME_SOUND_BYTES];
+        whole.script = LATIN_ABJAD;
+        const unsigned ambiguous = reading_write(room, &whole, 0);
+        for (unsigned choices = 0; choices < 1u << MIN(ambiguous, 2); choices++) reading_add(out, &whole, choices);
+    }
+    out->own = out->count;
+}
+
+/* Reads the name with one unit for any two words that the article joins: "Dhu al-Faqar" is "Zulfiqar". Returns the number of units;
+   0: it joins none, or the name is so long that its other words meet anyway. */
+static size_t compounds_of(struct unit units[static COMPOUND_UNITS_MAX], struct bytes text) {
+    struct name_word last = {.size = 0}, word, next;
+    size_t count = 0;
+    bool joined = false, article = false;
+    for (bool more = name_word_next(&next, &text); more;) {
+        word = next;
+        more = name_word_next(&next, &text);
+        if (more && word.script == LATIN_PLAIN && article_alone(word.latin, word.size, &next)) {
+            article = true;
+            continue;
+        }
+        if (name_word_minor(&word)) continue;
+        if (last.size > 0 && word.script != LATIN_NONE && (article || article_off(&last, &word))) {
+            compound_sounds(&units[count - 1].sounds, &last, &word);
+            last.size = 0;
+            joined = true;
+        } else {
+            if (count == COMPOUND_UNITS_MAX) return 0;
+            name_sounds(&units[count].sounds, &word);
+            units[count].words = 1u << count;
+            count++;
+            last = word;
+            if (word.script == LATIN_NONE) last.size = 0;
+        }
+        article = false;
+    }
+    return joined && count > 1 ? count : 0;
+}
+
 void name_keys(const struct name *name, name_key_visit *visit, void *context) {
     struct unit units[2 * NAME_WORDS_MAX];
     struct keys keys = {.most = OWN_KEYS_MAX};
@@ -341,5 +412,6 @@ void name_keys(const struct name *name, name_key_visit *visit, void *context) {
     if (respelled) pairs_add(&keys, units, count, true);
     keys.most = NAME_KEYS_MAX;
     if (name_read_former(&former, name)) pairs_add(&keys, units, units_of(units, &former), false);
+    if (name->count > 1) pairs_add(&keys, units, compounds_of(units, name->text), false);
     for (size_t i = 0; i < keys.count; i++) visit(context, keys.list[i]);
 }
