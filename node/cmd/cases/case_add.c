@@ -16,6 +16,7 @@
 #include "node/formats/stix/roles.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/left_out.h"
+#include "node/formats/text/passport.h"
 #include "node/engine/policy/policy_file.h"
 
 #include <errno.h>
@@ -158,17 +159,20 @@ static enum outcome object_begin(struct adding *adding, struct json_out *json, c
 }
 
 /* A person becomes an identity, and so does whoever owns a telephone, an account, a vehicle or a document. */
-static enum outcome identity_write(struct adding *adding, struct buf *out, const struct typed *typed) {
+static enum outcome identity_write(struct adding *adding, struct buf *out, const struct typed *typed, struct bytes value) {
     const struct particular *particular = &typed->particular;
     const bool person = particular->kind == PARTICULAR_PERSON;
     const unsigned born = person ? particular->born : 0;
     struct json_out json = json_out_of(out);
+    struct passport_zone zone;
     char date[16];
     enum outcome outcome = object_begin(adding, &json, "identity", bytes_of_buf(&typed->text));
     json_out_keys(&json, KEY("identity_class", person ? "individual" : "unknown"),
                   KEY("name", bytes_of_buf(person ? &typed->name : &typed->text)));
     snprintf(date, sizeof date, born % 10000 ? "%04u-%02u-%02u" : "%04u", born / 10000, born / 100 % 100, born % 100);
     if (born) own_object_text(&json, "x_date_of_birth", date);
+    if (person && passport_zone_find(&zone, value) && zone.document.size > 0)
+        json_out_keys(&json, KEY(person_fields[IDENTIFIER_DOCUMENT].own_property, zone.document));
     if (!person) own_object_text(&json, person_fields[particular->identifier.kind].own_property, particular->identifier.value);
     own_object_text(&json, "description", command_value(adding->invocation, "text"));
     json_out_object_end(&json);
@@ -186,7 +190,7 @@ static enum outcome value_add(struct adding *adding, const char *value) {
     adding->options.format = plain ? INTAKE_LIST : INTAKE_STIX;
     adding->marks.personal |= !plain;
     adding->options.marks = marks_empty(&adding->marks) ? NULL : &adding->marks;
-    if (outcome == OUTCOME_SUCCESS && !plain) outcome = identity_write(adding, &object, &typed);
+    if (outcome == OUTCOME_SUCCESS && !plain) outcome = identity_write(adding, &object, &typed, bytes_of_text(value));
     if (outcome == OUTCOME_SUCCESS) outcome = input_add(adding, -1, plain ? bytes_of_text(value) : bytes_of_buf(&object));
     if (outcome == OUTCOME_SUCCESS && typed.keyless)
         command_fail(adding->invocation, outcome, "note: %s is kept, but no partner's object can meet it: %s", value,

@@ -12,6 +12,7 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/text/passport.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/pasted.h"
 #include "node/formats/values/within.h"
@@ -197,6 +198,20 @@ static enum outcome search_one(struct search *search, const char *value) {
 
 /* --- pasted values --- */
 
+/* A travel document's machine-readable lines are two values, its holder and its number, if it has their lines. */
+static bool zone_split(const char *argument, struct buf *values) {
+    struct passport_zone zone;
+    const struct bytes text = bytes_of_text(argument);
+    if (text.size > PASSPORT_ZONE_BYTES || !passport_zone_find(&zone, text) || !zone.checked) return false;
+    if (zone.name.size > 0) buf_put_raw(values, argument, text.size + 1);
+    if (zone.document.size > 0) {
+        buf_put_text(values, "document:");
+        buf_put(values, zone.document);
+        buf_put_raw(values, "", 1);
+    }
+    return values->size > 0;
+}
+
 /* Appends the values of an argument, each with a zero byte behind it: the argument itself, unless it holds other values and no
    object has it as a whole, as one may have a command line. Words around a single value may be a person's name, and are searched
    too. */
@@ -204,6 +219,7 @@ static enum outcome pasted_split(struct search *search, const char *argument, st
     struct pasted pasted = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
     uint64_t count = 0;
+    if (zone_split(argument, values) && !values->failed) return OUTCOME_SUCCESS;
     values->failed |= pasted_read(&pasted, bytes_of_text(argument)) != OK;
     const bool line = !strchr(argument, '\n') && search_pack(search, bytes_of_text(argument));
     if (pasted.count > 0 && line) outcome = count_ask(search, &count);

@@ -3,6 +3,8 @@
 #include "node/formats/text/latin.h"
 #include "node/formats/text/wallet.h"
 
+#include <strings.h>
+
 #define GROUPS_MAX       10 /* most groups of characters in one identifier; an IBAN has nine at most */
 #define SHORT_GROUPS_MAX 4  /* most groups of characters in a licence plate or a document's number */
 #define GAP_MAX          3  /* signs between two groups of a telephone number: ") (" */
@@ -102,17 +104,29 @@ static const uint8_t *phones_look(const struct scan *scan, struct group group) {
     return international && count > 0 ? ends[whole ? count - 1 : 0] : NULL;
 }
 
+static bool iban_begins(const uint8_t *at) { return at[0] > '9' && at[1] > '9' && at[2] <= '9' && at[3] <= '9'; }
+
+/* Statements write a field's tag onto its IBAN: "?31DE89..." in MT940, "IBANDE89...". */
+static void tagged_iban_look(const struct scan *scan, struct group group) {
+    struct identifier_found found = {.cut = false};
+    const uint8_t *const at = group.at;
+    if (group.size < 17) return;
+    const bool numbered = at - scan->begin > 0 && at[-1] == '?' && at[0] <= '9' && at[1] <= '9';
+    const size_t tag = numbered ? 2 : strncasecmp((const char *)at, "iban", 4) == 0 ? 4 : 0;
+    if (tag > 0 && iban_begins(at + tag)) (void)tell(scan, &found, IDENTIFIER_IBAN, at + tag, group.end);
+}
+
 /* Reports the identifiers other than telephone numbers that begin with this group of characters. */
 static void codes_look(const struct scan *scan, struct group group) {
     struct identifier_found found;
     found.cut = false;
     const uint8_t *at = group.at;
-    const bool iban = (scan->kinds & IDENTIFIER_BIT(IDENTIFIER_IBAN)) && group.size >= 4 && at[0] > '9' && at[1] > '9' &&
-                      at[2] <= '9' && at[3] <= '9';
+    const bool iban = (scan->kinds & IDENTIFIER_BIT(IDENTIFIER_IBAN)) && group.size >= 4 && iban_begins(at);
     const bool brief = scan->kinds & (IDENTIFIER_BIT(IDENTIFIER_PLATE) | IDENTIFIER_BIT(IDENTIFIER_DOCUMENT));
     const size_t most = iban ? GROUPS_MAX : brief ? SHORT_GROUPS_MAX : 0;
     if (group.size >= WALLET_BYTES_MIN) (void)tell(scan, &found, IDENTIFIER_WALLET, at, group.end);
     if (group.size == 17 && group.digits > 0) (void)tell(scan, &found, IDENTIFIER_VIN, at, group.end);
+    if (!iban && (scan->kinds & IDENTIFIER_BIT(IDENTIFIER_IBAN))) tagged_iban_look(scan, group);
     for (size_t count = 0, size = 0, digits = 0; count < most && group.size > 0; count++) {
         size += group.size;
         digits += group.digits;

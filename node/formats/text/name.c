@@ -184,9 +184,18 @@ static bool number_follows(struct bytes words, struct bytes digits) {
     return digits.size == 6 && !(name_read(&name, words) && name.count > 1 && !name.words[name.count - 1].small);
 }
 
+/* Where the first digit of any script is; the text's size if it has none. */
+static size_t first_digit_at(struct bytes text) {
+    for (struct bytes rest = text; rest.size > 0;) {
+        const size_t at = text.size - rest.size;
+        const struct latin latin = latin_of(latin_next(&rest));
+        if (latin.text[0] >= '0' && latin.text[0] <= '9') return at;
+    }
+    return text.size;
+}
+
 bool name_split_birth(struct bytes text, struct bytes *name, uint32_t *born) {
     struct passport_zone zone;
-    size_t digit = 0;
     if (passport_zone_find(&zone, text) && zone.checked && zone.name.size > 0) {
         *name = zone.name;
         *born = zone.born;
@@ -195,7 +204,7 @@ bool name_split_birth(struct bytes text, struct bytes *name, uint32_t *born) {
     *name = blanks_off(text);
     *born = 0;
     text = signs_off(*name);
-    while (digit < text.size && (text.data[digit] < '0' || text.data[digit] > '9')) digit++;
+    const size_t digit = first_digit_at(text);
     if (digit == 0 || digit == text.size || signs_off(bytes_of(text.data, digit)).size == digit) return true;
     if (number_follows(lead_off(bytes_of(text.data, digit)), bytes_of(text.data + digit, text.size - digit))) return true;
     /* The date begins with its first digit, or with the month's name before it. */

@@ -36,6 +36,11 @@ uint32_t passport_digits(const uint8_t digits[static 6]) {
     return date % 10000 != 0 ? date : 0;
 }
 
+uint32_t passport_dotted(const uint8_t text[static 8]) {
+    const uint8_t digits[6] = {text[6], text[7], text[3], text[4], text[0], text[1]};
+    return text[2] == '.' && text[5] == '.' && digits_at(digits, digits + 6) == 6 ? passport_digits(digits) : 0;
+}
+
 /* --- machine-readable lines --- */
 
 /* Is the check digit behind these characters right? */
@@ -152,11 +157,13 @@ static uint32_t printed_read(struct bytes text) {
     return date_of(year_digits == 2 ? year_of(two_digits(at)) : 100 * two_digits(at) + two_digits(at + 2), month, day);
 }
 
+static bool no_day(const uint8_t digits[static 2]) { return two_digits(digits) > 31 || two_digits(digits) == 0; }
+
 uint32_t passport_date(struct bytes text) {
     struct passport_zone zone;
     if (text.size < 6) return 0;
-    if (text.size == 6 && digits_at(text.data, text.data + 6) == 6)
-        return two_digits(text.data) > 31 || two_digits(text.data) == 0 ? passport_digits(text.data) : 0;
+    if (text.size == 6 && digits_at(text.data, text.data + 6) == 6) return no_day(text.data) ? passport_digits(text.data) : 0;
+    if (text.size == 8 && passport_dotted(text.data) != 0) return no_day(text.data + 6) ? passport_dotted(text.data) : 0;
     if (passport_zone_find(&zone, text)) return zone.checked ? zone.born : 0;
     return printed_read(text);
 }

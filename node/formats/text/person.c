@@ -192,12 +192,24 @@ struct bytes person_excerpt(const struct person_wanted *wanted, struct bytes tex
     return bytes_of(from, (size_t)(until - from));
 }
 
+/* Do as many digits as a date has follow a name of several words? */
+static bool digits_follow_name(struct bytes text) {
+    struct name name;
+    size_t first = 0, digits = 0;
+    for (size_t i = 0; i < text.size; i++)
+        if (text.data[i] >= '0' && text.data[i] <= '9' && digits++ == 0) first = i;
+    return digits >= 6 && digits <= 8 && first > 0 && text.data[first - 1] == ' ' && name_read(&name, bytes_of(text.data, first)) &&
+           name.count > 1;
+}
+
 const char *person_caveat(const struct person_wanted *wanted) {
     struct bytes words;
     uint32_t born;
     if (!name_split_birth(wanted->value, &words, &born))
         return "the date can be read in two ways, so only this exact text was searched; write it as YYYY-MM-DD";
     if (identifier_mistyped(wanted->value)) return identifier_mistyped(wanted->value);
+    if (born == 0 && digits_follow_name(words))
+        return "the digits were not read as a date of birth, so no name was compared; write a date as YYYY-MM-DD";
     for (size_t i = 0; i < wanted->name_words; i++) {
         if (wanted->words[i].script == LATIN_NONE)
             return "this script has no Latin form here: the words were searched in any order, but only as they are written";

@@ -61,17 +61,36 @@ static void on_person(void *context, struct bytes term) {
     naming->found = naming->found || held(naming->line, term, LOGSCAN_SIMILAR_NAME);
 }
 
+/* Airlines write the title onto the given name: "EXAMPLE/ANNAMRS". False: the word has none. */
+static bool title_off(struct name_word *word, struct bytes line) {
+    static const char *const titles[] = {"mr", "mrs", "ms", "miss", "mstr"};
+    for (size_t i = 0; word->at > line.data && word->at[-1] == '/' && i < sizeof titles / sizeof *titles; i++) {
+        const size_t size = strlen(titles[i]);
+        if (word->size < size + 2 || strcmp(word->latin + word->size - size, titles[i]) != 0) continue;
+        word->size -= size;
+        word->latin[word->size] = 0;
+        return true;
+    }
+    return false;
+}
+
 /* Reports the first name in the text that is stored with this date of birth. `capitals`: only words with a capital count. */
 static void names_look(const struct logline *line, struct bytes text, uint32_t born, bool capitals) {
     struct naming naming = {.line = line};
     struct name window = {.count = 0};
     struct name_word word;
+    const struct bytes whole = text;
     while (!naming.found && name_word_next(&word, &text)) {
         if (strpbrk(word.latin, "0123456789") || (name_word_minor(&word) && (word.small || word.size == 1))) continue;
         if (capitals && word.small) continue;
         if (window.count == WINDOW_WORDS) memmove(window.words, window.words + 1, --window.count * sizeof word);
         window.words[window.count++] = word;
-        if (window.count > 1) term_persons(&window, born, on_person, &naming);
+        if (window.count == 1) continue;
+        window.text = bytes_of(window.words[0].at, (size_t)(text.data - window.words[0].at));
+        term_persons(&window, born, on_person, &naming);
+        if (!title_off(&window.words[window.count - 1], whole)) continue;
+        term_persons(&window, born, on_person, &naming);
+        window.words[window.count - 1] = word;
     }
 }
 
@@ -102,11 +121,14 @@ static bool born_held(const struct logline *line, uint32_t born) {
     return valueset_has(line->scan->set, VALUESET_BORN, bytes_of_text(digits));
 }
 
-/* Reads six digits that are a word or a cell as a passport's YYMMDD; 0: they are none. */
+/* Reads six digits that are a word or a cell as a passport's YYMMDD or DD.MM.YY; 0: they are none. */
 static uint32_t six_digits(const struct logline *line, const uint8_t *at) {
     static const char signs[] = " \t,;|\"";
     const uint8_t *const end = line->text.data + line->text.size;
-    if (end - at < 6 || (at > line->text.data && !strchr(signs, at[-1])) || (end - at > 6 && !strchr(signs, at[6]))) return 0;
+    const ptrdiff_t size = end - at >= 8 && at[2] == '.' ? 8 : 6;
+    if (end - at < size || (at > line->text.data && !strchr(signs, at[-1])) || (end - at > size && !strchr(signs, at[size])))
+        return 0;
+    if (size == 8) return passport_dotted(at);
     for (size_t i = 0; i < 6; i++)
         if (at[i] < '0' || at[i] > '9') return 0;
     return passport_digits(at);
@@ -129,7 +151,8 @@ static bool year_held(const struct logline *line) {
         const uint8_t *const first = at;
         while (at < end && *at >= '0' && *at <= '9') at++;
         if ((at - first == 4 || at - first == 8) && valueset_has(line->scan->set, VALUESET_BORN, bytes_of(first, 4))) return true;
-        if (at - first == 6 && six_digits(line, first) != 0 && born_held(line, six_digits(line, first))) return true;
+        const uint32_t born = at - first == 6 || (at - first == 2 && at < end && *at == '.') ? six_digits(line, first) : 0;
+        if (born != 0 && born_held(line, born)) return true;
         if (at - first == 2 && after_month(line->text.data, first) && born_held(line, passport_year(first))) return true;
     }
     return false;

@@ -135,15 +135,31 @@ static bool searched(const char *person, const char *name) {
 
 static void test_spellings_meet(void **state) {
     static const char *const pairs[][2] = {
-        {"Μπάμπης Δείγμας", "Bampis Deigmas"},      {"Μπάμπης Δείγμας", "Babis Digmas"},
-        {"Ευάγγελος Δείγμας", "Evangelos Deigmas"}, {"Παύλος Αύγερος", "Pavlos Avgeros"},
-        {"Εύα Μελαγχρινού", "Eva Melanchrinou"},    {"Γιάννης Ντόκος", "Yannis Dokos"},
-        {"Γεώργιος Τσαγκάρης", "Yorgos Tsangaris"}, {"Щилян Примеров", "Shtilyan Primerov"},
-        {"Петко Къщов", "Petko Kashtov"},           {"Иван Щукин", "Ivan Shchukin"},
-        {"Юлия Жижина", "Ioulia Jijina"},           {"Omar Karim Namuzaj Salim", "Umar Namouzadj Tahir"},
-        {"ځلاند نمونه", "Dzaland Namuna"},          {"Suharmono", "Soeharmono"},
+        {"Μπάμπης Δείγμας", "Bampis Deigmas"},
+        {"Μπάμπης Δείγμας", "Babis Digmas"},
+        {"Ευάγγελος Δείγμας", "Evangelos Deigmas"},
+        {"Παύλος Αύγερος", "Pavlos Avgeros"},
+        {"Εύα Μελαγχρινού", "Eva Melanchrinou"},
+        {"Γιάννης Ντόκος", "Yannis Dokos"},
+        {"Γεώργιος Τσαγκάρης", "Yorgos Tsangaris"},
+        {"Щилян Примеров", "Shtilyan Primerov"},
+        {"Петко Къщов", "Petko Kashtov"},
+        {"Иван Щукин", "Ivan Shchukin"},
+        {"Юлия Жижина", "Ioulia Jijina"},
+        {"Omar Karim Namuzaj Salim", "Umar Namouzadj Tahir"},
+        {"ځلاند نمونه", "Dzaland Namuna"},
+        {"Suharmono", "Soeharmono"},
+        {"ذو الفقار غضبان", "Zulfiqar Ghadban"},
+        {"Dhu al-Faqar Ghadban", "Zulfiqar Ghadban"},
+        {"نور الدين نموذج", "Noureddine Namoudhej"},
+        {"صلاح الدين مثال", "Salahuddin Mithal"},
+        {"شمس الحق مثال", "Shamsul Haq Mithal"},
+        {"أبو القاسم مثال", "Aboulkacem Mithal"},
+        {"Fazl ur-Rahman Namuna", "Fazlurrahman Namuna"},
+        {"Amr Nur ed-Din", "Nuruddin Amr"},
     };
     (void)state;
+    assert_false(meet("ذو الفقار غضبان 1980-03-04", "Zulqarnain Ghadban 1980-03-04"));
     for (size_t i = 0; i < 2 * COUNT(pairs); i++) {
         char one[200], other[200];
         snprintf(one, sizeof one, "%s 1980-03-04", pairs[i / 2][i % 2]);
@@ -198,7 +214,9 @@ static void test_printed_dates(void **state) {
         {PASSPORT_2, 19740812},
         {CARD_2, 19740812},
         {"041009", 0},
-        {"09.10.71", 0},
+        {"09.10.71", 19711009},
+        {"09.10.04", 0},
+        {"31.02.71", 0},
         {"31FEB71", 0},
         {"09 OCT NOV 71", 0},
         {"09 ABC 71", 0},
@@ -217,8 +235,10 @@ static void test_printed_dates(void **state) {
 static void text_keep(void *context, const struct particular *particular) { particular_text(context, particular); }
 
 static void test_typed_lines(void **state) {
-    static const char *const typed[] = {PASSPORT_1 "\n" PASSPORT_2, PASSPORT_1 PASSPORT_2,         CARD_1 " " CARD_2 " " CARD_3,
-                                        CARD_1 CARD_2 CARD_3,       "ERIKSSON ANNA MARIA 12AUG74", "ERIKSSON ANNA MARIA 740812"};
+    static const char *const typed[] = {PASSPORT_1 "\n" PASSPORT_2,     PASSPORT_1 PASSPORT_2,
+                                        CARD_1 " " CARD_2 " " CARD_3,   CARD_1 CARD_2 CARD_3,
+                                        "ERIKSSON ANNA MARIA 12AUG74",  "ERIKSSON ANNA MARIA 740812",
+                                        "ERIKSSON ANNA MARIA 12.08.74", "ERIKSSON ANNA MARIA ١٢.٠٨.١٩٧٤"};
     (void)state;
     for (size_t i = 0; i < COUNT(typed); i++) {
         struct buf text = {0};
@@ -227,6 +247,15 @@ static void test_typed_lines(void **state) {
         buf_free(&text);
     }
     assert_non_null(particulars_of_text(bytes_of_text("AB 740812"), text_keep, NULL));
+}
+
+static void test_unread_date_is_told(void **state) {
+    struct person_wanted wanted;
+    (void)state;
+    person_wanted_of(&wanted, bytes_of_text("Anna Eriksson 12081974"));
+    assert_non_null(person_caveat(&wanted));
+    person_wanted_of(&wanted, bytes_of_text("Anna Eriksson 19740812"));
+    assert_null(person_caveat(&wanted));
 }
 
 static void term_add(void *set, struct bytes term) {
@@ -249,6 +278,9 @@ static void test_lines_of_a_list(void **state) {
     static const char *const rows[][3] = {
         {"", "OS601;ERIKSSON/ANNA;12AUG74\nERIKSSON/ANNA;13AUG74\nAnna Eriksson, 12 AUG/AOÛT 74\n", "1p 3p "},
         {"", "Eriksson;Anna;740812\nanna eriksson 740812\nEriksson Anna 0.740812\n", "1p "},
+        {"", "Eriksson;Anna;12.08.74\nEriksson Anna 12.08.74.9\n1.ERIKSSON/ANNAMRS 12AUG74\nERIKSSON ANNAMRS 12AUG74\n", "1p 3p "},
+        {"", "7;Nur al-Din Mithal;1974-08-12\n", "1p "},
+        {"", ":86:166?30BANKATWW?31AT611904300234573201?32RENT\nIBANAT611904300234573201\nXAT611904300234573202\n", "1i 2i "},
         {"", PASSPORT_1 "\r\n" PASSPORT_2 "\r\nP<UTOOTHER<<PERSON<<<<\n", "2d 2p "},
         {"", "gate 4;" PASSPORT_1 PASSPORT_2 ";ok\n", "1d 1p "},
         {PASSPORT_1 "\n", PASSPORT_2 "\n", "1d 1p "},
@@ -260,6 +292,9 @@ static void test_lines_of_a_list(void **state) {
     (void)state;
     assert_true(valueset_init(&set, 1) && name_read(&name, bytes_of_text("Anna Eriksson")));
     term_persons(&name, 19740812, term_add, &set);
+    assert_true(name_read(&name, bytes_of_text("Nureddin Mithal")));
+    term_persons(&name, 19740812, term_add, &set);
+    term_add(&set, bytes_of_text("iban:AT611904300234573201"));
     term_add(&set, bytes_of_text("document:L898902C3"));
     term_add(&set, bytes_of_text("document:D23145890"));
     for (size_t i = 0; i < COUNT(rows); i++) {
@@ -273,10 +308,11 @@ static void test_lines_of_a_list(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_letters_stay),    cmocka_unit_test(test_keys_of_both_systems),
-        cmocka_unit_test(test_spellings_meet),  cmocka_unit_test(test_national_numbers),
-        cmocka_unit_test(test_printed_dates),   cmocka_unit_test(test_typed_lines),
-        cmocka_unit_test(test_lines_of_a_list), cmocka_unit_test(test_ledger_of_both_systems),
+        cmocka_unit_test(test_letters_stay),        cmocka_unit_test(test_keys_of_both_systems),
+        cmocka_unit_test(test_spellings_meet),      cmocka_unit_test(test_national_numbers),
+        cmocka_unit_test(test_printed_dates),       cmocka_unit_test(test_typed_lines),
+        cmocka_unit_test(test_lines_of_a_list),     cmocka_unit_test(test_ledger_of_both_systems),
+        cmocka_unit_test(test_unread_date_is_told),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
