@@ -69,6 +69,34 @@ static void test_every_check_shows_the_alert(void **state) {
     world_close(world);
 }
 
+static void test_alert_about_an_abbreviated_id(void **state) {
+    struct world *world = world_open(2, 59);
+    (void)state;
+    record_publish(world, TO_B);
+    alert_send(world, "5d0c1e7a", TO_B);
+    assert_true(police_says(world, B, "search C7720415", "ALERT     WANTED: Carries a knife"));
+    world_must(world, A, "publish %s " TO_B,
+               police_person(world, "identity--55501234-92b4-4c3e-8f61-000000000002", "Bert Muster", "1971-08-09", ""));
+    world_run(world, 5 * SECOND);
+    world_refused(world, A, "a number or an id", "alert send --kind wanted --about 55501234 --text Armed " TO_B);
+    alert_send(world, "55501235", TO_B);
+    world_close(world);
+}
+
+static void test_lines_of_a_passport(void **state) {
+    static const char lines[] = "P<UTOPROBEMANN<<JONAS<<<<<<<<<<<<<<<<<<<<<<<\nK5550172<1UTO7906215M3101012<<<<<<<<<<<<<<06";
+    struct world *world = world_open(2, 60);
+    (void)state;
+    record_publish(world, TO_B);
+    assert_non_null(strstr(world_must(world, B, "search '%s'", lines), RECORD));
+    alert_send(world, "document:K5550172", TO_B);
+    assert_non_null(strstr(world_must(world, B, "search '%s'", strchr(lines, '\n') + 1), "Carries a knife"));
+    world_must(world, B, "case open Wren " GROUNDS);
+    world_must(world, B, "case add Wren --value '%s'", lines);
+    assert_true(police_says(world, B, "case find document:K5550172", "PROBEMANN JONAS"));
+    world_close(world);
+}
+
 static void test_alert_without_a_record(void **state) {
     struct world *world = world_open(2, 52);
     (void)state;
@@ -223,7 +251,8 @@ static void test_case_warns_before_it_ends(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_every_check_shows_the_alert), world_test(test_alert_without_a_record),
+        world_test(test_every_check_shows_the_alert), world_test(test_alert_about_an_abbreviated_id),
+        world_test(test_lines_of_a_passport),         world_test(test_alert_without_a_record),
         world_test(test_tasks_and_requests),          world_test(test_correction_names_and_mends_the_rest),
         world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case),
         world_test(test_reload_names_its_reach),      world_test(test_case_warns_before_it_ends)};

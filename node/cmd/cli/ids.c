@@ -261,10 +261,16 @@ static enum outcome text_resolve(const struct invocation *invocation, const char
                                  const char *typed, struct replaced *replaced, char **out) {
     struct candidates found = {.invocation = invocation, .typed = typed};
     if (!wanted_read(&found.wanted, invocation, owner, placeholder)) return OUTCOME_SUCCESS;
-    /* Where a plain value is allowed too, complete only a text that begins with a STIX type: bare digits may be a telephone
-       number. */
-    if (found.wanted.or_value && !(strstr(typed, "--") && may_begin_id(typed))) return OUTCOME_SUCCESS;
+    if (found.wanted.or_value && !may_begin_id(typed)) return OUTCOME_SUCCESS;
+    /* Where a plain value is allowed too, bare digits may be a telephone number. A query takes them as one. The subject of an
+       alert, task or request must not be guessed, because it would be tied to nobody, or to the wrong person. */
+    const bool bare = found.wanted.or_value && !strstr(typed, "--");
+    if (bare && !bytes_equal_text(placeholder, "OBJECT-ID|VALUE")) return OUTCOME_SUCCESS;
     enum outcome outcome = candidates_find(&found);
+    if (outcome == OUTCOME_SUCCESS && bare && found.count == 1 && typed[strspn(typed, "0123456789-")] == 0)
+        outcome = command_fail(invocation, OUTCOME_REFUSED,
+                               "'%s' may be a number or an id, and nothing was done. Put phone: or document: before it, or give %s",
+                               typed, found.ids[0]);
     /* The command itself completes the digits of its own kind of id. */
     char digits[ITEM_ID_BYTES_MAX + 1];
     if (found.count == 0 && found.wanted.command && typed[strspn(typed, HEX)] == 0 && strlen(typed) <= ITEM_ID_BYTES_MAX)
