@@ -10,6 +10,7 @@
 #include "node/formats/filter/filter.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/file_object.h"
+#include "node/formats/values/within.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -151,7 +152,8 @@ enum err standing_hold_release(struct engine *engine, const uint8_t id[static ST
 
 /* --- what a hold covers --- */
 
-/* The value itself, what is about it, and a person of the same name unless the date of birth differs. */
+/* The value, what lies inside it or is about it, and a person of the same name unless the date of birth differs. What hit/no-hit
+   would take for the subject is kept too: evidence that is lost cannot be looked at again. */
 static bool has_subject(const struct item *item, struct bytes subject) {
     struct subject_meanings meanings = {0};
     struct person_wanted wanted;
@@ -159,12 +161,14 @@ static bool has_subject(const struct item *item, struct bytes subject) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     bool has = bytes_equal(about_text(item, room), subject);
     if (subject_meanings_guess(&meanings, subject))
-        for (size_t i = 0; i < meanings.count; i++) has |= ledger_asked_tells(item, meanings.list[i]);
+        for (size_t i = 0; i < meanings.count; i++)
+            has |= ledger_asked_tells(item, meanings.list[i]) || within_item(item, meanings.list[i]);
     arena_free(&meanings.arena);
     if (has) return true;
     person_wanted_of(&wanted, subject);
     const struct particular_match match = ledger_match(&wanted, item, &scratch);
     buf_free(&scratch);
+    if (match.closeness == PERSON_NO_COUNTRY || (match.closeness != PERSON_ABSENT && match.birth == BIRTH_SAME)) return true;
     return match.closeness >= PERSON_SAME_WORDS && match.birth != BIRTH_DIFFERS;
 }
 
