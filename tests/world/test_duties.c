@@ -103,6 +103,25 @@ static void test_answer_from_a_case_of_another_basis(void **state) {
     world_close(world);
 }
 
+/* A file states its own legal basis and case, and those of the request do not contradict them. An option still may. */
+static void test_answer_with_an_exported_case(void **state) {
+    char file[300];
+    (void)state;
+    struct world *world = world_open(2, 3);
+    snprintf(file, sizeof file, "%s", world_file(world, "records.json", ""));
+    remove(file);
+    world_must(world, B, "case open Dipper --purpose investigation --legal-basis 'warrant 52' --retain-until 2027-06-01");
+    world_must(world, B, "case add Dipper %s --personal", police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ""));
+    world_must(world, B, "case export Dipper %s", file);
+    world_must(world, A, "request send --to b --kind context --about 'Anna Beispiel' --case K-7 --personal " GROUNDS " --json");
+    const char *id = police_string(world, "id");
+    world_run(world, 5 * SECOND);
+    world_refused(world, B, "contradict", "request answer %s %s --legal-basis 'treaty 3'", id, file);
+    answer(world, id, file);
+    assert_true(police_says(world, A, "get " ANNA " --json", "warrant 52"));
+    world_close(world);
+}
+
 /* The offered command grants the one request that the matter names, with the handling code. The letters name who got the record. */
 static void test_consent_and_letters(void **state) {
     (void)state;
@@ -246,6 +265,24 @@ static void test_hold_covers_what_comes_later(void **state) {
     world_must(world, B, "evidence release %s --reason 'not needed'", both);
     world_run(world, MINUTE);
     assert_true(!exported(world, B, both) && !exported(world, sibling, both));
+    world_close(world);
+}
+
+static void test_hold_covers_other_forms_of_its_subject(void **state) {
+    static const char *const subjects[] = {"198.51.100.0/24", "shop.example", "+43 660 555 0177", "Babis Digmas 1980-03-04"};
+    static const char *const values[] = {"198.51.100.9", "pay.shop.example", "0660 555 0177", "Μπάμπης Δείγμας 1980-03-04",
+                                         "198.51.101.9", "myshop.example",   "0660 555 0178", "Μπάμπης Δείγμας 1981-03-04"};
+    struct world *world = world_open(1, 66);
+    (void)state;
+    world_must(world, A, "case open Wren " GROUNDS);
+    for (size_t i = 0; i < 4; i++) world_must(world, A, "evidence hold --about '%s' --order 'court 6/26'", subjects[i]);
+    for (size_t i = 0; i < 8; i++) {
+        size_t held = 0;
+        world_must(world, A, "case add Wren --value '%s'", values[i]);
+        world_run(world, 10 * SECOND);
+        for (const char *at = world_must(world, A, "evidence list"); (at = strstr(at + 1, "--"));) held++;
+        assert_int_equal(held, i < 4 ? i + 1 : 4);
+    }
     world_close(world);
 }
 
@@ -410,7 +447,8 @@ int main(int count, char **words) {
         world_test(test_letter_is_plain_and_whole),    world_test(test_answers),
         world_test(test_answer_from_a_case),           world_test(test_answer_from_a_case_of_another_basis),
         world_test(test_consent_and_letters),          world_test(test_held_photograph),
-        world_test(test_tasks_under_an_agreement)};
+        world_test(test_tasks_under_an_agreement),     world_test(test_hold_covers_other_forms_of_its_subject),
+        world_test(test_answer_with_an_exported_case)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

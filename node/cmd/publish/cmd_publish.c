@@ -514,6 +514,8 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
             work->options.unsure = on_unsure, work->options.answered = on_answered;
         }
         work->options.marks = task->marks && !marks_empty(task->marks) ? task->marks : NULL;
+        work->options.basis_yields = task->basis_yields;
+        work->options.case_yields = task->case_yields;
         memcpy(work->options.agency_id, own.card.agency.id, sizeof work->options.agency_id);
         list_take(work, &client);
         work->losses =

@@ -37,14 +37,15 @@ void publish_part_text(struct buf *out, uint64_t durable_line, uint64_t resume_l
 
 struct publish_task {
     const struct audience_request *request;
-    const struct marks *marks; /* null: none */
-    const char *path;          /* of the file; "-": standard input; what `data` is called, when that is given */
-    struct bytes data;         /* STIX in place of a file; empty: none */
-    struct publish_part *part; /* null: `data` is no part of a stream */
-    struct publish_ids *ids;   /* null: nobody asks for them */
-    struct marking_talk *talk; /* null: markings that are not understood are refused object by object */
-    uint64_t *sourceless;      /* how many were refused for want of a word on their source; null: likewise */
-    struct cover_words cover;  /* of the report that is made of the input; no title: none */
+    const struct marks *marks;      /* null: none */
+    bool basis_yields, case_yields; /* as in struct intake_options */
+    const char *path;               /* of the file; "-": standard input; what `data` is called, when that is given */
+    struct bytes data;              /* STIX in place of a file; empty: none */
+    struct publish_part *part;      /* null: `data` is no part of a stream */
+    struct publish_ids *ids;        /* null: nobody asks for them */
+    struct marking_talk *talk;      /* null: markings that are not understood are refused object by object */
+    uint64_t *sourceless;           /* how many were refused for want of a word on their source; null: likewise */
+    struct cover_words cover;       /* of the report that is made of the input; no title: none */
     /* The id of the publication that the input continues, or ""; afterwards, that of its own. Null: a publication of its own. */
     char *continues;
     bool strict;         /* objects that are no valid STIX are refused */

@@ -124,6 +124,8 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS && recorded) outcome = records_collect(invocation, marks.legal_basis, &records);
     struct publish_task task = {.request = &request, .marks = &marks, .path = path, .data = bytes_of_buf(&file), .ids = &out->ids};
     if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
+    task.basis_yields = !command_has(invocation, "legal-basis");
+    task.case_yields = !command_has(invocation, "case");
     if (outcome == OUTCOME_SUCCESS && path) outcome = objects_publish(invocation, &task);
     task.path = "the own records";
     task.data = bytes_of_buf(&records);

@@ -103,6 +103,9 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     stix->unclear.source =
         object->values[STIX_CREATED_BY].form == STIX_STRING ? object->values[STIX_CREATED_BY].text : stix->options->source;
     stix->marks = stix->options->marks ? *stix->options->marks : (struct marks){0};
+    const struct bytes basis = stix->marks.legal_basis, case_ref = stix->marks.case_ref;
+    if (stix->options->basis_yields) stix->marks.legal_basis = bytes_of(NULL, 0);
+    if (stix->options->case_yields) stix->marks.case_ref = bytes_of(NULL, 0);
     for (size_t i = 0; i < object->marking_count; i++)
         if (!referred_add(stix, &object->markings[i])) *complete = false;
     if (!*complete) return OK;
@@ -115,6 +118,8 @@ enum err stixlabel_collect(struct stix *stix, bool *complete) {
     /* Check again that the object has no label, since a marking-definition may have given it one. Only then does it inherit its
        containers' labels. */
     if (held && stixlabel_missing(stix)) inherited_label_add(stix);
+    if (stix->marks.unknown.size == 0 && stix->marks.legal_basis.size == 0) stix->marks.legal_basis = basis;
+    if (stix->marks.unknown.size == 0 && stix->marks.case_ref.size == 0) stix->marks.case_ref = case_ref;
     return err == OK ? marks_put(stix) : err;
 }
 
