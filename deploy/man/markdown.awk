@@ -53,6 +53,6 @@ code { gsub(/\\/, "\\e"); gsub(/-/, "\\-"); if ($0 ~ /^[.']/) $0 = "\\&" $0; pri
 /^[0-9]+[.] / { enter("enum"); flush_text(); print ".It"; sub(/^[0-9]+[.] /, ""); text = $0; blank = 0; next }
 /^- / { enter("bullet"); flush_text(); print ".It"; text = substr($0, 3); blank = 0; next }
 /^$/ { flush_text(); blank = 1; next }
-/^  / && list { sub(/^ +/, ""); text = text " " $0; next }
+/^  / && list { sub(/^ +/, ""); text = text (text == "" ? "" : " ") $0; next }
 { if (list) { leave(); blank = 1 } if (text == "" && blank) paragraph(); text = text (text == "" ? "" : " ") $0; blank = 0; fresh = 0 }
 END { leave() }

@@ -132,7 +132,11 @@ static void told_text(struct buf *out, const struct invocation *invocation, cons
         buf_put_text(out, "  1. systemctl enable --now comity; where the service finds the passphrase: man 8 comity\n");
     else
         buf_put_format(out, "  1. comity run --dir %s\n", dir);
-    buf_put_format(out, "  2. comity invite --dir %s, and read the code to a partner, who types: comity join CODE\n", dir);
+    if (config->listen[0])
+        buf_put_format(out, "  2. comity invite --dir %s, and read the code to a partner, who types: comity join CODE\n", dir);
+    else
+        buf_put_format(out, "  2. let a partner that listens run comity invite, and type its code: comity join CODE --dir %s\n",
+                       dir);
     buf_put_format(out, "     Or exchange cards and read each other the fingerprints: comity card --dir %s, comity trust add\n",
                    dir);
 }

@@ -338,8 +338,8 @@ const struct command cmd_node = {
         "clock   shows whether this node's clock is confirmed, and which clocks are wrong by how much. Until the clock is\n"
         "        confirmed, nothing is erased by date.\n"
         "passphrase  seals this directory's key files with a new passphrase, also files that had none. Stop the node first.\n"
-        "certificate  replaces web.crt and web.key with ones that are only for the names of this agency's nodes. Restart the\n"
-        "        node, and give the new web.crt to browsers and tools.\n"
+        "certificate  replaces web.crt and web.key with ones that are only for the names of this agency's nodes. Restart the "
+        "node, and give the new web.crt to browsers and tools.\n"
         "A change reaches a running node at once, and its partners through the mesh. Make changes on one node of the agency at a\n"
         "time: if the chain gets two different continuations, other nodes keep the one that they saw first. NODE is a node id or\n"
         "its first characters.",
