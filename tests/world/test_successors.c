@@ -190,6 +190,21 @@ static void test_an_old_file_does_not_become_history(void **state) {
     world_close(world);
 }
 
+static void test_a_shorter_retention_holds_the_older_version_back(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 14, all_but_c_by_a);
+    publish(world, A, "shorter.example\nlonger.example\n", "--format list --tlp green --retain-until 60d --to all");
+    world_run(world, MINUTE);
+    publish(world, A, "shorter.example\n", "--format list --tlp green --retain-until 30d --to b");
+    publish(world, A, "longer.example\n", "--format list --tlp green --retain-until 90d --to b");
+    c_pin(world);
+    world_must(world, A, "publish --again-to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "longer.example"));
+    assert_false(world_holds(world, C, "shorter.example"));
+    world_close(world);
+}
+
 static void test_a_list_goes_to_whom_it_is_published(void **state) {
     (void)state;
     struct world *world = world_open(3, 13);
@@ -247,6 +262,7 @@ int main(void) {
         world_test(test_a_version_of_another_own_node_counts),
         world_test(test_an_old_file_goes_to_no_further_agency),
         world_test(test_an_old_file_does_not_become_history),
+        world_test(test_a_shorter_retention_holds_the_older_version_back),
         world_test(test_a_list_goes_to_whom_it_is_published),
         world_test(test_an_agency_that_is_away_loses_a_narrowed_version_too),
         world_test(test_a_new_member_gets_no_version_that_has_left_the_group),

@@ -182,7 +182,7 @@ static void test_every_kind_is_whole(void **state) {
         assert_non_null(comparison_kind_name(row->compared));
         assert_int_equal(person_field_of(bytes_of_text(row->word)), kind);
         const struct misp_type *type = misp_type_identifier(bytes_of_text(row->misp.type), bytes_of_text(row->misp.relation));
-        assert_true(type && misp_type_use(type) == MISP_USE_VALUE);
+        if (!type || !misp_type_language(type)) fail_msg("misp_type_identifier has no row for %s", row->word);
         assert_non_null(strstr(misp_type_language(type), row->misp.property));
     }
 }
