@@ -4,12 +4,14 @@
 #include "node/formats/markings/answers.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/stix/stix.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/table.h"
 
 #include <sodium.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define SHOWN_BYTES 100         /* the most bytes of a value that a refusal's message shows */
@@ -95,6 +97,7 @@ enum err derived_begin(struct derived *derived, const struct intake_options *opt
     derived->options = *options;
     derived->prescan = (struct prescan){0};
     derived->active = derived->values = derived->full = derived->put_off = derived->unlabelled = derived->sheets = false;
+    derived->bare = false;
     randombytes_buf(derived->strictest.key, sizeof derived->strictest.key);
     return format_find(derived, head);
 }
@@ -136,8 +139,48 @@ enum err derived_finish(struct derived *derived) {
     return err;
 }
 
+/* --- what containers hand on --- */
+
+static enum err on_container(void *context, const struct item *item, const struct intake_place *place) {
+    struct derived *derived = context;
+    (void)place;
+    if (item->tlp != TLP_NONE || item->marks.size > 0) derived->bare = false;
+    return OK;
+}
+
+/* A container that is refused still hands its marking on. */
+static void on_container_refused(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct derived *derived = context;
+    (void)place;
+    (void)id;
+    (void)reason;
+    derived->bare = false;
+}
+
+void derived_containers_look(struct derived *derived, struct intake_input input) {
+    const struct intake_options options = {.now_ms = derived->options.now_ms,
+                                           .object_bytes_max = derived->options.object_bytes_max,
+                                           .context = derived,
+                                           .accept = on_container,
+                                           .refuse = on_container_refused};
+    if (derived->options.format != INTAKE_STIX || derived->prescan.labels != 0 || derived->values) return;
+    uint8_t *piece = malloc(HEAD_BYTES);
+    struct stix *stix = stix_new(&options, 0);
+    derived->bare = piece && stix;
+    if (stix) stix_containers_only(stix);
+    ssize_t got = 1;
+    for (uint64_t at = 0; derived->bare && got > 0; at += (uint64_t)got) {
+        got = input.read_at(input.context, at, piece, HEAD_BYTES);
+        const enum err err = got < 0 ? ERR_IO : got > 0 ? stix_feed(stix, bytes_of(piece, (size_t)got)) : stix_finish(stix);
+        if (err != OK) derived->bare = false; /* publishing reports it */
+    }
+    stix_free(stix);
+    free(piece);
+}
+
 bool derived_containers(const struct derived *derived) {
-    return derived->options.format != INTAKE_LIST && (!derived_wants_prescan(derived) || derived->prescan.refers);
+    if (derived->bare || derived->options.format == INTAKE_LIST) return false;
+    return !derived_wants_prescan(derived) || derived->prescan.refers;
 }
 
 /* --- checking one object --- */

@@ -36,6 +36,7 @@ struct derived {
     /* The full pass is put off, so no reference is known to lead inside the input. That matters only if the node holds the object
        under a stricter label; the engine then asks for the item again (CONTROL_ITEM_EARLY). */
     bool put_off;
+    bool bare; /* no container of the input has a label or a mark to hand on (derived_containers_look) */
     struct buf packed; /* scratch for derived_refuses */
 };
 
@@ -63,8 +64,11 @@ bool derived_put_off(struct derived *derived);
 enum err derived_feed(struct derived *derived, struct bytes chunk) MUST_USE;
 enum err derived_finish(struct derived *derived) MUST_USE;
 
-/* True if the input may contain a STIX container, such as a report, that lists other objects in object_refs. The result is meant
-   for intake_options.containers. */
+/* After derived_put_off. If the input has no label, its containers may still have other marks, such as PAP, in more forms than a
+   quick scan knows. This parses the containers alone, and so may spare all other objects a second reading. */
+void derived_containers_look(struct derived *derived, struct intake_input input);
+/* True if the input may contain a STIX container, such as a report, that hands a label or mark on to the objects in its
+   object_refs. The result is meant for intake_options.containers. */
 bool derived_containers(const struct derived *derived);
 
 /* Checks whether the item mentions something that the same input marks more strictly. Returns the rule that refuses the item, or

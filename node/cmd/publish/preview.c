@@ -28,6 +28,7 @@ enum outcome preview(struct derived *derived, struct survey *survey, const struc
     if (err == OK && derived_wants_prescan(derived)) err = prescan_source(&derived->prescan, source, PRESCAN_HALVED_MIN);
     if (err == OK && derived_wants_full_pass(derived) && !(may_put_off && derived_put_off(derived)))
         err = preview_whole(derived, source);
+    if (err == OK && derived->put_off) derived_containers_look(derived, source_input(source));
     int error = errno;
     free(window);
     if (derived->full)

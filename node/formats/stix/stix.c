@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/stix.h"
 
 #include "node/formats/text/foreign.h"
@@ -164,7 +165,11 @@ static enum err take(struct stix *stix, struct bytes text, const struct intake_p
     return error == OK ? finish(stix, place) : error;
 }
 
-static enum err on_value(void *context, struct bytes text, const struct intake_place *place) { return take(context, text, place); }
+static enum err on_value(void *context, struct bytes text, const struct intake_place *place) {
+    struct stix *stix = context;
+    const char *key = stix->containers_only ? stix_property_name(STIX_OBJECT_REFS) : NULL;
+    return key && !memmem(text.data, text.size, key, strlen(key)) ? OK : take(stix, text, place);
+}
 
 /* --- those that waited --- */
 
@@ -251,6 +256,11 @@ void stix_free(struct stix *stix) {
     container_labels_free(&stix->holders);
     arena_free(&stix->arena);
     free(stix);
+}
+
+void stix_containers_only(struct stix *stix) {
+    stix->containers_only = true;
+    stix->containers = 0;
 }
 
 enum err stix_feed(struct stix *stix, struct bytes chunk) { return ended(stix, json_feed(stix->json, chunk), false); }

@@ -15,4 +15,8 @@ void stix_free(struct stix *stix);
 enum err stix_feed(struct stix *stix, struct bytes chunk) MUST_USE;
 enum err stix_finish(struct stix *stix) MUST_USE;
 
+/* Before the first stix_feed: objects whose text lacks the word object_refs are passed over without being parsed, and none waits
+   for a container. For an input without escaped letters (prescan.h). */
+void stix_containers_only(struct stix *stix);
+
 #endif

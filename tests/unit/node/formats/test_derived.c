@@ -146,8 +146,41 @@ static void some_values_tell_nothing(void **state) {
     assert_true(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("Global\\a-mutex-of-its-own")}));
 }
 
+#define REPORT(key, more) \
+    "{\"type\":\"report\",\"spec_version\":\"2.1\",\"id\":\"report--" UUID "7\"," TIMES \
+    ",\"name\":\"Week 45\",\"published\":\"2025-11-03T08:00:00Z\",\"" key "\":[\"indicator--" UUID "3\"]" more "}"
+
+/* Unmarked objects wait for the end of the input only if a container may have something to hand on. */
+static void only_marked_containers_are_awaited(void **state) {
+    static const struct {
+        const char *report;
+        bool awaited;
+    } rows[] = {
+        {REPORT("object_refs", ""), false},
+        {REPORT("object_refs", ",\"labels\":[\"phishing\"]"), false},
+        {REPORT("object_refs", ",\"labels\":[\"PAP:RED\"]"), true},
+        {REPORT("object_refs", ",\"x_pap\":\"pink\""), true},
+        {REPORT("object_refs", AMBER), true},
+        {REPORT("object_\\u0072efs", ",\"labels\":[\"PAP:RED\"],\"x_ref\":\"\""), true},
+        {REPORT("object_refs", ",\"revoked\":7"), true},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct derived derived = {0};
+        char text[2048];
+        snprintf(text, sizeof text, "[" INDICATOR("3", "open.test", "") ",%s]", rows[i].report);
+        const struct bytes input = bytes_of_text(text);
+        assert_int_equal(derived_begin(&derived, &(struct intake_options){.now_ms = NOW_MS, .tlp = TLP_GREEN}, input), OK);
+        derived_prescan(&derived, input, true);
+        assert_true(derived_wants_full_pass(&derived));
+        if (derived_put_off(&derived)) derived_containers_look(&derived, intake_input_of(&input));
+        if (derived_containers(&derived) != rows[i].awaited) fail_msg("%s", rows[i].report);
+        derived_free(&derived);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(order_does_not_matter), cmocka_unit_test(one_label_is_read_once),
-                                       cmocka_unit_test(a_table_has_labels_of_its_own), cmocka_unit_test(some_values_tell_nothing)};
+                                       cmocka_unit_test(a_table_has_labels_of_its_own), cmocka_unit_test(some_values_tell_nothing), cmocka_unit_test(only_marked_containers_are_awaited)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
