@@ -2,7 +2,7 @@
 #include "node/client/link.h"
 #include "node/control/requests_objects.h"
 #include "node/engine/ledger/ledger_scan.h"
-#include "node/engine/ledger/text_index.h"
+#include "node/engine/ledger/text_draft.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
 
@@ -23,11 +23,12 @@ static void fill(struct world *world) {
     for (unsigned cursor = (unsigned)last_cursor(world->nodes[A].engine) + 1, next = 0; cursor <= OBJECTS; cursor++) {
         const bool about = next < 3 && cursor == rare[next];
         const char *type = about ? "x-rare" : "x-usual";
+        const char *usual = cursor % (8 * TEXT_INDEX_SLICE) == 7 ? "Ask Bogdan Petrescu" : "nothing";
         next += about;
         buf_put_format(&text,
                        "{\"type\":\"%s\",\"id\":\"%s--84e4d88f-44ea-4bcd-bbf3-%012u\",\"created\":\"2026-01-01T00:00:00Z\","
                        "\"modified\":\"2026-01-01T00:00:00Z\",\"text\":\"%s\"}\n",
-                       type, type, cursor, about ? "Irina Kowalenko rents drop.example" : "nothing");
+                       type, type, cursor, about ? "Irina Kowalenko rents drop.example" : usual);
     }
     buf_put_u8(&text, 0);
     world_must(world, A, "publish %s --tlp green --to-all", world_file(world, "many.json", (const char *)text.data));
@@ -96,6 +97,11 @@ static void test_scans(void **state) {
     assert_int_equal(scan(world, "drop.example", 3, OBJECTS), 1);
     assert_int_equal(scan(world, "Коваленко Ирина", 3, OBJECTS), 1);
     assert_int_equal(scan(world, "absent.example", 0, OBJECTS), 1);
+    /* A word of many slices has one row for all, and so has each of its forms with a typing error. */
+    assert_int_equal(scan(world, "Bogdan Petresku", 9, OBJECTS), 1);
+    for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++) assert_int_equal(store_stretch(store, (struct stretch_part){0, i}, &part), OK);
+    assert_in_range(part.size, 4 * STORE_STRETCH_CURSORS, 4 * STORE_STRETCH_CURSORS + 4096);
+    buf_free(&part);
     assert_of_type(world, "x-rare", 3);
     assert_of_type(world, "x-absent", 0);
     /* An erasure takes the hashes of the object's words along, and the index is made anew. */
@@ -108,7 +114,32 @@ static void test_scans(void **state) {
     world_close(world);
 }
 
+/* A slice with too many keys is always read, and takes no key from the slices after it. */
+static void test_crowded_slice(void **state) {
+    struct world *world = *state = world_open(1, 1);
+    struct buf shelves[TEXT_INDEX_SHELVES] = {0};
+    struct text_draft *draft = text_draft_new(world->nodes[A].engine->store);
+    size_t bytes = 0;
+    for (unsigned slice = 0; slice < 5; slice++) {
+        text_draft_slice(draft, slice);
+        for (unsigned i = 0; i < TEXT_DRAFT_SLICE_KEYS_MAX + (slice == 1); i++) {
+            char key[32];
+            snprintf(key, sizeof key, "l%u", slice * TEXT_DRAFT_SLICE_KEYS_MAX + i);
+            text_draft_seed(draft, bytes_of_text(key));
+        }
+    }
+    text_draft_shelve(draft, shelves);
+    assert_int_equal(text_draft_unkeyed(draft), 1u << 1);
+    for (size_t i = 0; i < TEXT_INDEX_SHELVES; i++) {
+        bytes += shelves[i].size;
+        buf_free(&shelves[i]);
+    }
+    assert_int_equal(bytes, 4 * 5 * TEXT_DRAFT_SLICE_KEYS_MAX);
+    text_draft_free(draft);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_scans)};
+    const struct CMUnitTest tests[] = {world_test(test_scans), world_test(test_crowded_slice)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

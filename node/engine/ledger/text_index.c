@@ -9,7 +9,8 @@
 
 LAYOUT(text_index_head, U64(version), U64(unkeyed), FIXED(texts));
 
-#define LAYOUT_VERSION 1 /* since 1, an object that was passed on is listed under its own type */
+#define LAYOUT_VERSION 2
+#define ROW_MANY TEXT_INDEX_SLICES
 
 uint64_t text_index_version(void) {
     return (uint64_t)LAYOUT_VERSION << 48 | (uint64_t)TEXT_KEYS_VERSION << 32 | COMPARISON_REVISION << 16;
@@ -29,6 +30,19 @@ struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_IND
     return bytes_of(room, 1 + type.size);
 }
 
+static unsigned shelf_of(uint64_t hash) { return (unsigned)(hash >> 32) % TEXT_INDEX_SHELVES; }
+static uint32_t row_of(uint64_t hash) { return (uint32_t)hash * 2 * ROW_MANY; }
+
+void text_index_rows_put(struct buf shelves[static TEXT_INDEX_SHELVES], uint64_t hash, uint64_t slices) {
+    struct buf *shelf = &shelves[shelf_of(hash)];
+    if (__builtin_popcountll(slices) > 2) {
+        buf_put_u32(shelf, row_of(hash) | ROW_MANY);
+        buf_put_u64(shelf, slices);
+        return;
+    }
+    for (; slices != 0; slices &= slices - 1) buf_put_u32(shelf, row_of(hash) | (uint32_t)__builtin_ctzll(slices));
+}
+
 struct shelves {
     struct store *store;
     uint64_t stretch;
@@ -40,14 +54,19 @@ struct shelves {
 static uint64_t key_places(void *context, struct bytes key) {
     struct shelves *shelves = context;
     const uint64_t hash = store_id_mark(shelves->store, key);
-    const uint32_t first = text_index_row(hash, 0);
     uint64_t slices = 0;
     buf_clear(&shelves->shelf);
-    if (store_stretch(shelves->store, (struct stretch_part){shelves->stretch, text_index_shelf(hash)}, &shelves->shelf) != OK)
+    if (store_stretch(shelves->store, (struct stretch_part){shelves->stretch, shelf_of(hash)}, &shelves->shelf) != OK)
         return UINT64_MAX;
     for (size_t at = 0; at + 4 <= shelves->shelf.size; at += 4) {
-        const uint32_t slice = get_be32(shelves->shelf.data + at) - first;
-        if (slice < TEXT_INDEX_SLICES) slices |= 1ull << slice;
+        const uint32_t row = get_be32(shelves->shelf.data + at);
+        uint64_t named = 1ull << row % TEXT_INDEX_SLICES;
+        if (row & ROW_MANY) {
+            if (at + 12 > shelves->shelf.size) return UINT64_MAX;
+            named = get_be64(shelves->shelf.data + at + 4);
+            at += 8;
+        }
+        if (row - row_of(hash) < 2 * ROW_MANY) slices |= named;
     }
     return slices;
 }

@@ -3,8 +3,9 @@
    is made in the background (query/text_index_make.h), so arriving objects do not wait for it. A stretch without an index is read
    whole.
 
-   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf: for each key whose keyed hash belongs on that
-   shelf, 26 more bits of the hash and the number of a slice (4 bytes). */
+   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf, with rows for the keys whose keyed hash belongs
+   there. A row is 25 more bits of the hash, the bit "many" and the number of a slice (4 bytes). After "many" follows a bit for each
+   slice (8 bytes). A key may have several rows. */
 #ifndef NODE_TEXT_INDEX_H
 #define NODE_TEXT_INDEX_H
 
@@ -34,8 +35,8 @@ bool text_index_head_load(struct store *store, uint64_t stretch, struct text_ind
 #define TEXT_INDEX_TYPE_BYTES (1 + ITEM_TYPE_BYTES_MAX)
 struct bytes text_index_type_key(struct bytes type, uint8_t room[static TEXT_INDEX_TYPE_BYTES]);
 
-static inline unsigned text_index_shelf(uint64_t hash) { return (unsigned)(hash >> 32) % TEXT_INDEX_SHELVES; }
-static inline uint32_t text_index_row(uint64_t hash, unsigned slice) { return (uint32_t)hash * TEXT_INDEX_SLICES + slice; }
+/* Appends the rows that say: the key with this hash (store_id_mark) is in these slices. */
+void text_index_rows_put(struct buf shelves[static TEXT_INDEX_SHELVES], uint64_t hash, uint64_t slices);
 
 /* One scan within one turn of the engine. Set `store`, `where` and `wanted`, and zero the rest. */
 struct text_index_scan {

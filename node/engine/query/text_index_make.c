@@ -2,7 +2,7 @@
 
 #include "node/base/moment.h"
 #include "node/engine/ledger/ledger_scan.h"
-#include "node/engine/ledger/text_index.h"
+#include "node/engine/ledger/text_draft.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
@@ -16,25 +16,18 @@
 #define BULK_CURSORS   1000         /* so many new items since the last look: they are arriving in bulk */
 #define BULK_REST_MS   1000
 #define ERASED_REST_MS 60000 /* pause before indexing again after an erasure, because further erasures often follow */
-#define SLICE_KEYS_MAX 65536 /* bounds a draft to 16 MiB */
-#define SEEN_SLOTS     8192
 
 struct text_index_draft {
-    struct store *store;
     uint64_t after; /* the last cursor that was read */
-    unsigned slice; /* the slice (small range of cursors) in which the current item lies */
-    size_t slice_keys;
     struct text_index_head head;
-    struct buf shelves[TEXT_INDEX_SHELVES], words;
-    /* A cache of hashes of the text pieces and keys that were already indexed for the current slice of cursors, so that they are
-       skipped. Most pieces repeat: the names of properties, times, markings. */
-    uint64_t seen[SEEN_SLOTS];
+    struct text_draft *keys;
+    struct buf words;
 };
 
 void text_indexer_free(struct engine *engine) {
     struct text_indexer *indexer = text_indexer_of(engine);
     if (!indexer->draft) return;
-    for (size_t i = 0; i < TEXT_INDEX_SHELVES; i++) buf_free(&indexer->draft->shelves[i]);
+    text_draft_free(indexer->draft->keys);
     buf_free(&indexer->draft->words);
     free(indexer->draft);
     indexer->draft = NULL;
@@ -42,45 +35,20 @@ void text_indexer_free(struct engine *engine) {
 
 /* --- one item --- */
 
-enum seen { SEEN_KEY, SEEN_PIECE, SEEN_RECORD_PIECE, SEEN_KINDS };
-
-static bool seen_before(struct text_index_draft *draft, uint64_t hash, enum seen kind) {
-    const uint64_t mark = hash + (uint64_t)draft->slice * SEEN_KINDS + kind;
-    uint64_t *slot = &draft->seen[(hash >> 40) % SEEN_SLOTS];
-    const bool seen = *slot == mark;
-    *slot = mark;
-    return seen;
-}
-
-static bool slice_full(const struct text_index_draft *draft) { return draft->head.unkeyed >> draft->slice & 1; }
-
-static void key_add(void *context, struct bytes key) {
-    struct text_index_draft *draft = context;
-    const uint64_t hash = store_id_mark(draft->store, key);
-    if (slice_full(draft) || seen_before(draft, hash, SEEN_KEY)) return;
-    struct buf *shelf = &draft->shelves[text_index_shelf(hash)];
-    buf_put_u32(shelf, text_index_row(hash, draft->slice));
-    if (++draft->slice_keys == SLICE_KEYS_MAX || shelf->failed) draft->head.unkeyed |= 1ull << draft->slice;
-}
-
-static void piece_add(struct text_index_draft *draft, struct bytes piece, bool record) {
+static void piece_add(struct text_draft *keys, struct bytes piece, bool record) {
     uint64_t ms;
     const bool sign = piece.size == 1 && (piece.data[0] == ':' || piece.data[0] == ',');
-    /* Skips separators, and pieces of text that were indexed already. The keyed hash that recognises a piece covers only
-       ITEM_VALUE_BYTES_MAX bytes, so longer pieces are always indexed. */
-    if (sign || (piece.size <= ITEM_VALUE_BYTES_MAX &&
-                 seen_before(draft, store_id_mark(draft->store, piece), record ? SEEN_RECORD_PIECE : SEEN_PIECE)))
-        return;
+    if (sign || text_draft_repeats(keys, piece, record)) return;
     if (references_is_id(piece) || moment_parse(&ms, piece))
-        text_keys_literal(piece, key_add, draft);
+        text_keys_literal(piece, text_draft_seed, keys);
     else
-        text_keys_of(piece, record, key_add, draft);
+        text_keys_of(piece, record, text_draft_seed, keys);
 }
 
 static void on_particular(void *context, const struct particular *particular) {
     if (particular->kind != PARTICULAR_PERSON) return;
     piece_add(context, particular->name, true);
-    text_keys_person(particular->name, particular->born, key_add, context);
+    text_keys_person(particular->name, particular->born, text_draft_seed, context);
 }
 
 /* Adds the keys of all that ledger_match reads, and of the item's type. */
@@ -88,15 +56,14 @@ static void item_add(struct text_index_draft *draft, const struct object_view *v
     uint8_t room[TEXT_INDEX_TYPE_BYTES];
     const struct item *item = &view->item;
     const unsigned slice = (unsigned)(view->cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE);
-    if (slice != draft->slice) draft->slice_keys = 0;
-    draft->slice = slice;
-    key_add(draft, text_index_type_key(item->type, room));
+    text_draft_slice(draft->keys, slice);
+    text_draft_seed(draft->keys, text_index_type_key(item->type, room));
     struct bytes words = view->via ? item->text : ledger_words(item, &draft->words);
     uint8_t *texts = draft->head.texts + 2 * (size_t)slice;
     put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
     const bool record = person_record_type(item->type);
-    while (words.size > 0 && !slice_full(draft)) piece_add(draft, text_keys_piece(&words), record);
-    if (!particular_persons(item, on_particular, draft) || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
+    while (words.size > 0 && !(text_draft_unkeyed(draft->keys) >> slice & 1)) piece_add(draft->keys, text_keys_piece(&words), record);
+    if (!particular_persons(item, on_particular, draft->keys) || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
 }
 
 /* --- one stretch --- */
@@ -111,17 +78,19 @@ static enum err pages_add(struct engine *engine, struct text_index_draft *draft,
     return err == OK && !walk.done ? ERR_BUSY : err;
 }
 
-static void draft_store(struct engine *engine, const struct text_index_draft *draft, uint64_t stretch) {
-    struct buf head = {0};
-    text_index_head_write(&head, &draft->head);
-    struct store_batch *batch = head.failed ? NULL : store_batch_new(engine->store);
-    if (batch) {
-        for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++)
-            store_batch_stretch(batch, (struct stretch_part){stretch, i}, bytes_of_buf(&draft->shelves[i]));
-        store_batch_stretch(batch, (struct stretch_part){stretch, TEXT_INDEX_HEAD}, bytes_of_buf(&head));
-        store_commit(engine->store, batch, 0);
+static void draft_store(struct engine *engine, struct text_index_draft *draft, uint64_t stretch) {
+    struct buf parts[STORE_STRETCH_PARTS] = {0};
+    bool failed = false;
+    text_draft_shelve(draft->keys, parts);
+    draft->head.unkeyed |= text_draft_unkeyed(draft->keys);
+    text_index_head_write(&parts[TEXT_INDEX_HEAD], &draft->head);
+    for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++) failed |= parts[i].failed;
+    struct store_batch *batch = failed ? NULL : store_batch_new(engine->store);
+    for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++) {
+        if (batch) store_batch_stretch(batch, (struct stretch_part){stretch, i}, bytes_of_buf(&parts[i]));
+        buf_free(&parts[i]);
     }
-    buf_free(&head);
+    if (batch) store_commit(engine->store, batch, 0);
 }
 
 /* Starts building the text index for the first stretch (range of cursors) before `end` that has none. One call examines only a
@@ -131,11 +100,12 @@ static void draft_begin(struct engine *engine, struct text_indexer *indexer, uin
     for (size_t i = 0; text_index_head_load(engine->store, indexer->stretch, &head); i++)
         if (++indexer->stretch == end || i == TURN_STRETCHES) return;
     indexer->draft = calloc(1, sizeof *indexer->draft);
-    if (!indexer->draft) {
+    if (indexer->draft) indexer->draft->keys = text_draft_new(engine->store);
+    if (!indexer->draft || !indexer->draft->keys) {
+        text_indexer_free(engine);
         indexer->stretch++;
         return;
     }
-    indexer->draft->store = engine->store;
     indexer->draft->after = indexer->stretch > 0 ? indexer->stretch * STORE_STRETCH_CURSORS - 1 : 0;
     indexer->draft->head.version = text_index_version();
 }

@@ -44,8 +44,14 @@ static enum sign sign_next(const struct scan *scan, const uint8_t **at) {
     return letter == '.' || letter == '/' || letter == '(' || letter == ')' ? SIGN_PHONE : SIGN_OTHER;
 }
 
+static bool ascii_alphanumeric(uint8_t byte) { return (uint8_t)(byte - '0') < 10 || (uint8_t)((byte | 0x20) - 'a') < 26; }
+
 static struct group group_at(const struct scan *scan, const uint8_t *at) {
-    struct group group = {.at = at, .end = at};
+    struct group group = {.at = at};
+    for (; at < scan->end && ascii_alphanumeric(*at); at++) group.digits += *at <= '9';
+    group.size = (size_t)(at - group.at);
+    group.end = at;
+    if (at == scan->end || (*at < 0x80 && *at != '\\')) return group;
     for (enum sign sign; at < scan->end && (sign = sign_next(scan, &at)) <= SIGN_LETTER; group.end = at) {
         group.size++;
         group.digits += sign == SIGN_DIGIT;
@@ -139,8 +145,18 @@ static void codes_look(const struct scan *scan, struct group group) {
     }
 }
 
+/* Every identifier has a digit, or is as long as a wallet's address. A character beyond ASCII, or an escape, may be a digit. */
+static bool identifier_possible(struct bytes text) {
+    for (size_t i = 0, letters = 0; i < text.size; i++) {
+        const uint8_t byte = text.data[i];
+        letters = ascii_alphanumeric(byte) ? letters + 1 : 0;
+        if ((uint8_t)(byte - '0') < 10 || byte >= 0x80 || byte == '\\' || letters >= WALLET_BYTES_MIN) return true;
+    }
+    return false;
+}
+
 void identifier_scan(struct bytes text, unsigned kinds, identifier_visit *visit, void *context) {
-    if (text.size == 0) return;
+    if (!identifier_possible(text)) return;
     const struct scan scan = {text.data, text.data + text.size, kinds, visit, context};
     const uint8_t *phone_end = scan.begin;
     for (const uint8_t *at = scan.begin; at < scan.end;) {
@@ -178,8 +194,6 @@ void identifier_endings_add(uint64_t *bits, size_t words, struct bytes normal_fo
     const size_t bit = ending_bit(last & (normal_form.size >= 6 ? ENDING_LONG : ENDING_SHORT), words);
     bits[bit / 64] |= 1ull << bit % 64;
 }
-
-static bool ascii_alphanumeric(uint8_t byte) { return (uint8_t)(byte - '0') < 10 || (uint8_t)((byte | 0x20) - 'a') < 26; }
 
 bool identifier_endings_in(const uint64_t *bits, size_t words, struct bytes text) {
     if (text.size == 0) return false;

@@ -37,12 +37,25 @@ static bool between_words(uint32_t letter) { return letter >= 0x80 || (letter !=
 
 static struct latin letter_of(uint32_t letter, bool former) { return former ? latin_former(letter) : latin_of(letter); }
 
+/* Takes the ASCII letters and digits that continue a word, as letter_put would. Most of a text goes this way. */
+static void ascii_take(struct name_word *word, struct bytes *text) {
+    size_t taken = 0, size = word->size;
+    for (; taken < text->size; taken++) {
+        const uint8_t byte = text->data[taken], lower = byte | 0x20;
+        if ((lower < 'a' || lower > 'z') && (byte < '0' || byte > '9')) break;
+        if (size + 1 < NAME_WORD_BYTES) word->latin[size++] = (char)lower;
+    }
+    word->size = size;
+    *text = bytes_of(text->data + taken, text->size - taken);
+}
+
 static bool word_next(struct name_word *out, struct bytes *text, bool former) {
     out->size = 0;
     out->script = LATIN_PLAIN;
     out->hyphenated = out->apart = false;
     for (bool begun = false; text->size > 0;) {
         const struct bytes before = *text;
+        if (before.data[0] == ' ' && out->size > 0) break;
         const uint32_t letter = latin_next(text);
         const struct latin latin = letter_of(letter, former);
         if (latin.script == LATIN_MARK) continue;
@@ -63,6 +76,7 @@ static bool word_next(struct name_word *out, struct bytes *text, bool former) {
         begun = true;
         letter_put(out, latin);
         if (latin.script == LATIN_SYLLABLE && out->size > 0) break;
+        ascii_take(out, text);
     }
     out->latin[out->size] = 0;
     return out->size > 0;

@@ -8,6 +8,8 @@
 
 /* A key's first byte. */
 enum kind { LITERAL = 'l', IDENTIFIER = 'i', SPELLING = 's', FRONT = 'f', BACK = 'b', SOUND = 'c', RECORD = 'r', PERSON = 'p' };
+/* The first byte of a seed that is no key. The word's script and its Latin letters follow. */
+enum { WORD = 'w', NAME_WORD = 'n' };
 
 struct keys {
     text_key_visit *visit;
@@ -15,8 +17,9 @@ struct keys {
 };
 
 static void key_tell(const struct keys *keys, enum kind kind, struct bytes one, struct bytes other) {
-    uint8_t key[KEY_BYTES] = {(uint8_t)kind};
+    uint8_t key[KEY_BYTES];
     size_t size = 1;
+    key[0] = (uint8_t)kind;
     for (size_t i = 0; i < one.size && size < KEY_BYTES; i++) key[size++] = one.data[i];
     for (size_t i = 0; i < other.size && size < KEY_BYTES; i++) key[size++] = other.data[i];
     keys->visit(keys->context, bytes_of(key, size));
@@ -34,6 +37,13 @@ struct bytes text_keys_piece(struct bytes *text) {
 
 /* --- the keys of each way to match --- */
 
+static uint32_t lower_next(struct bytes *text) {
+    const uint8_t byte = text->data[0];
+    if (byte >= 0x80 || byte == '\\') return latin_lower(latin_next(text));
+    *text = bytes_of(text->data + 1, text->size - 1);
+    return byte >= 'A' && byte <= 'Z' ? byte | 0x20u : byte;
+}
+
 /* Tells each word in lower case. One of . - _ @ between letters does not end a word, just as it does not end a literal match. */
 static void literal_keys(const struct keys *keys, struct bytes text) {
     uint8_t key[KEY_BYTES] = {LITERAL};
@@ -41,7 +51,7 @@ static void literal_keys(const struct keys *keys, struct bytes text) {
     uint8_t sign = 0; /* a pending '.', '-', '_' or '@', which belongs to the word only if a letter or digit follows */
     for (bool more = true; more;) {
         more = text.size > 0;
-        const uint32_t letter = more ? latin_lower(latin_next(&text)) : ' ';
+        const uint32_t letter = more ? lower_next(&text) : ' ';
         if ((letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter >= 0x80) {
             if (sign && size < KEY_BYTES) key[size++] = sign;
             for (uint32_t rest = letter; rest > 0 && size < KEY_BYTES; rest >>= 8) key[size++] = (uint8_t)rest;
@@ -82,13 +92,26 @@ static void sound_keys(const struct keys *keys, const struct name_sounds *sounds
     for (size_t i = 0; i < sounds->count; i++) key_tell(keys, SOUND, bytes_of_text(sounds->list[i]), nothing);
 }
 
-static void word_keys(const struct keys *keys, const struct name_word *word, bool in_name) {
+static void word_tell(const struct keys *keys, const struct name_word *word, bool in_name) {
+    uint8_t seed[2 + NAME_WORD_BYTES] = {in_name ? NAME_WORD : WORD, (uint8_t)word->script};
+    memcpy(seed + 2, word->latin, word->size);
+    keys->visit(keys->context, bytes_of(seed, 2 + word->size));
+}
+
+void text_keys_expand(struct bytes seed, text_key_visit *visit, void *context) {
+    const struct keys keys = {visit, context};
     char spelling[NAME_WORD_BYTES];
     struct name_sounds sounds;
-    spelling_keys(keys, bytes_of(spelling, name_spelling(spelling, word->latin, word->size)));
-    if (!in_name) return;
-    name_sounds(&sounds, word);
-    sound_keys(keys, &sounds);
+    if (seed.data[0] != WORD && seed.data[0] != NAME_WORD) {
+        visit(context, seed);
+        return;
+    }
+    struct name_word word = {.script = (enum latin_script)seed.data[1], .size = seed.size - 2};
+    memcpy(word.latin, seed.data + 2, word.size);
+    spelling_keys(&keys, bytes_of(spelling, name_spelling(spelling, word.latin, word.size)));
+    if (seed.data[0] == WORD) return;
+    name_sounds(&sounds, &word);
+    sound_keys(&keys, &sounds);
 }
 
 static size_t digits_in(const struct name_word *word) {
@@ -97,7 +120,7 @@ static size_t digits_in(const struct name_word *word) {
     return count;
 }
 
-/* Reports the index keys of a text's words. Each word gets keys for its spelling. One that may be part of a name also gets keys for
+/* Reports the seeds of a text's words. Each word gets keys for its spelling. One that may be part of a name also gets keys for
    its sound, and for itself joined to the preceding word. A search may skip minor words such as "al", so up to three candidates for
    the preceding word are tried. */
 static void name_keys_tell(const struct keys *keys, struct bytes text, bool record) {
@@ -106,15 +129,16 @@ static void name_keys_tell(const struct keys *keys, struct bytes text, bool reco
     unsigned known = 0; /* bit i is set if before[i] holds an earlier word that the current word may be joined to */
     while (name_word_next(&word, &text)) {
         const size_t digits = digits_in(&word);
-        const bool minor = name_word_minor(&word);
         const bool in_name = digits == 0 && (record || !word.small || (word.hyphenated && known != 0));
         if (word.apart) known = 0;
-        if (in_name || (word.size > 2 && digits < 2)) word_keys(keys, &word, in_name);
+        if (in_name || (word.size > 2 && digits < 2)) word_tell(keys, &word, in_name);
         for (size_t i = 0; in_name && i < BEFORE_COUNT; i++) {
             if (!(known >> i & 1)) continue;
             const struct name_word both = name_word_joined(&before[i], &word);
-            word_keys(keys, &both, true);
+            word_tell(keys, &both, true);
         }
+        if (!in_name && known == 0) continue;
+        const bool minor = name_word_minor(&word);
         if (!minor) known = 0;
         if (!in_name || (minor && word.size == 1)) continue;
         const size_t place = !minor ? MAJOR : word.small ? MINOR : CAPITAL_MINOR;

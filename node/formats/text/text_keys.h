@@ -10,9 +10,12 @@
 /* Takes the next piece off a text: all up to a quotation mark. No word, name or identifier reaches across one. */
 struct bytes text_keys_piece(struct bytes *text);
 
-/* Visits the keys of one piece, perhaps some twice. `record`: the text is of a type for which person_record_type holds. */
+/* Visits the *seeds* of one piece, perhaps some twice. A seed is a key, or a word that stands for its many keys, so that an index
+   need make those only once. `record`: the text is of a type for which person_record_type holds. */
 typedef void text_key_visit(void *context, struct bytes key);
 void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *context);
+/* Visits the keys of a seed. */
+void text_keys_expand(struct bytes seed, text_key_visit *visit, void *context);
 /* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or
    numbers. */
 void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);

@@ -15,6 +15,8 @@ static void key_keep(void *context, struct bytes key) {
     buf_put(context, key);
 }
 
+static void seed_keep(void *context, struct bytes seed) { text_keys_expand(seed, key_keep, context); }
+
 static uint64_t key_places(void *context, struct bytes key) {
     const struct buf *keys = context;
     for (size_t at = 0; at < keys->size; at += 1u + keys->data[at])
@@ -29,7 +31,7 @@ struct tally {
 static void compare(struct tally *tally, const char *value, const char *text, bool record) {
     struct person_wanted wanted;
     struct buf keys = {0};
-    for (struct bytes rest = bytes_of_text(text); rest.size > 0;) text_keys_of(text_keys_piece(&rest), record, key_keep, &keys);
+    for (struct bytes rest = bytes_of_text(text); rest.size > 0;) text_keys_of(text_keys_piece(&rest), record, seed_keep, &keys);
     person_wanted_of(&wanted, bytes_of_text(value));
     const bool match =
         person_find(&wanted, bytes_of_text(text), bytes_of_text(record ? "identity" : "note")).closeness != PERSON_ABSENT;
