@@ -5,10 +5,12 @@
 #include "node/store/store_stretch.h"
 
 #include <string.h>
+#include <zstd.h>
 
 #define PREFIX     ROCKS_SUMMARY_PREFIX
 #define SPAN_BYTES (sizeof PREFIX - 1 + 8)
 #define KEY_BYTES  (SPAN_BYTES + 1)
+#define PACK_LEVEL 1
 
 static struct bytes key_of(uint8_t out[static KEY_BYTES], uint64_t span) {
     memcpy(out, PREFIX, sizeof PREFIX - 1);
@@ -44,14 +46,36 @@ static enum err sealed_get(struct store *store, struct bytes key, struct buf *ou
     return error;
 }
 
+/* A summary is a zstd frame. If there is no memory to make one, it stands as it is, as all do that 0.3.0 wrote; none begins like a
+   frame. */
 void store_batch_summary(struct store_batch *batch, uint64_t span, struct bytes summary) {
     uint8_t raw[KEY_BYTES];
-    sealed_put(batch, key_of(raw, span), summary);
+    struct buf packed = {0};
+    const size_t most = ZSTD_compressBound(summary.size);
+    uint8_t *room = buf_grow(&packed, most);
+    const size_t size = room ? ZSTD_compress(room, most, summary.data, summary.size, PACK_LEVEL) : 0;
+    sealed_put(batch, key_of(raw, span), room && !ZSTD_isError(size) ? bytes_of(room, size) : summary);
+    buf_free(&packed);
+}
+
+static enum err summary_unpack(struct buf *out, struct bytes stored) {
+    const unsigned long long size = ZSTD_getFrameContentSize(stored.data, stored.size);
+    if (size == ZSTD_CONTENTSIZE_ERROR) {
+        buf_put(out, stored);
+        return buf_result(out);
+    }
+    uint8_t *room = buf_grow(out, size);
+    if (out->failed) return buf_result(out);
+    return ZSTD_decompress(room, size, stored.data, stored.size) == size ? OK : ERR_CORRUPT;
 }
 
 enum err store_summary(struct store *store, uint64_t span, struct buf *out) {
     uint8_t raw[KEY_BYTES];
-    return sealed_get(store, key_of(raw, span), out);
+    struct buf stored = {0};
+    enum err error = sealed_get(store, key_of(raw, span), &stored);
+    if (error == OK) error = summary_unpack(out, bytes_of_buf(&stored));
+    buf_free(&stored);
+    return error;
 }
 
 void store_batch_stretch(struct store_batch *batch, struct stretch_part place, struct bytes data) {
