@@ -3,6 +3,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
@@ -42,7 +43,18 @@ static void finds_the_member_at_a_path(void **state) {
     assert_true(jsonpick_has(bytes_of_text("{\"a\":\"x\\/y\"}"), "a", "x/y"));
 }
 
+/* The quick check reads sixteen bytes at a time. */
+static void finds_a_member_at_any_offset(void **state) {
+    (void)state;
+    for (int before = 0; before < 40; before++)
+        for (int after = 0; after < 40; after++) {
+            char text[128];
+            snprintf(text, sizeof text, "{%*s\"kxy\":1,\"key\":1%*s}", before, "", after, "");
+            assert_true(jsonpick_exists(bytes_of_text(text), "key"));
+        }
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_the_member_at_a_path)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_the_member_at_a_path), cmocka_unit_test(finds_a_member_at_any_offset)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
