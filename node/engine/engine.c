@@ -151,7 +151,6 @@ static void poll_handle(struct engine *engine, struct pollfd *fds) {
         if (client->used && fds[POLL_CLIENTS + i].fd == client->channel.fd && fds[POLL_CLIENTS + i].revents)
             server_client(engine, client);
     }
-    server_progress(engine);
 }
 
 uint64_t engine_due_ms(const struct engine *engine) {
@@ -173,6 +172,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     int ready = poll(fds, sizeof fds / sizeof *fds, wait_ms);
     if (ready < 0) return false;
     poll_handle(engine, fds);
+    server_progress(engine);
     if (!engine->stopping && gossip_deadline(engine->gossip) <= engine_monotonic_ms(engine)) {
         struct event event = {.kind = EVENT_TICK};
         engine_must_step(engine, &event);
@@ -183,6 +183,46 @@ bool engine_round(struct engine *engine, int wait_ms) {
     modules_work(engine);
     engine->emptied = flush_all(engine);
     return ready > 0 || due_ms <= now_ms;
+}
+
+/* --- between long rounds --- */
+
+#define LONG_ROUND_MS 2
+#define SILENCE_MS    2   /* a command that has its answer sends its next question sooner */
+#define COMMAND_MS    200 /* after so long, a client is no short command */
+
+static bool ledger_awaited(const struct engine *engine) {
+    for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
+        if (engine->clients[i].used && ledger_access_holds(engine, &engine->clients[i])) return true;
+    return false;
+}
+
+/* A command takes several exchanges, and each would wait for a round of background work. So while a client is new, events are
+   served without that work, for at most as long as the last round took. `new_until_ms` is kept from call to call. */
+static void commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms) {
+    struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX], listener = {.fd = engine->listener, .events = POLLIN};
+    uint64_t now_ms = engine_monotonic_ms(engine);
+    const uint64_t end_ms = now_ms + (round_ms < COMMAND_MS ? round_ms : COMMAND_MS);
+    if (poll(&listener, 1, 0) > 0) *new_until_ms = now_ms + COMMAND_MS;
+    for (; now_ms < *new_until_ms && now_ms < end_ms && !engine->stopping; now_ms = engine_monotonic_ms(engine)) {
+        poll_fill(engine, fds);
+        if (poll(fds, sizeof fds / sizeof *fds, ledger_awaited(engine) ? (int)(end_ms - now_ms) : SILENCE_MS) <= 0) break;
+        poll_handle(engine, fds);
+        follow_ups(engine);
+        (void)flush_all(engine);
+        engine->emptied = true; /* the modules have not seen these events, so the next round must not sleep */
+    }
+}
+
+static void rounds_run(struct engine *engine) {
+    uint64_t new_until_ms = 0;
+    while (!engine->stopping) {
+        const uint64_t began_ms = engine_monotonic_ms(engine);
+        const bool behind = engine_due_ms(engine) <= began_ms;
+        (void)engine_round(engine, ROUND_MS);
+        const uint64_t round_ms = engine_monotonic_ms(engine) - began_ms;
+        if (behind && round_ms >= LONG_ROUND_MS) commands_serve(engine, round_ms, &new_until_ms);
+    }
 }
 
 /* --- start and end --- */
@@ -291,6 +331,6 @@ int engine_main(int parent_fd) {
     /* The first round may be long after an upgrade, and "ready" promises an answer. */
     if (!engine->stopping) (void)engine_round(engine, 0);
     if (!engine->stopping && proc_child_ready(&engine->child) != OK) engine->stopping = true;
-    while (!engine->stopping) (void)engine_round(engine, ROUND_MS);
+    rounds_run(engine);
     return engine_free(engine);
 }
