@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions, released; all without one
+                                           editions costs released; all without one. Only if named: sizing
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -19,6 +19,7 @@ import time
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import busy
 import campaigns
+import costs
 import editions
 import exports
 import hits
@@ -36,7 +37,7 @@ import sinks
 import subscriptions
 import taxii
 import verdicts
-from nodes import Pair, wait_until
+from nodes import Pair, Relay, wait_until
 from table import Table, say
 
 QUICK = os.environ.get("BENCH_QUICK") == "1"
@@ -186,32 +187,11 @@ def figure_latency(bench):
 
 # --- bytes on the link ---
 
-class Counter:
-    """A relay (tests/e2e/link_relay.c) in front of a node that counts what passes."""
-
-    def __init__(self, bench, port):
-        relay = os.path.join(bench.build, "tests", "e2e", "link_relay")
-        self.process = subprocess.Popen([relay, "127.0.0.1:%d" % port], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
-                                        bufsize=1)
-        self.port = int(self.process.stdout.readline().split()[1])
-
-    def bytes(self):
-        self.process.stdin.write("count\n")
-        self.process.stdin.flush()
-        words = self.process.stdout.readline().split()
-        return int(words[2]) + int(words[4])
-
-    def close(self):
-        self.process.stdin.close()
-        self.process.wait()
-        self.process.stdout.close()
-
-
 def figure_bytes(bench):
     relays = []
 
     def advertise(port):
-        relays.append(Counter(bench, port))
+        relays.append(Relay(bench.build, port))
         return relays[-1].port
 
     if not os.path.exists(os.path.join(bench.build, "tests", "e2e", "link_relay")):
@@ -441,6 +421,15 @@ def figure_editions(bench):
                     int(os.environ.get("BENCH_EDITION_VALUES", 10000 if QUICK else 100000)), say)
 
 
+def figure_costs(bench):
+    sizes = os.environ.get("BENCH_COST_OBJECTS", "50000" if QUICK else "200000,2000000")
+    costs.figure(bench, [int(size) for size in sizes.split(",")], say)
+
+
+def figure_sizing(bench):
+    costs.sizing(bench, int(os.environ.get("BENCH_SIZING_OBJECTS", 10_000_000)), say)
+
+
 def figure_released(bench):
     released.figure(bench, lambda comity, name: Pair(comity, bench.path(name)), PUBLISH_ITEMS, 2 if QUICK else 15, publish_timed, say)
 
@@ -453,7 +442,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "console": figure_console,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
-           "editions": figure_editions, "released": figure_released}
+           "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing}
 
 
 def main():
@@ -468,7 +457,7 @@ def main():
     bench = Bench(options.build)
     failed = False
     try:
-        for name in options.figures or FIGURES:
+        for name in options.figures or [name for name in FIGURES if name != "sizing"]:
             try:
                 FIGURES[name](bench)
             except (RuntimeError, OSError, KeyError) as error:

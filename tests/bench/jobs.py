@@ -24,6 +24,15 @@ def person(number: int) -> str:
                        "modified": campaigns.WHEN, "name": "Group %d" % number, "description": "Led by Irina Kowalenko."})
 
 
+def room_make(node: Node) -> None:
+    """Lifts the limits on what one partner may send."""
+    with open(os.path.join(node.dir, "comity.yaml"), "r+", encoding="utf-8") as file:
+        text = file.read().replace("payload_quota: 1 GiB", "payload_quota: 64 GiB").replace("time: 15 minutes", "time: 10 hours")
+        file.seek(0)
+        file.write(text)
+        file.truncate()
+
+
 def fill(bench: Any, pair: Pair, first: int, end: int) -> None:
     for start in range(first, end, FILE_CAMPAIGNS):
         pair.a.publish(campaigns.bundle(bench.path("jobs.json"),
@@ -88,11 +97,7 @@ def measure(node: Node, client: Firewall, count: int, persons: int) -> dict[str,
 def figure(bench: Any, sizes: list[int], say: Callable[[str], None]) -> None:
     pair = bench.pair("jobs")
     port, held, results = web_enable(pair.b), 0, []
-    with open(os.path.join(pair.b.dir, "comity.yaml"), "r+", encoding="utf-8") as file:
-        text = file.read().replace("payload_quota: 1 GiB", "payload_quota: 64 GiB").replace("time: 15 minutes", "time: 10 hours")
-        file.seek(0)
-        file.write(text)
-        file.truncate()
+    room_make(pair.b)
     with pair.start():
         client = Firewall(pair.b, port)
         for persons, size in enumerate(sizes, 1):

@@ -44,6 +44,30 @@ def descendants(pid):
     return found
 
 
+class Relay:
+    """tests/e2e/link_relay.c in front of a node: it counts what passes, and can make the line thin."""
+
+    def __init__(self, build, port):
+        relay = os.path.join(build, "tests", "e2e", "link_relay")
+        self.process = subprocess.Popen([relay, "127.0.0.1:%d" % port], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
+                                        bufsize=1)
+        self.port = int(self.process.stdout.readline().split()[1])
+
+    def say(self, command):
+        self.process.stdin.write(command + "\n")
+        self.process.stdin.flush()
+        return self.process.stdout.readline().split()
+
+    def bytes(self):
+        words = self.say("count")
+        return int(words[2]) + int(words[4])
+
+    def close(self):
+        self.process.stdin.close()
+        self.process.wait()
+        self.process.stdout.close()
+
+
 class Node:
     def __init__(self, comity, folder, name, advertise=None):
         self.comity, self.name = comity, name
@@ -71,9 +95,10 @@ class Node:
     def trust(self, other):
         self.must("trust", "add", other.card, "--as", other.name, "--yes")
 
-    def start(self):
+    def start(self, prefix=()):
         with open(self.log, "ab") as log:
-            self.process = subprocess.Popen([self.comity, "run", "--dir", self.dir], stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+            self.process = subprocess.Popen([*prefix, self.comity, "run", "--dir", self.dir], stdin=subprocess.DEVNULL, stdout=log,
+                                            stderr=log)
         if not wait_until(lambda: self.run("status").returncode == 0 or self.process.poll() is not None, 30, 0.05):
             raise RuntimeError("%s did not start: %s" % (self.name, self.log_tail()))
         if self.process.poll() is not None:
