@@ -36,7 +36,7 @@ struct derived {
     /* The full pass is put off, so no reference is known to lead inside the input. That matters only if the node holds the object
        under a stricter label; the engine then asks for the item again (CONTROL_ITEM_EARLY). */
     bool put_off;
-    bool bare; /* no container of the input has a label or a mark to hand on (derived_containers_look) */
+    bool bare;         /* no container of the input has a label or a mark to hand on (derived_containers_look) */
     struct buf packed; /* scratch for derived_refuses */
 };
 

@@ -1,5 +1,5 @@
-"""costs: what a store of reports costs as it grows, beside 178df0a8: processor time and disk for an object, `restSearch`, a day without
-changes, start and lists, a search during background work, and TLP:RED behind bulk on a thin line.
+"""costs: what a store of reports costs as it grows, beside 178df0a8: processor time and disk for an object, `restSearch`, a day
+without changes, start and lists, a search during background work, and TLP:RED behind bulk on a thin line.
 
 BENCH_COST_OBJECTS gives the sizes, with commas between them. BENCH_OLD names the program to compare with; by default 178df0a8 is
 built. The figure `sizing` fills one store of BENCH_SIZING_OBJECTS with this program alone, for the manual's table of sizes."""
@@ -179,8 +179,8 @@ def calendar_ahead(folder: str, seconds: int) -> Optional[list[str]]:
     layer = os.path.join(folder, "ahead-%d" % seconds)
     os.makedirs(layer)
     library = os.path.join(layer, "ahead.so")
-    subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-DAHEAD_S=%d" % seconds, os.path.join(HERE, "clock", "ahead.c"), "-o", library],
-                   check=True)
+    source = os.path.join(HERE, "clock", "ahead.c")
+    subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-DAHEAD_S=%d" % seconds, source, "-o", library], check=True)
     with open(os.path.join(layer, "ld.so.preload"), "w", encoding="utf-8") as file:
         file.write(library + "\n")
     prefix = ["unshare", "--mount", "--propagation", "private", "sh", "-c",
@@ -241,7 +241,8 @@ def urgent_s(bench: Any, comity: str, folder: str) -> dict[str, float]:
 
 def object_rows_add(bench: Any, what: str, new: dict[str, float], old: dict[str, float]) -> None:
     for name, key, unit, most in (("processor time", "object", "us", 0.6), ("disk", "disk", "bytes", 0.7)):
-        bench.table.add("%s for an object, %s" % (name, what), unit, [new[key]], at_most=most * old[key], beside=[(BESIDE, old[key])])
+        bench.table.add("%s for an object, %s" % (name, what), unit, [new[key]], at_most=most * old[key],
+                        beside=[(BESIDE, old[key])])
 
 
 def described_add(bench: Any, beside: str, count: int) -> None:
@@ -334,7 +335,8 @@ def sizing(bench: Any, count: int, say: Say) -> None:
         add("disk for an object", "bytes", got["disk"])
         add("payloads among that", "bytes", node.status()["payload_bytes"] / count)
         add("a search for a value", "ms", site.searches(lambda: None, 21))
-        add("a search for a name that no object has", "ms of CPU", jobs.used_ms(node, lambda: node.run("search", "Irina Kovalenko")))
+        add("a search for a name that no object has", "ms of CPU",
+            jobs.used_ms(node, lambda: node.run("search", "Irina Kovalenko")))
         values = [campaigns.value_of(turn * count // campaigns.OBJECTS // 4, campaigns.INDICATORS - 1) for turn in (1, 2, 3)]
         add("erasing one object", "s of CPU",
             statistics.median(jobs.used_ms(node, functools.partial(jobs.erase, node, value)) for value in values) / 1000)

@@ -99,7 +99,8 @@ static void test_scans(void **state) {
     assert_int_equal(scan(world, "absent.example", 0, OBJECTS), 1);
     /* A word of many slices has one row for all, and so has each of its forms with a typing error. */
     assert_int_equal(scan(world, "Bogdan Petresku", 9, OBJECTS), 1);
-    for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++) assert_int_equal(store_stretch(store, (struct stretch_part){0, i}, &part), OK);
+    for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++)
+        assert_int_equal(store_stretch(store, (struct stretch_part){0, i}, &part), OK);
     assert_in_range(part.size, 4 * STORE_STRETCH_CURSORS, 4 * STORE_STRETCH_CURSORS + 4096);
     buf_free(&part);
     assert_of_type(world, "x-rare", 3);

@@ -46,8 +46,8 @@ struct text_draft *text_draft_new(struct store *store) {
     draft->store = store;
     draft->slot_count = SLOTS_MIN;
     draft->seeds = huge_pages_new(SLOTS_MIN * sizeof *draft->seeds);
-    for (uint8_t at = 0; at < sizeof draft->secret; at += 8)
-        put_be64(draft->secret + at, store_id_mark(store, bytes_of((const uint8_t[]){0xfe, at}, 2)));
+    for (size_t at = 0; at < sizeof draft->secret; at += 8)
+        put_be64(draft->secret + at, store_id_mark(store, bytes_of((const uint8_t[]){0xfe, (uint8_t)at}, 2)));
     if (draft->seeds) return draft;
     free(draft);
     return NULL;

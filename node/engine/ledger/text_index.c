@@ -10,7 +10,7 @@
 LAYOUT(text_index_head, U64(version), U64(unkeyed), FIXED(texts));
 
 #define LAYOUT_VERSION 2
-#define ROW_MANY TEXT_INDEX_SLICES
+#define ROW_MANY       TEXT_INDEX_SLICES
 
 uint64_t text_index_version(void) {
     return (uint64_t)LAYOUT_VERSION << 48 | (uint64_t)TEXT_KEYS_VERSION << 32 | COMPARISON_REVISION << 16;

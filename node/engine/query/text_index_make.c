@@ -62,7 +62,8 @@ static void item_add(struct text_index_draft *draft, const struct object_view *v
     uint8_t *texts = draft->head.texts + 2 * (size_t)slice;
     put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
     const bool record = person_record_type(item->type);
-    while (words.size > 0 && !(text_draft_unkeyed(draft->keys) >> slice & 1)) piece_add(draft->keys, text_keys_piece(&words), record);
+    while (words.size > 0 && !(text_draft_unkeyed(draft->keys) >> slice & 1))
+        piece_add(draft->keys, text_keys_piece(&words), record);
     if (!particular_persons(item, on_particular, draft->keys) || draft->words.failed) draft->head.unkeyed |= 1ull << slice;
 }
 

@@ -83,12 +83,48 @@ static bool tabled(uint32_t letter) { return letter >= 0x80 && letter < LETTERS_
 
 /* From a table, since a struct that is put together byte by byte is slow to return. */
 #define DIGIT(c)  [c] = {{c}, LATIN_PLAIN, 1}
-#define LETTER(c) DIGIT(c), [(c) - 0x20] = {{c}, LATIN_PLAIN, 0}
-static const struct latin ascii[0x80] = {
-    DIGIT('0'), DIGIT('1'), DIGIT('2'), DIGIT('3'), DIGIT('4'), DIGIT('5'), DIGIT('6'), DIGIT('7'), DIGIT('8'), DIGIT('9'),
-LETTER('a'), LETTER('b'), LETTER('c'), LETTER('d'), LETTER('e'), LETTER('f'), LETTER('g'), LETTER('h'), LETTER('i'), LETTER('j'), LETTER('k'), LETTER('l'), LETTER('m'), LETTER('n'), LETTER('o'), LETTER('p'), LETTER('q'), LETTER('r'), LETTER('s'), LETTER('t'), LETTER('u'), LETTER('v'), LETTER('w'), LETTER('x'), LETTER('y'), LETTER('z'), ['\''] = {.script = LATIN_MARK}};
+#define LETTER(c) DIGIT(c), [(c)-0x20] = {{c}, LATIN_PLAIN, 0}
+static const struct latin ascii[0x80] = {DIGIT('0'),
+                                         DIGIT('1'),
+                                         DIGIT('2'),
+                                         DIGIT('3'),
+                                         DIGIT('4'),
+                                         DIGIT('5'),
+                                         DIGIT('6'),
+                                         DIGIT('7'),
+                                         DIGIT('8'),
+                                         DIGIT('9'),
+                                         LETTER('a'),
+                                         LETTER('b'),
+                                         LETTER('c'),
+                                         LETTER('d'),
+                                         LETTER('e'),
+                                         LETTER('f'),
+                                         LETTER('g'),
+                                         LETTER('h'),
+                                         LETTER('i'),
+                                         LETTER('j'),
+                                         LETTER('k'),
+                                         LETTER('l'),
+                                         LETTER('m'),
+                                         LETTER('n'),
+                                         LETTER('o'),
+                                         LETTER('p'),
+                                         LETTER('q'),
+                                         LETTER('r'),
+                                         LETTER('s'),
+                                         LETTER('t'),
+                                         LETTER('u'),
+                                         LETTER('v'),
+                                         LETTER('w'),
+                                         LETTER('x'),
+                                         LETTER('y'),
+                                         LETTER('z'),
+                                         ['\''] = {.script = LATIN_MARK}};
 
-struct latin latin_of(uint32_t letter) { return letter < 0x80 ? ascii[letter] : tabled(letter) ? today[letter] : (struct latin){0}; }
+struct latin latin_of(uint32_t letter) {
+    return letter < 0x80 ? ascii[letter] : tabled(letter) ? today[letter] : (struct latin){0};
+}
 
 bool latin_changed(uint32_t letter) { return tabled(letter) && (changed[letter / 64] >> letter % 64 & 1); }
 

@@ -146,8 +146,8 @@ static void some_values_tell_nothing(void **state) {
     assert_true(strictest_distinctive((struct observable){OBSERVABLE_TEXT, bytes_of_text("Global\\a-mutex-of-its-own")}));
 }
 
-#define REPORT(key, more) \
-    "{\"type\":\"report\",\"spec_version\":\"2.1\",\"id\":\"report--" UUID "7\"," TIMES \
+#define REPORT(key, more)                                                                                                          \
+    "{\"type\":\"report\",\"spec_version\":\"2.1\",\"id\":\"report--" UUID "7\"," TIMES                                            \
     ",\"name\":\"Week 45\",\"published\":\"2025-11-03T08:00:00Z\",\"" key "\":[\"indicator--" UUID "3\"]" more "}"
 
 /* Unmarked objects wait for the end of the input only if a container may have something to hand on. */
@@ -181,6 +181,7 @@ static void only_marked_containers_are_awaited(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(order_does_not_matter), cmocka_unit_test(one_label_is_read_once),
-                                       cmocka_unit_test(a_table_has_labels_of_its_own), cmocka_unit_test(some_values_tell_nothing), cmocka_unit_test(only_marked_containers_are_awaited)};
+                                       cmocka_unit_test(a_table_has_labels_of_its_own), cmocka_unit_test(some_values_tell_nothing),
+                                       cmocka_unit_test(only_marked_containers_are_awaited)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

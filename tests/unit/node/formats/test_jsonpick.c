@@ -55,6 +55,7 @@ static void finds_a_member_at_any_offset(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_the_member_at_a_path), cmocka_unit_test(finds_a_member_at_any_offset)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(finds_the_member_at_a_path),
+                                       cmocka_unit_test(finds_a_member_at_any_offset)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
