@@ -6,6 +6,7 @@
 #include "tests/world/blockers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
+#include "node/store/store_private.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -54,6 +55,34 @@ static bool summary_has(struct world *world, const char *value) {
         for (size_t at = 0; at + strlen(value) <= summary.size; at++) found |= memcmp(summary.data + at, value, strlen(value)) == 0;
     buf_free(&summary);
     return found;
+}
+
+/* A summary is stored compressed, and one that 0.3.0 stored as it is can still be read. */
+static void summaries_of_both_forms(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    struct store *store = world->nodes[A].engine->store;
+    const struct bytes key = bytes_of(ROCKS_SUMMARY_PREFIX "\0\0\0\0\0\0\0\0", strlen(ROCKS_SUMMARY_PREFIX) + 8);
+    struct buf summary = {0}, sealed = {0}, again = {0};
+    rocksdb_pinnableslice_t *slice;
+    struct bytes stored;
+    span_fill(world);
+    assert_int_equal(store_summary(store, 0, &summary), OK);
+    assert_int_equal(rocks_get(&store->rocks, ROCKS_DEFAULT, key, &slice, &stored), OK);
+    assert_true(2 * stored.size < summary.size);
+    rocksdb_pinnableslice_destroy(slice);
+
+    struct store_batch *batch = store_batch_new(store);
+    keyring_seal(store->vault, &sealed, key, bytes_of_buf(&summary));
+    store_batch_put(batch, ROCKS_DEFAULT, key, bytes_of_buf(&sealed), bytes_of(NULL, 0));
+    store_commit(store, batch, 0);
+    world_run(world, SECOND);
+    assert_int_equal(store_summary(store, 0, &again), OK);
+    assert_true(bytes_equal(bytes_of_buf(&again), bytes_of_buf(&summary)));
+    buf_free(&summary);
+    buf_free(&sealed);
+    buf_free(&again);
+    world_close(world);
 }
 
 static void erased_and_rebuilt(void **state) {
@@ -274,7 +303,7 @@ int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes),
                                        world_test(benign_network),     world_test(random_stories),
                                        world_test(left_stays_out),     world_test(stale_reports),
-                                       world_test(stale_editions),     world_test(stale_policy_is_kept_from_0_3_0)};
+                                       world_test(stale_editions),     world_test(stale_policy_is_kept_from_0_3_0), world_test(summaries_of_both_forms)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
