@@ -300,10 +300,11 @@ static void random_stories(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt), world_test(only_changes),
-                                       world_test(benign_network),     world_test(random_stories),
-                                       world_test(left_stays_out),     world_test(stale_reports),
-                                       world_test(stale_editions),     world_test(stale_policy_is_kept_from_0_3_0), world_test(summaries_of_both_forms)};
+    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),     world_test(only_changes),
+                                       world_test(benign_network),         world_test(random_stories),
+                                       world_test(left_stays_out),         world_test(stale_reports),
+                                       world_test(stale_editions),         world_test(stale_policy_is_kept_from_0_3_0),
+                                       world_test(summaries_of_both_forms)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
