@@ -173,7 +173,7 @@ static const struct module list[] = {
      .work = standing_holds_work,
      .busy = standing_holds_busy,
      .matters = hold_matters},
-    {.name = "ends of objects", STATE(end_table), .load = ends_load, .free = ends_free},
+    {.name = "ends of objects", STATE(end_table), .load = ends_load, .free = ends_free, .work = ends_work},
     {.name = "held versions", STATE(held_cache), .free = held_cache_free, .work = held_cache_age, .stored = held_cache_stored},
     {.name = "recalls of lost nodes' objects", .load = lost_recall_load, .work = lost_recall_work},
     {.name = "expiry", .work = expiry_pump},

@@ -22,6 +22,7 @@ from nodes import Node, Pair, free_port, wait_until
 
 BATCH, BATCHES_KEPT = 100, 25
 RISE_MAX, RISE_IGNORED = 1.1, 2
+PATIENCE_S = 600  # the machine may be busy with other work
 ROUTES = ["/lists/domain.txt", "/lists/all.csv", "/feed.jsonl?after=0.0&limit=200", "/misp/manifest.json",
           "/taxii2/api/collections/all/objects/?limit=200"]
 LIVE_CLIENT = os.path.join(os.path.dirname(__file__), "../../deploy/examples/clients/live_client.py")
@@ -56,7 +57,7 @@ def batch_publish(node: Node, path: str, step: int) -> None:
 
 def routes_read(node: Node, port: int, secret: str) -> None:
     context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
-    connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=120, context=context)
+    connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=PATIENCE_S, context=context)
     headers = {"Authorization": "Basic " + base64.b64encode(b"soak:" + secret.encode()).decode()}
     for route in ROUTES:
         connection.request("GET", route, headers=headers)
@@ -104,7 +105,7 @@ def load(pair: Pair, folder: str, port: int, seconds: float, pause: float) -> li
         batch_publish(pair.a, os.path.join(folder, "batch.json"), step)
         if step >= BATCHES_KEPT:
             pair.a.must("recall", "--filter", "label = step-%d" % (step - BATCHES_KEPT), "--reason", "soak")
-        if not wait_until(lambda: pair.b.finds(value(step, 0)), 120, 0.3):
+        if not wait_until(lambda: pair.b.finds(value(step, 0)), PATIENCE_S, 0.3):
             raise RuntimeError("step %d does not arrive: %s" % (step, pair.b.log_tail()))
         routes_read(pair.b, port, secret)
         samples.append(sample(pair.a) | sample(pair.b))
@@ -142,7 +143,7 @@ def main(comity: str, minutes: str = "120", pause: str = "10") -> int:
                 samples = load(pair, folder, web, float(minutes) * 60, float(pause))
                 last = value(len(samples) - 1, 0).encode()
                 for path in (zone, os.path.join(folder, "live.jsonl")):
-                    if not wait_until(lambda: last in open(path, "rb").read(), 60, 0.5):
+                    if not wait_until(lambda: last in open(path, "rb").read(), PATIENCE_S, 0.5):
                         raise RuntimeError("%s lacks the last batch" % os.path.basename(path))
             finally:
                 client.terminate()

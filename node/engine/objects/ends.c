@@ -7,6 +7,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/keys.h"
+#include "node/store/read_failures.h"
 #include "node/engine/memory/memory.h"
 
 #include <inttypes.h>
@@ -15,23 +16,49 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CAPACITY_MIN 64
-#define MARK_BYTES   8
-#define NO_MEMORY    "out of memory for the ends of objects"
+#define SLOT_ENDS_KEPT 16   /* room for more is given back when the slot gets another object */
+#define SWEEP_ROWS     2048 /* in one round */
+#define DAY_MS         (24 * 3600 * 1000ull)
+#define MARK_BYTES     8
+#define NO_MEMORY      "out of memory for the ends of objects"
 
 LAYOUT(end, U8(kind, END_RECALLED, END_LEFT), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said));
 
-/* --- the table --- */
+/* --- the filter --- */
 
-static size_t place_first(const struct end_table *table, const uint8_t *hash) { return get_be64(hash) & (table->capacity - 1); }
+enum end_home { HOME_FACT, HOME_ROW, HOME_OLD };
 
-static size_t place_next(const struct end_table *table, size_t at) { return (at + 1) & (table->capacity - 1); }
-
-static struct end_row *place_free(const struct end_table *table, const uint8_t *hash) {
-    size_t at = place_first(table, hash);
-    while (table->rows[at].used) at = place_next(table, at);
-    return &table->rows[at];
+static uint64_t *filter_word(const struct end_table *table, const uint8_t *hash) {
+    return &table->filter[get_be64(hash) % END_FILTER_WORDS];
 }
+
+/* Three bits of the word, others for each home. An old hash has only its first 8 bytes. */
+static uint64_t filter_bits(const uint8_t *hash, enum end_home home) {
+    const uint64_t rest = get_be64(hash) / END_FILTER_WORDS >> (6 * home);
+    return UINT64_C(1) << (rest & 63) | UINT64_C(1) << (rest >> 14 & 63) | UINT64_C(1) << (rest >> 25 & 63);
+}
+
+static bool filter_has(const struct end_table *table, const uint8_t *hash, enum end_home home) {
+    const uint64_t bits = filter_bits(hash, home);
+    return table->filter && (*filter_word(table, hash) & bits) == bits;
+}
+
+static bool table_open(struct engine *engine) {
+    struct end_table *table = end_table_of(engine);
+    if (!table->slots) table->slots = calloc(END_SLOTS, sizeof *table->slots);
+    if (!table->filter && table->slots) table->filter = calloc(END_FILTER_WORDS, sizeof *table->filter);
+    if (!table->filter) engine_fail(engine, NO_MEMORY);
+    return table->filter != NULL;
+}
+
+static void filter_put(struct engine *engine, const uint8_t *hash, enum end_home home) {
+    struct end_table *table = end_table_of(engine);
+    if (!table_open(engine)) return;
+    *filter_word(table, hash) |= filter_bits(hash, home);
+    table->count++;
+}
+
+/* --- this node's own rows --- */
 
 static void row_name(const struct engine *engine, char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *hash,
                      const struct end *end) {
@@ -46,77 +73,128 @@ static void row_name(const struct engine *engine, char out[static STORE_META_KEY
 /* The time at which the end is forgotten; 0: never. */
 static uint64_t until_of(const struct end *end) { return end->kind == END_LEFT ? end->at_ms + END_LEFT_KEPT_MS : 0; }
 
-/* Makes room. With a batch, the ends whose time is over are dropped, and their rows deleted. */
-static bool table_grow(struct engine *engine, struct store_batch *batch) {
-    struct end_table *table = end_table_of(engine);
-    struct end_row *const before = table->rows;
-    const size_t slots = table->capacity;
-    const uint64_t now_ms = batch ? engine_wall_ms(engine) : 0;
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    size_t count = 0, capacity = CAPACITY_MIN;
-    for (size_t i = 0; i < slots; i++) {
-        if (until_of(&before[i].end) != 0 && until_of(&before[i].end) < now_ms) {
-            row_name(engine, name, before[i].hash, &before[i].end);
-            store_batch_meta_delete(batch, name);
-            before[i].end.kind = 0;
-        }
-        count += before[i].end.kind != 0;
-    }
-    while (capacity < 3 * count) capacity *= 2;
-    struct end_row *rows = calloc(capacity, sizeof *rows);
-    if (!rows) return false;
-    table->rows = rows;
-    table->capacity = capacity;
-    table->count = count;
-    for (size_t i = 0; i < slots; i++)
-        if (before[i].end.kind != 0) *place_free(table, before[i].hash) = before[i];
-    free(before);
-    return true;
+/* Rows go the way of facts, so that they can be read at once. A null `value` deletes the row. */
+static void row_set(struct engine *engine, struct store_batch *batch, const char *name, const struct bytes *value) {
+    if (!unwritten_set(&memory_of(engine)->unwritten, batch, name, value)) engine_fail(engine, NO_MEMORY);
 }
 
-/* False: a known end includes it. The rows of those that it includes are deleted with `batch`, which may be null. */
-static bool table_put(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {
-    struct end_table *table = end_table_of(engine);
-    struct end_row *place = NULL;
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    if (2 * (table->count + 1) > table->capacity && !table_grow(engine, batch)) {
-        engine_fail(engine, NO_MEMORY);
-        return false;
-    }
-    for (size_t at = place_first(table, hash); table->rows[at].used; at = place_next(table, at)) {
-        struct end_row *row = &table->rows[at];
-        if (memcmp(row->hash, hash, END_HASH_BYTES) != 0) continue;
-        if (standing_includes(&row->end, end)) return false;
-        if (standing_includes(end, &row->end)) {
-            row_name(engine, name, hash, &row->end);
-            if (batch) store_batch_meta_delete(batch, name);
-            row->end.kind = 0;
-        }
-        if (row->end.kind == 0) place = row;
-    }
-    table->count += !place;
-    if (!place) place = place_free(table, hash);
-    *place = (struct end_row){.end = *end, .used = true};
-    memcpy(place->hash, hash, END_HASH_BYTES);
-    table->changes++;
-    return true;
+static enum err rows_each(struct engine *engine, const char *prefix, const char *from, store_visit_meta *visit, void *context) {
+    return unwritten_from(&memory_of(engine)->unwritten, engine->store, prefix, from, visit, context);
 }
 
-/* Appends the ends under this hash to the `count` that were found before, and returns their new number. */
-static size_t table_find(struct engine *engine, const uint8_t *hash, size_t count) {
-    struct end_table *table = end_table_of(engine);
-    for (size_t at = place_first(table, hash); table->rows[at].used; at = place_next(table, at)) {
-        const struct end_row *row = &table->rows[at];
-        if (row->end.kind == 0 || memcmp(row->hash, hash, END_HASH_BYTES) != 0) continue;
-        struct end *grown = array_room(table->found, count, &table->found_capacity, sizeof *grown);
-        if (!grown) {
-            engine_fail(engine, NO_MEMORY);
-            break;
-        }
-        table->found = grown;
-        table->found[count++] = row->end;
+static void until_note(struct end_table *table, const struct end *end) {
+    if (until_of(end) != 0 && (table->until_ms == 0 || until_of(end) < table->until_ms)) table->until_ms = until_of(end);
+}
+
+/* --- the ends under one hash --- */
+
+static bool list_includes(const struct end_list *list, const struct end *end) {
+    for (size_t i = 0; i < list->count; i++)
+        if (standing_includes(&list->ends[i], end)) return true;
+    return false;
+}
+
+static enum err list_append(struct end_list *list, const struct end *end) {
+    struct end *grown = array_room(list->ends, list->count, &list->capacity, sizeof *grown);
+    if (!grown) return ERR_MEMORY;
+    list->ends = grown;
+    list->ends[list->count++] = *end;
+    return OK;
+}
+
+static enum err list_put(struct end_list *list, const struct end *end) {
+    size_t kept = 0;
+    if (list_includes(list, end)) return OK;
+    for (size_t i = 0; i < list->count; i++)
+        if (!standing_includes(end, &list->ends[i])) list->ends[kept++] = list->ends[i];
+    list->count = kept;
+    return list_append(list, end);
+}
+
+struct reading {
+    struct end_list *list;
+    const struct memory_fact *but;
+    enum err err;
+};
+
+static bool fact_take(void *context, const struct memory_fact *fact) {
+    struct reading *reading = context;
+    struct end end;
+    if (reading->but && bytes_equal(reading->but->key, fact->key)) return true;
+    if (end_read(&end, fact->value)) reading->err = list_put(reading->list, &end);
+    return reading->err == OK;
+}
+
+static bool row_take(void *context, const char *key, struct bytes value) {
+    struct reading *reading = context;
+    struct end end;
+    (void)key;
+    reading->err = end_read(&end, value) ? list_put(reading->list, &end) : ERR_CORRUPT;
+    return reading->err == OK;
+}
+
+static enum err list_read(struct engine *engine, struct end_list *list, const uint8_t *hash, const struct memory_fact *but) {
+    const struct end_table *table = end_table_of(engine);
+    struct reading reading = {list, but, OK};
+    char prefix[sizeof META_END + 2 * END_HASH_BYTES] = META_END;
+    struct end old;
+    enum err err = OK;
+    if (get_be64(hash + 8) == 0 && filter_has(table, hash, HOME_OLD)) {
+        err = old_recall_get(engine, get_be64(hash), &old);
+        err = err == OK ? list_put(list, &old) : err == ERR_NOT_FOUND ? OK : err;
     }
-    return count;
+    if (err == OK && filter_has(table, hash, HOME_FACT))
+        err = memory_each(engine, MEMORY_END, bytes_of(hash, END_HASH_BYTES), fact_take, &reading);
+    if (err == OK && reading.err == OK && filter_has(table, hash, HOME_ROW)) {
+        hex_encode(prefix + strlen(META_END), bytes_of(hash, END_HASH_BYTES));
+        err = rows_each(engine, prefix, prefix, row_take, &reading);
+    }
+    return err != OK ? err : reading.err;
+}
+
+/* Gets the slot with the ends under this hash. If they have to be read, the fact `but` is left out; it may be null. */
+static enum err slot_get(struct engine *engine, struct end_slot **out, const uint8_t *hash, const struct memory_fact *but) {
+    if (!table_open(engine)) return ERR_MEMORY;
+    struct end_slot *slot = *out = &end_table_of(engine)->slots[get_be64(hash) % END_SLOTS];
+    if (slot->whole && memcmp(slot->hash, hash, END_HASH_BYTES) == 0) return OK;
+    if (slot->list.capacity > SLOT_ENDS_KEPT) {
+        free(slot->list.ends);
+        slot->list = (struct end_list){0};
+    }
+    slot->list.count = 0;
+    memcpy(slot->hash, hash, END_HASH_BYTES);
+    const enum err err = list_read(engine, &slot->list, hash, but);
+    slot->whole = err == OK;
+    return err;
+}
+
+/* Makes an end known that is being stored at `home`, or is stored there as `fact`. False: a known end includes it. The rows of those
+   that it includes are deleted with `batch`, which may be null. If the known ones cannot be read it counts as new, which does no harm. */
+static bool table_put(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end,
+                      enum end_home home, const struct memory_fact *fact) {
+    struct end_table *table = end_table_of(engine);
+    struct end_slot *slot;
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    const bool known = slot_get(engine, &slot, hash, fact) == OK, included = known && list_includes(&slot->list, end);
+    for (size_t i = 0; known && !included && i < slot->list.count && filter_has(table, hash, HOME_ROW); i++) {
+        if (!standing_includes(end, &slot->list.ends[i])) continue;
+        row_name(engine, name, hash, &slot->list.ends[i]);
+        row_set(engine, batch, name, NULL);
+    }
+    if (known && list_put(&slot->list, end) != OK) slot->whole = false;
+    if (!included || home == HOME_FACT) filter_put(engine, hash, home);
+    table->changes += !included;
+    return !included;
+}
+
+/* Appends the ends under this hash to those that were found before. */
+static enum err table_find(struct engine *engine, const uint8_t *hash) {
+    struct end_table *table = end_table_of(engine);
+    struct end_slot *slot;
+    if (!filter_has(table, hash, HOME_FACT) && !filter_has(table, hash, HOME_ROW) && !filter_has(table, hash, HOME_OLD)) return OK;
+    enum err err = slot_get(engine, &slot, hash, NULL);
+    for (size_t i = 0; err == OK && i < slot->list.count; i++) err = list_append(&table->found, &slot->list.ends[i]);
+    return err;
 }
 
 /* --- keys and hashes --- */
@@ -187,19 +265,22 @@ uint64_t ends_said(struct engine *engine, struct store_batch *batch, const struc
 /* --- asking --- */
 
 struct ends ends_of(struct engine *engine, struct object_name name) {
-    const struct end_table *table = end_table_of(engine);
+    struct end_table *table = end_table_of(engine);
     uint8_t hash[END_HASH_BYTES];
-    size_t count = 0;
+    enum err err = OK;
     if (table->count == 0) return (struct ends){0};
-    for (size_t key = 0; key < table->key_count; key++) {
+    table->found.count = 0;
+    for (size_t key = 0; err == OK && key < table->key_count; key++) {
         ends_hash(engine, key, name, hash);
-        count = table_find(engine, hash, count);
+        err = table_find(engine, hash);
     }
-    if (table->old && memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
+    if (err == OK && table->old && memcmp(name.author, engine->agency_id, AGENCY_ID_BYTES) == 0) {
         old_hash(hash, store_id_mark(engine->store, name.id));
-        count = table_find(engine, hash, count);
+        err = table_find(engine, hash);
     }
-    return (struct ends){table->found, count};
+    table->changes += err != OK;
+    return err == OK ? (struct ends){table->found.ends, table->found.count, OK}
+                     : (struct ends){.err = store_read_note(engine->store, err)};
 }
 
 static bool says_the_same(struct engine *engine, const struct end *end, const struct item *item) {
@@ -214,7 +295,7 @@ bool ends_bar_content(struct engine *engine, struct object_name name, const stru
     const struct ends ends = ends_of(engine, name);
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         if (end->said != 0 && standing_in_force(ends, end) && (generated || says_the_same(engine, end, item))) return true;
-    return false;
+    return ends.err != OK;
 }
 
 bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
@@ -223,6 +304,7 @@ bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
     const struct object_name name = {author, item->id};
     const struct ends ends = ends_of(engine, name);
     const struct version version = {.modified_ms = item->modified_ms, .written_ms = END_ALL};
+    if (ends.err != OK) return true;
     return ends.count > 0 && (standing_removal(ends, &version, true) || ends_bar_content(engine, name, item, generated));
 }
 
@@ -231,10 +313,12 @@ bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
 static bool row_keep(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    if (!table_put(engine, batch, hash, end)) return false;
+    if (!table_put(engine, batch, hash, end, HOME_ROW, NULL)) return false;
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     row_name(engine, key, hash, end);
-    store_batch_meta(batch, key, bytes_of_buf(&value));
+    const struct bytes row = bytes_of_buf(&value);
+    row_set(engine, batch, key, &row);
+    until_note(end_table_of(engine), end);
     buf_free(&value);
     return true;
 }
@@ -255,7 +339,10 @@ void ends_share(struct engine *engine, struct store_batch *batch, struct object_
     uint8_t hash[END_HASH_BYTES];
     struct buf value = {0};
     ends_hash(engine, ends_key(engine, batch), name, hash);
-    (of_one ? row_keep : table_put)(engine, batch, hash, end);
+    if (of_one)
+        row_keep(engine, batch, hash, end);
+    else
+        table_put(engine, batch, hash, end, HOME_FACT, NULL);
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     const struct memory_fact fact = {
         .kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .until_ms = until_of(end), .hint = hint};
@@ -273,7 +360,7 @@ bool ends_learn(struct engine *engine, struct store_batch *batch, const struct m
     }
     if (fact->key.size < END_HASH_BYTES || !end_read(&end, fact->value)) return false;
     if (fact->kind == MEMORY_END_OF_ONE) return !erasing_takes_two(engine) && row_keep(engine, batch, fact->key.data, &end);
-    return table_put(engine, batch, fact->key.data, &end) && end.kind != END_AGAIN;
+    return table_put(engine, batch, fact->key.data, &end, HOME_FACT, fact) && end.kind != END_AGAIN;
 }
 
 /* A time after all that is known of the object, whatever the clocks of other nodes said. */
@@ -297,11 +384,50 @@ void ends_lift(struct engine *engine, struct store_batch *batch, struct object_n
     ends_share(engine, batch, name, &again, bytes_of(NULL, 0));
 }
 
-void ends_old_put(struct engine *engine, uint64_t id_mark, const struct end *end) {
+void ends_old_note(struct engine *engine, uint64_t id_mark) {
     uint8_t hash[END_HASH_BYTES];
     old_hash(hash, id_mark);
     end_table_of(engine)->old = true;
-    table_put(engine, NULL, hash, end);
+    filter_put(engine, hash, HOME_OLD);
+}
+
+/* --- rows whose time is over; facts end by themselves --- */
+
+struct sweep {
+    struct engine *engine;
+    uint64_t now_ms;
+    unsigned left;
+};
+
+static bool sweep_visit(void *context, const char *key, struct bytes value) {
+    struct sweep *sweep = context;
+    struct end_table *table = end_table_of(sweep->engine);
+    struct end end;
+    if (sweep->left-- == 0) {
+        (void)snprintf(table->swept, sizeof table->swept, "%s", key);
+        return false;
+    }
+    if (!end_read(&end, value) || until_of(&end) == 0) return true;
+    if (until_of(&end) < sweep->now_ms)
+        row_set(sweep->engine, NULL, key, NULL);
+    else
+        until_note(table, &end);
+    return true;
+}
+
+/* A sweep begins a day after the first row's time, so there is at most one a day. */
+void ends_work(struct engine *engine) {
+    struct end_table *table = end_table_of(engine);
+    char from[sizeof table->swept];
+    if (table->swept[0] == 0 && table->until_ms == 0) return;
+    struct sweep sweep = {engine, clock_earliest_ms(engine), SWEEP_ROWS};
+    if (table->swept[0] == 0 && table->until_ms + DAY_MS >= sweep.now_ms) return;
+    if (table->swept[0] == 0) table->until_ms = 0;
+    memcpy(from, table->swept, sizeof from);
+    table->swept[0] = 0;
+    if (rows_each(engine, META_END, from, sweep_visit, &sweep) != OK) table->until_ms = sweep.now_ms;
+    for (size_t i = 0; table->slots && i < END_SLOTS; i++) table->slots[i].whole = false;
+    engine_wake_at(engine, 0);
 }
 
 /* --- start and end --- */
@@ -311,8 +437,13 @@ struct loading {
     enum err err;
 };
 
-static bool fact_load(void *context, const struct memory_fact *fact) {
+static bool key_load(void *context, const struct memory_fact *fact) {
     ends_learn(context, NULL, fact);
+    return true;
+}
+
+static bool fact_load(void *context, const struct memory_fact *fact) {
+    if (fact->key.size >= END_HASH_BYTES) filter_put(context, fact->key.data, HOME_FACT);
     return true;
 }
 
@@ -321,25 +452,29 @@ static bool row_load(void *context, const char *key, struct bytes value) {
     const char *hex = key + strlen(META_END);
     uint8_t hash[END_HASH_BYTES];
     struct end end;
-    if (strlen(hex) < 2 * sizeof hash || !hex_decode(hash, sizeof hash, bytes_of(hex, 2 * sizeof hash)) || !end_read(&end, value))
+    if (strlen(hex) < 2 * sizeof hash || !hex_decode(hash, sizeof hash, bytes_of(hex, 2 * sizeof hash)) || !end_read(&end, value)) {
         loading->err = ERR_CORRUPT;
-    else
-        table_put(loading->engine, NULL, hash, &end);
-    return loading->err == OK;
+        return false;
+    }
+    filter_put(loading->engine, hash, HOME_ROW);
+    until_note(end_table_of(loading->engine), &end);
+    return true;
 }
 
 enum err ends_load(struct engine *engine) {
     struct loading loading = {engine, OK};
-    enum err err = memory_each(engine, MEMORY_END_KEY, bytes_of(NULL, 0), fact_load, engine);
+    enum err err = memory_each(engine, MEMORY_END_KEY, bytes_of(NULL, 0), key_load, engine);
     if (err == OK) err = memory_each(engine, MEMORY_END, bytes_of(NULL, 0), fact_load, engine);
-    if (err == OK) err = store_meta_each(engine->store, META_END, row_load, &loading);
+    if (err == OK) err = rows_each(engine, META_END, META_END, row_load, &loading);
     if (err == OK) err = loading.err;
     return err == OK ? old_recalls_load(engine) : err;
 }
 
 void ends_free(struct engine *engine) {
     struct end_table *table = end_table_of(engine);
-    free(table->rows);
-    free(table->found);
+    for (size_t i = 0; table->slots && i < END_SLOTS; i++) free(table->slots[i].list.ends);
+    free(table->slots);
+    free(table->filter);
+    free(table->found.ends);
     sodium_memzero(table, sizeof *table);
 }

@@ -3,7 +3,10 @@
    it needs one and knows none, so an agency may have several.
 
    The keys, and the ends that are acts of the agency, are facts of its memory (memory.h). What each node concludes by itself has
-   the meta key "secret/end/HASH/MARK", where MARK tells the ends of one object apart. */
+   the meta key "secret/end/HASH/MARK", where MARK tells the ends of one object apart.
+
+   Ends are read from the store. Memory holds a filter, which spares that read for most objects without an end, and the ends of the
+   objects that were last asked for. Both have a fixed size. */
 #ifndef NODE_ENDS_H
 #define NODE_ENDS_H
 
@@ -11,6 +14,7 @@
 #include "gossip/records/item.h"
 #include "node/engine/objects/standing.h"
 #include "node/engine/runtime/state.h"
+#include "node/store/store.h"
 
 #define MEMORY_END     1 /* key: the hash, and a mark; value: a struct end */
 #define MEMORY_END_KEY 2 /* key: a mark; value: the key */
@@ -23,7 +27,6 @@
 #define END_KEYS_MAX   64
 
 struct memory_fact;
-struct store_batch;
 
 SCHEMA_FOR(end);
 
@@ -32,28 +35,41 @@ struct object_name {
     struct bytes id;
 };
 
-struct end_row {
+#define END_FILTER_WORDS (1u << 21) /* 16 MB. It errs for one object in 3,000 at a million ends, and one in 17 at 20 million. */
+#define END_SLOTS        4096
+
+/* Ends of which none includes another. */
+struct end_list {
+    struct end *ends;
+    size_t count, capacity;
+};
+
+struct end_slot {
     uint8_t hash[END_HASH_BYTES];
-    struct end end; /* kind 0: a later end includes it */
-    bool used;
+    bool whole; /* `list` has all ends under `hash` */
+    struct end_list list;
 };
 
 struct end_table {
-    struct end_row *rows; /* open addressing; the ends of one object share their hash */
-    size_t count, capacity;
+    uint64_t *filter;       /* null until the first end; nothing leaves it before the next start */
+    struct end_slot *slots; /* allocated with the filter */
+    uint64_t count;         /* of the ends that were put into the filter */
     uint8_t keys[END_KEYS_MAX][END_KEY_BYTES];
     size_t key_count;
-    bool old;         /* some rows stand under this store's own hash of the id: old_recalls.c */
-    uint64_t changes; /* counts added ends */
-    struct end *found;
-    size_t found_capacity;
+    bool old;         /* some ends stand under this store's own hash of the id: old_recalls.c */
+    uint64_t changes; /* counts added ends, and failed reads: who has asked before must ask again */
+    struct end_list found;
+    uint64_t until_ms; /* no end of this node's own is over earlier, apart from those that a sweep has yet to reach; 0: none is */
+    char swept[STORE_META_KEY_BYTES_MAX + 1]; /* where the sweep goes on; empty: none is under way */
 };
 MODULE_STATE(end_table);
 
 enum err ends_load(struct engine *engine) MUST_USE;
 void ends_free(struct engine *engine);
+void ends_work(struct engine *engine); /* deletes the ends whose time is over */
 
-/* The object's ends; valid until the next call of a function of this file. Reads no disk. */
+/* The object's ends; valid until the next call of a function of this file. A failure is in their `err`, and counts as a failed read
+   of the store (node/store/read_failures.h). */
 struct ends ends_of(struct engine *engine, struct object_name name);
 /* Records an end, which is in force at once, for this node. */
 void ends_add(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end);
@@ -69,7 +85,7 @@ struct end ends_now(struct engine *engine, struct object_name name, enum end_kin
 uint64_t ends_said(struct engine *engine, struct store_batch *batch, const struct item *item);
 
 /* Must this agency not publish the item, because it has ended? A file that is published every hour still has what was recalled.
-   `generated`: it was made from a list or table, so its date is only that of the reading. */
+   `generated`: it was made from a list or table, so its date is only that of the reading. Ends that cannot be read bar it. */
 bool ends_bar(struct engine *engine, const struct item *item, bool generated);
 /* Does an end of the object with this name, which need not be the item's, bar what the item says? */
 bool ends_bar_content(struct engine *engine, struct object_name name, const struct item *item, bool generated);
@@ -81,7 +97,8 @@ void ends_hash(const struct engine *engine, size_t key, struct object_name name,
 size_t ends_key(struct engine *engine, struct store_batch *batch);
 
 /* --- for old_recalls.c --- */
-void ends_old_put(struct engine *engine, uint64_t id_mark, const struct end *end);
+void ends_old_note(struct engine *engine, uint64_t id_mark);
+enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out) MUST_USE; /* ERR_NOT_FOUND: it has none */
 enum err old_recalls_load(struct engine *engine) MUST_USE;
 
 #endif

@@ -65,17 +65,19 @@ struct version object_version(struct engine *engine, const struct page_head *hea
     return version;
 }
 
-static bool has_ended(struct engine *engine, const uint8_t *author, const struct arrived *object, const struct share_facts *share) {
+/* ERR_REVOKED: it has ended. Any other error: its ends cannot be read. */
+static enum err end_look(struct engine *engine, const uint8_t *author, const struct arrived *object,
+                         const struct share_facts *share) {
     const struct ends ends = ends_of(engine, (struct object_name){author, object->item->id});
-    if (ends.count == 0) return false;
+    if (ends.count == 0) return ends.err;
     const struct version version = object_version(engine, object->head, object->cursor, object->item, share);
-    return standing_ended(ends, &version);
+    return standing_ended(ends, &version) ? ERR_REVOKED : OK;
 }
 
 bool object_ended(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item) {
     struct page_head own = *head;
     kept_head(engine, &own, item);
-    return has_ended(engine, own.agency_id, &(struct arrived){head, cursor, item}, NULL);
+    return end_look(engine, own.agency_id, &(struct arrived){head, cursor, item}, NULL) != OK;
 }
 
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,
@@ -93,10 +95,9 @@ enum err object_view_of(struct engine *engine, struct object_view *out, const st
     if (err == OK) kept_head(engine, &out->head, &out->item);
     if (err == OK && bytes_equal_text(out->item.type, SHARE_TYPE)) err = unwrap(engine, out, why);
     if (err != OK) return err;
-    if (!has_ended(engine, out->author, &(struct arrived){&out->head, cursor, &out->item}, out->via ? &out->facts : NULL))
-        return OK;
-    *why = "it has ended";
-    return ERR_REVOKED;
+    err = end_look(engine, out->author, &(struct arrived){&out->head, cursor, &out->item}, out->via ? &out->facts : NULL);
+    if (err == ERR_REVOKED) *why = "it has ended";
+    return err;
 }
 
 enum err object_view_at(struct engine *engine, struct object_view *out, uint64_t cursor) {

@@ -13,14 +13,26 @@
 
 #define VALUE_BYTES 16 /* `modified`, and the hash of the content; empty: the object was published again on purpose */
 
-static void old_put(struct engine *engine, uint64_t id_mark, uint64_t modified_ms, uint64_t said) {
-    const struct end end = {END_RECALLED, modified_ms, END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING};
-    ends_old_put(engine, id_mark, &end);
+static void row_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t id_mark) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_RECALLED_VERSION "%016" PRIx64, id_mark);
+}
+
+enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    row_name(name, id_mark);
+    enum err err = store_meta(engine->store, name, &value);
+    if (err == OK && value.size != VALUE_BYTES) err = ERR_NOT_FOUND;
+    if (err == OK) {
+        const uint64_t said = get_be64(value.data + 8);
+        *out = (struct end){END_RECALLED, get_be64(value.data), END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING};
+    }
+    buf_free(&value);
+    return err;
 }
 
 static bool row_load(void *context, const char *key, struct bytes value) {
-    const uint64_t id_mark = strtoull(key + strlen(META_RECALLED_VERSION), NULL, 16);
-    if (value.size == VALUE_BYTES) old_put(context, id_mark, get_be64(value.data), get_be64(value.data + 8));
+    if (value.size == VALUE_BYTES) ends_old_note(context, strtoull(key + strlen(META_RECALLED_VERSION), NULL, 16));
     return true;
 }
 
@@ -40,9 +52,9 @@ static bool first_release_take(void *context, const char *key, struct bytes valu
     if (!recalled_object_read(&recalled, value) || recalled.cause == RECALL_BY_EXPIRY) return true;
     if (recalled.reason.size > 10 && memcmp(recalled.reason.data, "the group ", 10) == 0) return true;
     put_be64(row, recalled.time_ms);
-    snprintf(name, sizeof name, META_RECALLED_VERSION "%016" PRIx64, id_mark);
+    row_name(name, id_mark);
     store_batch_meta(import->batch, name, bytes_of(row, sizeof row));
-    old_put(import->engine, id_mark, recalled.time_ms, 0);
+    ends_old_note(import->engine, id_mark);
     return true;
 }
 
@@ -61,5 +73,6 @@ enum err old_recalls_load(struct engine *engine) {
         store_commit(engine->store, import.batch, 0);
     else
         store_batch_free(import.batch);
+    store_wait(engine->store); /* the rows are read from the store */
     return err;
 }

@@ -36,7 +36,7 @@ static bool covers(struct ends ends, const struct end *end, const struct version
 bool standing_ended(struct ends ends, const struct version *version) {
     for (size_t i = 0; i < ends.count; i++)
         if (covers(ends, &ends.list[i], version, false)) return true;
-    return false;
+    return ends.err != OK;
 }
 
 static unsigned precedence(const struct end *end) { return end->kind == END_ERASED ? 0 : end->kind; }

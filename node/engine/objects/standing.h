@@ -53,11 +53,12 @@ struct end {
 struct ends {
     const struct end *list;
     size_t count;
+    enum err err; /* not OK: they could not be read, and the list is empty */
 };
 
 /* Has no END_AGAIN or END_ALONE lifted this end? False for those two themselves. */
 bool standing_in_force(struct ends ends, const struct end *end);
-/* Is the version shown nowhere any more? */
+/* Is the version shown nowhere any more? Ends that could not be read hide it, and remove nothing. */
 bool standing_ended(struct ends ends, const struct version *version);
 /* The end for which the version must leave the store, an erasure before any other; null: none. `by_author`: asked at the node that
    wrote the version or is about to. That node must not let stand even what it writes after the end. */

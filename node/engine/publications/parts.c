@@ -176,7 +176,7 @@ static bool was_dropped(struct engine *engine, struct bytes id) {
     const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
     for (size_t i = 0; i < ends.count; i++)
         if (ends.list[i].kind == END_DROPPED) return true;
-    return false;
+    return ends.err != OK;
 }
 
 bool parts_bar(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {

@@ -102,13 +102,14 @@ static bool is_void(const struct weighing *weighing, const struct claim *claim, 
     return false;
 }
 
-static void claims_sift(struct weighing *weighing, struct bytes id) {
+static enum err claims_sift(struct weighing *weighing, struct bytes id) {
     const struct ends ends = ends_of(weighing->engine, (struct object_name){weighing->engine->agency_id, id});
     size_t kept = 0;
     for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++)
         if (claim->recalled || !is_void(weighing, claim, ends)) weighing->claims[kept++] = *claim;
     weighing->claim_count = kept;
     weighing->ended = ends.count > 0;
+    return ends.err;
 }
 
 /* --- who keeps which version --- */
@@ -235,8 +236,8 @@ enum err staying_find(struct staying *out, struct engine *engine, struct recalle
     stays_clear(out);
     enum err err = claims_gather(&weighing, recalled, id);
     if (err == OK) err = shown_gather(&weighing, held_versions(engine, id), principal);
+    if (err == OK && weighing.shown_count > 0) err = claims_sift(&weighing, id);
     if (err == OK && weighing.shown_count > 0) {
-        claims_sift(&weighing, id);
         for (size_t i = 0; i < weighing.claim_count; i++) out->claimed |= !weighing.claims[i].recalled && !recalled.erasure;
         out->cursor = weighing.shown->held->cursor;
         out->modified_ms = weighing.shown->held->version.modified_ms;

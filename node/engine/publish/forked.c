@@ -10,6 +10,7 @@
 #include "node/engine/policy/lifetime.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/ends.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -126,7 +127,10 @@ static bool row_work(void *context, const char *key, struct bytes value) {
     if (!forked_row_read(&row, value)) return true;
     readers_set(work, row.readers);
     for (uint32_t i = 0; i < row.items && work->err == OK; i++) {
-        if (!object_at(work->engine, row.cursor + i, &item, &encoded)) continue;
+        const struct read_mark reads = store_read_mark(work->engine->store);
+        const bool due = object_at(work->engine, row.cursor + i, &item, &encoded);
+        work->err = store_read_since(work->engine->store, reads);
+        if (!due) continue;
         work->count++;
         if (work->listed < FORKED_IDS_MAX) {
             pack_write_str(&work->ids, item.id);

@@ -310,7 +310,10 @@ static enum err copy_put(struct engine *engine, struct publication *publication,
     if (err != OK) return err;
     const struct verdict *decision = items_decide(engine, publication, &item);
     refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->allow && stays ? "recall" : decision->rule, decision->reason);
+    const struct read_mark reads = store_read_mark(engine->store);
     if (ends_bar(engine, &item, false)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
+    err = store_read_since(engine->store, reads);
+    if (err != OK) return err;
     return verdict->err == OK ? item_put(engine, publication, &item, encoded, 0, decision->carriage, verdict) : OK;
 }
 

@@ -11,6 +11,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/policy/sealing.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -265,8 +266,9 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct item_verdict verdict;
     struct page page;
+    const struct read_mark reads = store_read_mark(engine->store);
     enum err err = store_page_at(engine->store, cursor, &page);
-    if (err == OK && object_ended(engine, &page.head, cursor, item)) return OK;
+    if (err == OK && object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
     if (err == OK) err = list_choose(engine, &page.head);
     if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;

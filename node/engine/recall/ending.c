@@ -131,7 +131,7 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     const struct held_versions held = held_versions(engine, name.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
         if (each->shown && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
-            standing_ended((struct ends){&end, 1}, &each->version))
+            standing_ended((struct ends){&end, 1, OK}, &each->version))
             tombstones_hidden(engine, batch, each->cursor, cause);
     ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
 }
@@ -168,7 +168,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
 static bool has_implied(struct ends ends) {
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         if (end->kind == END_IMPLIED && standing_in_force(ends, end)) return true;
-    return false;
+    return ends.err != OK;
 }
 
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
@@ -198,8 +198,10 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
     const struct item *item = passed_on ? &inside : object->item;
     const struct object_name name = {passed_on ? facts.object.entry.agency_id : object->head->agency_id, item->id};
     /* Its block's date may not be stored yet. The job knows it, and may find nothing to do. */
-    const struct end *end = standing_removal(ends_of(engine, name), &(struct version){.modified_ms = item->modified_ms}, true);
-    if (end) ending_again(engine, batch, name, end->kind, reason_of("its author has withdrawn it"));
+    const struct ends ends = ends_of(engine, name);
+    const struct end *end = standing_removal(ends, &(struct version){.modified_ms = item->modified_ms}, true);
+    if (end || ends.err != OK)
+        ending_again(engine, batch, name, end ? end->kind : END_RECALLED, reason_of("its author has withdrawn it"));
 }
 
 /* --- ends that a sibling made --- */

@@ -57,13 +57,15 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
 enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
-   left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. */
-static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held) {
+   left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. Sets *err if
+   that is not known. */
+static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held, enum err *err) {
     if (job->cursor != 0) return held->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
     if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
     const bool by_author = is_here(engine, held->version.node_id);
-    const struct end *end =
-        standing_removal(ends_of(engine, (struct object_name){job->author, job->id}), &held->version, by_author);
+    const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
+    const struct end *end = standing_removal(ends, &held->version, by_author);
+    if (ends.err != OK) *err = ends.err;
     if (!end || (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq))) return FATE_STAYS;
     const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
     return listed && !lost_recall_of(engine, held->node_id) ? FATE_HIDDEN : FATE_GOES;
@@ -164,7 +166,7 @@ static bool others_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = is_repeat(step, &job) ? (struct held_versions){0} : held_versions(step->engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        const enum fate fate = fate_of(step->engine, &job, each);
+        const enum fate fate = fate_of(step->engine, &job, each, &held.err);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
         if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
@@ -226,7 +228,7 @@ static bool own_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = held_versions(engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        if (fate_of(engine, &job, each) != FATE_GOES) continue;
+        if (fate_of(engine, &job, each, &held.err) != FATE_GOES) continue;
         const enum err err = recall_task_add(engine, &ending_of(engine)->task, each->cursor);
         others = others || (err == ERR_DENIED && !lost_recall_of(engine, each->node_id));
         if (err != OK && err != ERR_DENIED) held.err = err;

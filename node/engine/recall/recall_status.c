@@ -86,7 +86,7 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
         if (!each->version.passed_on && memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
             !revocation_hides(engine, each->node_id, each->seq) && standing_removal(ends, &each->version, false))
             object_recall_await(recall, each->node_id);
-    return held.err;
+    return held.err != OK ? held.err : ends.err;
 }
 
 /* A sibling's recall under an earlier release has left an order, but no fact that leads from the id to its blocks. Any of that

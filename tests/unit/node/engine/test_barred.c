@@ -6,6 +6,8 @@
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/memory/memory.h"
+#include "node/store/keys.h"
+#include "node/store/read_failures.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -140,11 +142,85 @@ static void test_earlier_recalls(void **state) {
     }
 }
 
+static struct object_name numbered(uint64_t number) { return (struct object_name){engine.agency_id, fixture_id(number)}; }
+
+/* Every other end is a fact of the agency. The later end of an object includes the earlier. */
+static void many_end(uint64_t count, uint64_t modified_ms) {
+    struct store_batch *batch = store_batch_new(engine.store);
+    for (uint64_t number = 0; number < count; number++) {
+        const struct end end = {END_RECALLED, modified_ms + number, END_ALL, modified_ms, 0};
+        if (number % 2 == 0)
+            ends_add(&engine, batch, numbered(number), &end);
+        else
+            ends_share(&engine, batch, numbered(number), &end, bytes_of(NULL, 0));
+    }
+    store_commit(engine.store, batch, 0);
+}
+
+static void many_expect(uint64_t count, uint64_t modified_ms) {
+    for (uint64_t number = 0; number < count + 100; number++) {
+        const struct ends ends = ends_of(&engine, numbered(number));
+        assert_int_equal(ends.err, OK);
+        assert_int_equal(ends.count, number < count);
+        if (number < count) assert_int_equal(ends.list[0].modified_ms, modified_ms + number);
+    }
+}
+
+static bool row_count(void *context, const char *key, struct bytes value) {
+    (void)key;
+    (void)value;
+    ++*(uint64_t *)context;
+    return true;
+}
+
+static void test_more_ends_than_memory_holds(void **state) {
+    const uint64_t count = 2ull * END_SLOTS;
+    uint64_t rows = 0;
+    (void)state;
+    many_end(count, 1000);
+    many_expect(count, 1000);
+    restart();
+    many_end(count, 50000);
+    many_expect(count, 50000);
+    restart();
+    many_expect(count, 50000);
+    assert_int_equal(store_meta_each(engine.store, META_END, row_count, &rows), OK);
+    assert_int_equal(rows, count / 2);
+}
+
+static bool row_spoil(void *context, const char *key, struct bytes value) {
+    (void)value;
+    store_batch_meta(context, key, bytes_of_text("no end"));
+    return true;
+}
+
+static void test_an_unreadable_end_hides_and_bars(void **state) {
+    const struct version late = {.modified_ms = 99, .written_ms = END_ALL};
+    (void)state;
+    recall(GOOGLE, 5);
+    restart();
+    struct store_batch *batch = store_batch_new(engine.store);
+    assert_int_equal(store_meta_each(engine.store, META_END, row_spoil, batch), OK);
+    store_commit(engine.store, batch, 0);
+    settle();
+    const struct read_mark mark = store_read_mark(engine.store);
+    assert_int_equal(ends_of(&engine, numbered(2)).err, OK);
+    assert_int_equal(store_read_since(engine.store, mark), OK);
+    const struct ends ends = ends_of(&engine, (struct object_name){engine.agency_id, bytes_of_text("indicator--1")});
+    assert_int_equal(ends.err, ERR_CORRUPT);
+    assert_int_equal(store_read_since(engine.store, mark), ERR_CORRUPT);
+    assert_true(standing_ended(ends, &late));
+    assert_null(standing_removal(ends, &late, true));
+    assert_true(ends_bar(&engine, version(BETTER, 99), false));
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_versions, setup, teardown),
         cmocka_unit_test_setup_teardown(test_on_purpose, setup, teardown),
         cmocka_unit_test_setup_teardown(test_earlier_recalls, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_more_ends_than_memory_holds, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_an_unreadable_end_hides_and_bars, setup, teardown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

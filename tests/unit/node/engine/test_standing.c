@@ -103,7 +103,7 @@ static void test_every_order(void **state) {
         for (size_t order = 0; order < factorial(count) * factorial(end_count); order++) {
             permute(versions, story->versions, count, sizeof *versions, order % factorial(count));
             permute(ends, story->ends, end_count, sizeof *ends, order / factorial(count));
-            const size_t current = standing_current((struct ends){ends, end_count}, versions, count);
+            const size_t current = standing_current((struct ends){ends, end_count, OK}, versions, count);
             if ((current == SIZE_MAX ? NONE : versions[current].index) != story->current)
                 fail_msg("%s, order %zu", story->name, order);
         }
@@ -115,12 +115,12 @@ static void test_author_removes_more(void **state) {
     (void)state;
     const struct version late = VERSION(1, 10, 400, 2, 7, GREEN);
     const struct end list[] = {{END_RECALLED, 10, END_ALL, 300, 0}, {END_AGAIN, 0, 400, 401, 0}};
-    assert_false(standing_ended((struct ends){list, 1}, &late));
-    assert_null(standing_removal((struct ends){list, 1}, &late, false));
-    assert_ptr_equal(standing_removal((struct ends){list, 1}, &late, true), list);
-    assert_null(standing_removal((struct ends){list, 2}, &late, true));
-    assert_null(standing_removal((struct ends){&(struct end){END_DROPPED, 10, END_ALL, 300, 0}, 1}, &late, true));
-    assert_null(standing_removal((struct ends){&(struct end){END_IMPLIED, 10, END_ALL, 500, 0}, 1}, &late, true));
+    assert_false(standing_ended((struct ends){list, 1, OK}, &late));
+    assert_null(standing_removal((struct ends){list, 1, OK}, &late, false));
+    assert_ptr_equal(standing_removal((struct ends){list, 1, OK}, &late, true), list);
+    assert_null(standing_removal((struct ends){list, 2, OK}, &late, true));
+    assert_null(standing_removal((struct ends){&(struct end){END_DROPPED, 10, END_ALL, 300, 0}, 1, OK}, &late, true));
+    assert_null(standing_removal((struct ends){&(struct end){END_IMPLIED, 10, END_ALL, 500, 0}, 1, OK}, &late, true));
 }
 
 static struct end end_number(unsigned number) {
@@ -138,7 +138,7 @@ static void test_included_ends_are_idle(void **state) {
         if (!standing_includes(&list[1], &list[2])) continue;
         for (unsigned i = 0; i < 12; i++) {
             const struct version version = {.modified_ms = i % 3, .written_ms = i / 3};
-            const struct ends all = {list, 3}, fewer = {list, 2};
+            const struct ends all = {list, 3, OK}, fewer = {list, 2, OK};
             assert_int_equal(standing_ended(all, &version), standing_ended(fewer, &version));
             assert_int_equal(!standing_removal(all, &version, true), !standing_removal(fewer, &version, true));
         }
