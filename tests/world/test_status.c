@@ -186,6 +186,30 @@ static void test_correction_names_its_fields(void **state) {
     world_close(world);
 }
 
+static void test_namesake_does_not_replace_a_corrected_record(void **state) {
+    struct world *world = world_open(2, 61);
+    char id[80];
+    (void)state;
+    world_must(world, A, "publish %s " TO_B,
+               world_file(world, "a.csv", "full name,date of birth,passport\n" NAME ",1979-06-21,C7720415\n"));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "search C7720415 --json");
+    snprintf(id, sizeof id, "%s", police_string(world, "id"));
+    alert_send(world, id, TO_B);
+    world_must(world, A, "correct %s --set passport=C7720451 --reason swapped", id);
+    world_run(world, MINUTE);
+    world_must(world, A, "publish %s " TO_B,
+               world_file(world, "b.csv", "full name,date of birth,passport\n" NAME ",1979-06-21,C7720452\n"));
+    world_run(world, MINUTE);
+    world_must(world, A, "correct %s --set date_of_birth=1981-02-14 --reason namesake", id);
+    world_run(world, MINUTE);
+    world_refused(world, A, "person.corrected", "publish %s " TO_B,
+                  world_file(world, "c.csv", "full name,date of birth,passport\n" NAME ",1979-06-21,K5550172\n"));
+    world_run(world, MINUTE);
+    assert_true(police_says(world, B, "search C7720452", "WANTED") && strstr(world_said(world), "1981-02-14"));
+    world_close(world);
+}
+
 static void test_witnesses_stay_in_their_case(void **state) {
     struct world *world = world_open(3, 57);
     char path[300];
@@ -250,11 +274,16 @@ static void test_case_warns_before_it_ends(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        world_test(test_every_check_shows_the_alert), world_test(test_alert_about_an_abbreviated_id),
-        world_test(test_lines_of_a_passport),         world_test(test_alert_without_a_record),
-        world_test(test_tasks_and_requests),          world_test(test_correction_names_and_mends_the_rest),
-        world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case),
-        world_test(test_reload_names_its_reach),      world_test(test_case_warns_before_it_ends)};
+    const struct CMUnitTest tests[] = {world_test(test_every_check_shows_the_alert),
+                                       world_test(test_alert_about_an_abbreviated_id),
+                                       world_test(test_lines_of_a_passport),
+                                       world_test(test_namesake_does_not_replace_a_corrected_record),
+                                       world_test(test_alert_without_a_record),
+                                       world_test(test_tasks_and_requests),
+                                       world_test(test_correction_names_and_mends_the_rest),
+                                       world_test(test_correction_names_its_fields),
+                                       world_test(test_witnesses_stay_in_their_case),
+                                       world_test(test_reload_names_its_reach),
+                                       world_test(test_case_warns_before_it_ends)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
