@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -389,6 +390,19 @@ static void test_older_readers_get_a_recall(void **state) {
     world_close(world);
 }
 
+static bool row_count(void *context, const char *key, struct bytes value) {
+    (void)key;
+    (void)value;
+    ++*(size_t *)context;
+    return true;
+}
+
+static size_t own_ends(struct world *world, size_t node) {
+    size_t count = 0;
+    assert_int_equal(store_meta_each(world->nodes[node].engine->store, META_END, row_count, &count), OK);
+    return count;
+}
+
 /* A reader that is away for longer than the word lasts must still lose the value. */
 static void test_recalled_in_the_end(void **state) {
     (void)state;
@@ -401,6 +415,11 @@ static void test_recalled_in_the_end(void **state) {
     world_run(world, 15 * MINUTE);
     assert_false(world_holds(world, A, "leaves.example"));
     assert_true(blocks(world, B, "stays.example") && !blocks(world, B, "leaves.example"));
+    assert_int_equal(own_ends(world, B), 1);
+    for (int i = 0; i < 8; i++) world_sleep(world, 5 * DAY);
+    world_run(world, 15 * MINUTE);
+    assert_int_equal(own_ends(world, B), 0); /* that it left is forgotten */
+    assert_false(blocks(world, B, "leaves.example"));
     world_close(world);
 }
 
