@@ -180,6 +180,23 @@ static void test_an_erasure_at_a_reader_is_no_difference(void **state) {
     world_close(world);
 }
 
+/* A node that has just started looks through its logs for missing payloads, and cannot say yet what it lacks. */
+static void test_a_start_is_no_difference(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 7);
+    publish(world, A, "sand.example\n", "--format list --tlp amber --to b");
+    for (size_t asker = A; asker <= B; asker++) {
+        const char *line = asker == A ? "verify --with b" : "verify --with a";
+        int code = 3;
+        world_stop(world, B);
+        world_run(world, SECOND);
+        world_start(world, B);
+        for (int i = 0; i < 6000 && (code = world_ask(world, asker, "%s", line)) == 3; i++) world_run(world, 10); /* no link yet */
+        assert_int_equal(code, 0);
+    }
+    world_close(world);
+}
+
 /* --- narrowing --- */
 
 static size_t sibling(struct world *world, size_t first) {
@@ -464,6 +481,7 @@ int main(void) {
         world_test(test_history_waits_until_the_new_member_is_pinned),
         world_test(test_a_partner_that_is_pinned_again_gets_what_remains_of_a_block),
         world_test(test_an_erasure_at_a_reader_is_no_difference),
+        world_test(test_a_start_is_no_difference),
         world_test(test_a_partner_that_is_pinned_again_loses_a_narrowed_version),
         world_test(test_any_node_narrows_in_any_order),
         world_test(test_only_a_version_that_leaves_somebody_out_narrows),

@@ -49,6 +49,7 @@ const struct command cmd_verify = {
         "A peer with an older version cannot report all of these, and the output says so. Payloads that a node has removed\n"
         "itself, by retention, erasure or the end of a group, are listed but make no difference. Objects that were recalled,\n"
         "or are past their author's expiry date, do not count as missing.\n"
+        "If either node is still scanning its store after a start, the command waits for that for up to 10 seconds.\n"
         "\n"
         "With --json, 'missing' counts the payloads that this node lacks, has removed or cannot read, and\n"
         "'missing_there' counts the same for the peer. Exit 0 only when all logs are equal and nothing is known to be\n"

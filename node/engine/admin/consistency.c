@@ -15,6 +15,9 @@
 /* comity verify: builds a document that compares a peer's signed heads of the shared logs with this node's heads. */
 
 #define ANSWER_MS 15000
+/* A node that has just started does not know yet what it lacks. The peer is then asked again. */
+#define AGAIN_MS 500
+#define ASKS_MAX 20
 
 /* Returns a word that says whether this node or the peer has more entries of one log. If this node is ahead, also checks that the
    peer's signed head is part of the local log. */
@@ -170,32 +173,48 @@ void consistency_end(struct engine *engine, struct client *client) {
     if (verifying_of(client)->number != 0) end(engine, client);
 }
 
-/* Ends the request if the peer does not reply in time. */
+static enum err tick(struct engine *engine, struct client *client);
+
+static enum err peer_ask(struct engine *engine, struct client *client, uint64_t tag) {
+    struct verifying *verifying = verifying_of(client);
+    struct event event = {.kind = EVENT_VERIFY, .verify = {.agency_id = verifying->agency_id, .number = ++engine->verify_numbers}};
+    const enum err err = engine_step(engine, &event);
+    if (err != OK)
+        return server_refuse(client, ERR_DENIED, "%s '%.64s'; `comity peers` shows the links",
+                             err == ERR_NOT_FOUND ? "no link is open to" : "a check is already in progress with",
+                             engine_agency_name(engine, verifying->agency_id));
+    verifying->number = event.verify.number;
+    verifying->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
+    verifying->asked++;
+    server_later(client, tag, tick);
+    return OK;
+}
+
+/* Asks again after a pause, or ends the request if the peer does not reply in time. */
 static enum err tick(struct engine *engine, struct client *client) {
-    if (engine_monotonic_ms(engine) < verifying_of(client)->due_ms) return OK;
+    if (engine_monotonic_ms(engine) < verifying_of(client)->due_ms) {
+        engine_wake_at(engine, verifying_of(client)->due_ms);
+        return OK;
+    }
+    if (verifying_of(client)->number == 0) return peer_ask(engine, client, client->tag);
     end(engine, client);
     return server_refuse(client, ERR_DENIED, "the peer did not answer within %d s", ANSWER_MS / 1000);
 }
 
 enum err consistency_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct bytes name = ((const struct ask_name *)frame->record)->name;
-    struct event event = {.kind = EVENT_VERIFY};
-    uint8_t id[AGENCY_ID_BYTES];
-    int shown = (int)(name.size < 64 ? name.size : 64);
-    if (!engine_agency_of_name(engine, name, id) || memcmp(id, engine->agency_id, sizeof id) == 0)
+    uint8_t *id = verifying_of(client)->agency_id;
+    if (!engine_agency_of_name(engine, name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(client, ERR_NOT_FOUND, "'%.*s' is not pinned here. `comity trust list` shows the pinned agencies.",
-                             shown, (const char *)name.data);
-    event.verify.agency_id = id;
-    event.verify.number = ++engine->verify_numbers;
-    enum err err = engine_step(engine, &event);
-    if (err != OK)
-        return server_refuse(client, ERR_DENIED, "%s '%.*s'; `comity peers` shows the links",
-                             err == ERR_NOT_FOUND ? "no link is open to" : "a check is already in progress with", shown,
-                             (const char *)name.data);
-    verifying_of(client)->number = event.verify.number;
-    server_later(client, frame->tag, tick);
-    verifying_of(client)->due_ms = engine_monotonic_ms(engine) + ANSWER_MS;
-    return OK;
+                             (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
+    verifying_of(client)->asked = 0;
+    return peer_ask(engine, client, frame->tag);
+}
+
+static bool is_early(const struct action *action) {
+    for (size_t i = 0; i < action->verified.count; i++)
+        if (action->verified.rows[i].looking) return true;
+    return action->verified.looking;
 }
 
 void consistency_answer(struct engine *engine, const struct action *action) {
@@ -204,6 +223,11 @@ void consistency_answer(struct engine *engine, const struct action *action) {
         struct client *client = &engine->clients[i];
         if (!client->used || verifying_of(client)->number != action->verified.number) continue;
         verifying_of(client)->number = 0;
+        if (is_early(action) && verifying_of(client)->asked < ASKS_MAX) {
+            verifying_of(client)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+            engine_wake_at(engine, verifying_of(client)->due_ms);
+            continue;
+        }
         document(engine, &out, action);
         server_document(client, client->tag, &out);
     }

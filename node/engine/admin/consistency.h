@@ -11,7 +11,9 @@ struct engine;
 
 /* Per connection: the pending request for a peer's signed heads. */
 struct verifying {
-    uint64_t number, due_ms; /* id of the pending request (0: none), and when it times out (monotonic) */
+    uint64_t number, due_ms; /* id of the pending request (0: none), and when it times out or the next is due (monotonic) */
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    unsigned asked; /* how often */
 };
 CLIENT_STATE(verifying);
 
