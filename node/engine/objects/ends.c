@@ -168,8 +168,9 @@ static enum err slot_get(struct engine *engine, struct end_slot **out, const uin
     return err;
 }
 
-/* Makes an end known that is being stored at `home`, or is stored there as `fact`. False: a known end includes it. The rows of those
-   that it includes are deleted with `batch`, which may be null. If the known ones cannot be read it counts as new, which does no harm. */
+/* Makes an end known that is being stored at `home`, or is stored there as `fact`. False: a known end includes it. The rows of
+   those that it includes are deleted with `batch`, which may be null. If the known ones cannot be read it counts as new, which does
+   no harm. */
 static bool table_put(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end,
                       enum end_home home, const struct memory_fact *fact) {
     struct end_table *table = end_table_of(engine);
