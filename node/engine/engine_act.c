@@ -14,6 +14,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/net/proxy.h"
+#include "node/engine/memory/copied.h"
 
 #include <stdlib.h>
 #include <stdio.h>
@@ -56,6 +57,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     const struct draft *draft = publisher_store_entries(engine, action, &batch);
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
     if (draft->type == ENTRY_BLOCK) address_keep(engine, batch, draft);
+    if (draft->type == ENTRY_BLOCK) copied_keep(engine, batch, draft);
     if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, draft->seq, draft->list);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);

@@ -61,6 +61,39 @@ static void waiting_add(const struct engine *engine, struct holders *holders, co
     holders->everybody |= address->everybody || owed_has(engine, OWED_EVERYBODY, cursor);
 }
 
+static bool is_stored(struct held_versions held, const struct item_place *place) {
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->seq == place->seq && memcmp(each->node_id, place->node_id, NODE_ID_BYTES) == 0) return true;
+    return false;
+}
+
+enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
+                        struct buf *places) {
+    struct item_place place = {.seq = version->seq, .index = version->version.index};
+    struct buf all = {0};
+    memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
+    const enum err err = copied_to(engine, &place, &all);
+    for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
+        memcpy(&place, all.data + at, sizeof place);
+        if (!is_stored(held, &place) && !revocation_hides(engine, place.node_id, place.seq))
+            buf_put_raw(places, &place, sizeof place);
+    }
+    buf_free(&all);
+    return err != OK ? err : buf_result(places);
+}
+
+static void copies_add(struct engine *engine, struct holders *holders, struct held_versions held,
+                       const struct held_version *version) {
+    struct buf places = {0};
+    struct item_place place;
+    holders->unknown |= holders_copies(engine, held, version, &places) != OK;
+    for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        readers_add(engine, holders, address_of(engine, place.node_id, place.seq));
+    }
+    buf_free(&places);
+}
+
 static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version,
                        const struct addressed *block) {
     if (holders->addressed && !block->has_address) return;
@@ -108,6 +141,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         readers_add(engine, out, block);
         waiting_add(engine, out, &block->address, version->cursor);
         if (version->shown) shown_note(engine, out, version, block);
+        copies_add(engine, out, held, version);
     }
     if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
         engine_fail(engine, "out of memory for an object's readers");

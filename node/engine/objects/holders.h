@@ -1,10 +1,10 @@
-/* holders: the agencies that got one version of this agency's object or wait for it, whichever of its nodes published it. Only a
-   copy that another node has sealed to a partner alone is not known here; that node knows it. */
+/* holders: the agencies that got one version of this agency's object or wait for it, whichever of its nodes sent it. */
 #ifndef NODE_HOLDERS_H
 #define NODE_HOLDERS_H
 
 #include "node/engine/memory/address.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/memory/copied.h"
 
 /* Zero-initialise. */
 struct holders {
@@ -24,6 +24,9 @@ void holders_free(struct holders *holders);
 
 /* Is it a version that one of this agency's nodes published, and was entitled to? */
 bool holders_own(const struct engine *engine, const struct held_version *version);
+/* Appends a struct item_place for each copy of this version that another node has made, and that is not among `held`. */
+enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
+                        struct buf *places) MUST_USE;
 /* Gets the holders of the version with this `modified`; with `like`, only under that item's label and marks. Other pages may be
    read, so `like` must be in the caller's memory. */
 void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,

@@ -36,6 +36,7 @@ void publisher_free(struct engine *engine) {
         buf_free(&draft->recipients);
         buf_free(&draft->withheld);
         buf_free(&draft->effects);
+        buf_free(&draft->originals);
         buf_free(&draft->moved);
         buf_free(&draft->away);
         block_free(draft->block);
@@ -93,6 +94,7 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
     buf_clear(&draft->recipients);
     buf_clear(&draft->withheld);
     buf_clear(&draft->effects);
+    buf_clear(&draft->originals);
     buf_clear(&draft->moved);
     buf_clear(&draft->away);
     if (entry_write(&draft->entry, &fields) != OK || entry_parse_draft(&entry, bytes_of_buf(&draft->entry)) != OK) return NULL;
@@ -257,13 +259,15 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_put(&draft->withheld, bytes_of_buf(&publication->withheld));
             buf_put(&draft->effects, bytes_of_buf(&builder->effects));
             buf_clear(&builder->effects);
+            buf_put(&draft->originals, bytes_of_buf(&builder->originals));
+            buf_clear(&builder->originals);
             buf_put(&draft->moved, bytes_of_buf(&builder->moved));
             buf_clear(&builder->moved);
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->exception = publication->exception;
             draft->list = publication->list;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
-            if (draft->withheld.failed || draft->effects.failed || draft->moved.failed || draft->away.failed)
+            if (draft->withheld.failed || draft->effects.failed || draft->originals.failed || draft->moved.failed || draft->away.failed)
                 engine_fail(engine, "out of memory for a block");
             publication->last_seq = draft->seq;
             buf_clear(&builder->recent);
@@ -295,6 +299,7 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
             inflight_remove(&publisher_of(engine)->inflight, get_be64(builder->recent.data + at));
         buf_free(&builder->recent);
         buf_free(&builder->effects);
+        buf_free(&builder->originals);
         buf_free(&builder->moved);
         publisher_block_give(engine, builder->block);
     }

@@ -46,6 +46,7 @@ struct draft {
     struct buf withheld;       /* for a BLOCK entry: the group members excluded from it (ownlog/exclusion.h) */
     struct ledger_basis cause; /* for a BLOCK entry: why its items may be disclosed, for the ledger */
     struct buf effects;        /* for a BLOCK entry: as in struct builder */
+    struct buf originals;      /* likewise */
     struct buf moved;          /* for a BLOCK entry with republished items: their previous store positions */
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
        (ownlog/owed.h) */
@@ -73,6 +74,7 @@ struct builder {
     /* for each newly published object, a byte that says what it does to older versions (memory/address.h); empty for other blocks
        */
     struct buf effects;
+    struct buf originals; /* for each copy to a partner, a struct item_place (memory/copied.h); empty for other blocks */
     /* for items that are published again in this block: the store positions that they had before, 8 bytes each; empty: there are no
        such items */
     struct buf moved;

@@ -303,7 +303,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
 
 /* `stays`: its readers have it already, so the ledger counts no transfer. */
 static enum err copy_put(struct engine *engine, struct publication *publication, struct bytes encoded, bool stays,
-                         struct item_verdict *verdict) {
+                         struct item_verdict *verdict, struct builder **builder) {
     struct item item;
     enum err err = publisher_room(engine, 2);
     if (err == OK) err = item_decode(&item, encoded);
@@ -314,15 +314,22 @@ static enum err copy_put(struct engine *engine, struct publication *publication,
     if (ends_bar(engine, &item, false)) refuse(verdict, ERR_EXISTS, CONTROL_RULE_RECALLED, "it was recalled");
     err = store_read_since(engine->store, reads);
     if (err != OK) return err;
+    *builder = &publication->builders[decision->carriage];
     return verdict->err == OK ? item_put(engine, publication, &item, encoded, 0, decision->carriage, verdict) : OK;
 }
 
-enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
-    return copy_put(engine, publication, encoded, false, verdict);
+enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, const struct item_place *original,
+                    struct item_verdict *verdict) {
+    struct builder *builder;
+    const enum err err = copy_put(engine, publication, encoded, false, verdict, &builder);
+    if (err != OK || verdict->err != OK || !original) return err;
+    buf_put_raw(&builder->originals, original, sizeof *original);
+    return buf_result(&builder->originals);
 }
 
 enum err items_keep(struct engine *engine, struct publication *publication, struct bytes encoded, struct item_verdict *verdict) {
     struct item item;
+    struct builder *builder;
     enum err err = item_decode(&item, encoded);
     if (err != OK) return err;
     /* The end is dated after all stored versions, whose nodes' clocks may be ahead. */
@@ -332,9 +339,8 @@ enum err items_keep(struct engine *engine, struct publication *publication, stru
         outbox_wake_at(engine, engine_monotonic_ms(engine) + KEEP_PAUSE_MS);
         return ERR_BUSY;
     }
-    err = copy_put(engine, publication, encoded, true, verdict);
+    err = copy_put(engine, publication, encoded, true, verdict, &builder);
     if (err != OK || verdict->err != OK) return err;
-    struct buf *effects = &publication->builders[items_decide(engine, publication, &item)->carriage].effects;
-    buf_put_u8(effects, EFFECT_NONE);
-    return buf_result(effects);
+    buf_put_u8(&builder->effects, EFFECT_NONE);
+    return buf_result(&builder->effects);
 }

@@ -4,6 +4,7 @@
 #define NODE_ITEMS_H
 
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/memory/copied.h"
 
 struct item_verdict {
     enum err err; /* OK: accepted; ERR_EXISTS: already published; ERR_BUSY: not decided yet; any other: refused */
@@ -24,8 +25,8 @@ bool items_key_missing(const struct item_verdict *verdict);
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                        struct item_verdict *verdict) MUST_USE;
 /* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. Results are as for
-   items_publish. */
-enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded,
+   items_publish. `original` is where it stands; null for all items of a block: the agency's other nodes need not know. */
+enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, const struct item_place *original,
                     struct item_verdict *verdict) MUST_USE;
 /* Publishes anew a version that was ended only to take it from some of its readers (publications/staying.h). It is not compared
    with the stored ones, and ends none. Results are as for items_publish. */

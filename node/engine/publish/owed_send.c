@@ -268,11 +268,14 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     struct page page;
     const struct read_mark reads = store_read_mark(engine->store);
     enum err err = store_page_at(engine->store, cursor, &page);
-    if (err == OK && object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
-    if (err == OK) err = list_choose(engine, &page.head);
+    if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
+    if (object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
+    const struct item_place original = item_place_of(&page.head, cursor);
+    const bool alone = sending->publication.recipients && !(sending->flags & OWED_HISTORY); /* see self_add */
+    err = list_choose(engine, &page.head);
     if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
-    if (err == OK) err = items_copy(engine, &sending->publication, encoded, &verdict);
+    if (err == OK) err = items_copy(engine, &sending->publication, encoded, alone ? &original : NULL, &verdict);
     if (err != OK) return err;
     sending->taken += verdict.err == OK;
     sending->sent += verdict.err == OK;

@@ -36,21 +36,20 @@ static void row_put(struct engine *engine, uint64_t number, const struct awaited
     awaited->next = number + 1;
 }
 
-void awaited_add(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum recall_cause cause,
-                 struct bytes reason) {
-    const struct page_head *head = object->head;
-    struct awaited_item item = {.seq = head->seq,
-                                .index = head->item_first + (uint32_t)(object->cursor - head->cursor),
-                                .id_mark = recalled_mark(engine, batch, object->item->id),
+void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
+                 enum recall_cause cause, struct bytes reason) {
+    struct awaited_item item = {.seq = place->seq,
+                                .index = place->index,
+                                .id_mark = recalled_mark(engine, batch, object->id),
                                 .since_ms = engine_wall_ms(engine),
-                                .expires_ms = head->expires_ms,
+                                .expires_ms = recalled_needed_until(object),
                                 .cause = cause,
-                                .source = secrecy_of_item(engine, object->item, engine->agency_id, NULL),
+                                .source = secrecy_of_item(engine, object, engine->agency_id, NULL),
                                 /* The reason for an erasure may name the person. */
                                 .reason = cause == RECALL_BY_ERASURE ? bytes_of_text("it was erased") : reason};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    memcpy(item.node_id, head->node_id, NODE_ID_BYTES);
+    memcpy(item.node_id, place->node_id, NODE_ID_BYTES);
     name_of(name, awaited_of(engine)->next);
     if (awaited_item_write(&value, &item) != OK) engine_fail(engine, "out of memory for a recall");
     store_batch_meta(batch, name, bytes_of_buf(&value));

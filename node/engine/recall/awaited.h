@@ -9,13 +9,14 @@
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
+#include "node/engine/memory/copied.h"
 
 struct awaited_item {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq;
     uint32_t index;
     uint64_t id_mark;
-    uint64_t since_ms, expires_ms; /* no recall is needed once the block has expired */
+    uint64_t since_ms, expires_ms; /* no recall is needed once the object has expired */
     enum recall_cause cause;
     struct secrecy source;
     struct bytes reason; /* empty in memory */
@@ -35,8 +36,8 @@ MODULE_STATE(awaited);
 
 enum err awaited_load(struct engine *engine) MUST_USE;
 void awaited_free(struct engine *engine);
-void awaited_add(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum recall_cause cause,
-                 struct bytes reason);
+void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
+                 enum recall_cause cause, struct bytes reason);
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void awaited_work(struct engine *engine);
 void awaited_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -15,6 +15,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/objects/holders.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -137,19 +138,42 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     struct bytes encoded;
     const enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err != OK) return err;
+    const struct item_place place = item_place_of(&head, cursor);
     const bool sibling = fate == FATE_GOES && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (sibling && lost_recall_of(engine, head.node_id)) {
         lost_recall_note(&step->lost, &head, cursor, recalled_mark(engine, step->batch, job->id));
         if (job->cause != RECALL_BY_ERASURE) return OK;
     } else if (sibling &&
                (job->cursor == 0 || !sibling_lacks(engine, head.node_id, FEATURE_MEMORY))) { /* no order names one item */
-        awaited_add(engine, step->batch, &(struct arrived){&head, cursor, &item}, job->cause, job->reason);
+        awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
     }
-    struct leaving leaving = {.seq = head.seq, .index = head.item_first + (uint32_t)(cursor - head.cursor), .fate = fate};
+    struct leaving leaving = {.seq = head.seq, .index = place.index, .fate = fate};
     memcpy(leaving.node_id, head.node_id, NODE_ID_BYTES);
     memcpy(leaving.agency_id, head.agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&step->leaving, (const uint8_t *)&leaving, sizeof leaving);
     return OK;
+}
+
+/* The copies that other nodes have made of the version are not stored here, and are awaited like their other items. */
+static enum err copies_await(struct step *step, const struct ending_job *job, struct held_versions held,
+                             const struct held_version *version, enum fate fate) {
+    struct engine *engine = step->engine;
+    struct buf places = {0};
+    struct item_place place;
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    if (job->cursor != 0 || !holders_own(engine, version)) return OK;
+    enum err err = holders_copies(engine, held, version, &places);
+    if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
+    for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        if (fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id)) continue;
+        recalled_item_ended(engine, step->batch, &place, &item);
+        awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
+    }
+    buf_free(&places);
+    return err;
 }
 
 /* Each version that comes after its end makes a job, and the first of them does the work of all. */
@@ -169,6 +193,7 @@ static bool others_find(void *context, const char *key, struct bytes value) {
         const enum fate fate = fate_of(step->engine, &job, each, &held.err);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
+        if (fate != FATE_STAYS && copies_await(step, &job, held, each, fate) != OK) held.err = ERR_CORRUPT;
         if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
     }
     if (held.err != OK) job_failed(step->engine, job_number(key));

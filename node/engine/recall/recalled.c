@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/policy/lifetime.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,7 +22,7 @@ SCHEMA_FOR(recalled_version);
 
 struct ended_item {
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t expires_ms; /* of its block, which needs no recall afterwards */
+    uint64_t expires_ms; /* of the object, which needs no recall afterwards */
 };
 SCHEMA_FOR(ended_item);
 
@@ -111,13 +112,25 @@ void recalled_note(struct engine *engine, struct store_batch *batch, struct own_
     recall_due_add(engine, block, &recalled, false);
 }
 
+uint64_t recalled_needed_until(const struct item *item) {
+    const uint64_t end_ms = lifetime_end_ms(item);
+    return end_ms ? end_ms : INT64_MAX;
+}
+
+void recalled_item_ended(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *item) {
+    struct own_block block = {.seq = place->seq};
+    struct ended_item ended = {.expires_ms = recalled_needed_until(item)};
+    uint8_t key[KEY_BYTES];
+    memcpy(block.node_id, place->node_id, NODE_ID_BYTES);
+    memcpy(ended.node_id, place->node_id, NODE_ID_BYTES);
+    const struct bytes name = object_key(key, recalled_mark(engine, batch, item->id), block, place->index);
+    failure_tell(engine, memory_put_record(engine, batch, FACT_ENDED_ITEM, name, ended_item_schema(), &ended));
+}
+
 /* The item's node may be off, of an earlier release, or lost before it could tell. So whoever sees the item end says where it
    was. */
 void recalled_item_removed(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint32_t index,
                            const struct item *item) {
-    struct own_block block = {.seq = head->seq};
-    struct ended_item ended = {.expires_ms = head->expires_ms};
-    uint8_t key[KEY_BYTES];
     if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 ||
         memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         return;
@@ -129,10 +142,8 @@ void recalled_item_removed(struct engine *engine, struct store_batch *batch, con
         const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, item->id});
         if (ends.err == OK && !standing_removal(ends, &version, true)) return;
     }
-    memcpy(block.node_id, head->node_id, NODE_ID_BYTES);
-    memcpy(ended.node_id, head->node_id, NODE_ID_BYTES);
-    const struct bytes name = object_key(key, recalled_mark(engine, batch, item->id), block, index);
-    failure_tell(engine, memory_put_record(engine, batch, FACT_ENDED_ITEM, name, ended_item_schema(), &ended));
+    const struct item_place place = item_place_of(head, head->cursor + index - head->item_first);
+    recalled_item_ended(engine, batch, &place, item);
 }
 
 /* --- reading them --- */

@@ -6,6 +6,7 @@
 #include "node/control/secrecy.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/objects/recall_text.h"
+#include "node/engine/memory/copied.h"
 
 #define FACT_RECALL          13 /* block: a struct own_recall */
 #define FACT_RECALLED_OBJECT 14 /* mark, block: the object was recalled from this block */
@@ -38,6 +39,10 @@ uint64_t recalled_mark(struct engine *engine, struct store_batch *batch, struct 
    kept, since it may name the person. */
 void recalled_note(struct engine *engine, struct store_batch *batch, struct own_block block, enum recall_cause cause,
                    struct bytes reason, struct secrecy source, struct bytes marks);
+/* Until when its readers keep the object unless it is recalled. They keep it longer than its block's payload. */
+uint64_t recalled_needed_until(const struct item *item);
+/* Records that the item of another node, or its copy of the item, has to be recalled. */
+void recalled_item_ended(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *item);
 /* Call for each item that a recall or an erasure removes from its page. */
 void recalled_item_removed(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint32_t index,
                            const struct item *item);

@@ -12,6 +12,7 @@
 #include "node/engine/recall/ending.h"
 #include "node/engine/objects/object.h"
 #include "node/store/read_failures.h"
+#include "node/engine/memory/copied.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -195,6 +196,12 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
     return left.map_bytes > 0;
 }
 
+/* Does the block hold another own node's copies for a partner, and is its entry here? This node waits for none of its items. */
+static bool is_foreign_copy(struct engine *engine, const uint8_t *node_id, uint64_t block) {
+    struct gossip_log_view log;
+    return gossip_log_find(engine->gossip, node_id, &log) && block <= log.head_durable && copied_block(engine, node_id, block);
+}
+
 bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) {
     struct recall_place place;
@@ -202,7 +209,8 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = node_id, .block = block, .by = block + 1}};
     struct recall marked;
     struct recall_row row;
-    if (!recall_place_find(engine, node_id, block, &place)) return false;
+    const bool stored = recall_place_find(engine, node_id, block, &place);
+    if (!stored && !is_foreign_copy(engine, node_id, block)) return false;
     if (recall_row_get(engine, node_id, block, &row) != OK) {
         row = (struct recall_row){.by = block + 1, .noted_ms = now_ms, .recall = {.block = block}};
         engine_must_step(engine, &event);
@@ -213,9 +221,12 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
         if (recall_marked(recall, i)) recall_mark(&row.recall, i);
     memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
-    marks_of(&place, recall, false, &marked);
-    row.count += withdraw_items(engine, batch, &place, &marked, cause == RECALL_BY_ERASURE ? TOMBSTONE_ERASURE : TOMBSTONE_RECALL);
-    prove_withdraw(engine, batch, node_id, place.holder, 0);
+    if (stored) {
+        const enum tombstone_cause told = cause == RECALL_BY_ERASURE ? TOMBSTONE_ERASURE : TOMBSTONE_RECALL;
+        marks_of(&place, recall, false, &marked);
+        row.count += withdraw_items(engine, batch, &place, &marked, told);
+        prove_withdraw(engine, batch, node_id, place.holder, 0);
+    }
     modules_recalled(engine, batch, node_id, recall);
     row.state = RECALL_WITHDRAWN, row.withdrawn_ms = now_ms, row.reader = OURS_YES;
     recall_row_put(batch, node_id, block, &row);

@@ -8,7 +8,13 @@ const struct known known_histories[] = {
     {"narrowing what two nodes published",
      "publish a1 o0 green bc plain; settle; publish a2 o0 green bc plain; settle; publish a2 o0 green b plain", CURED},
     {"a correction at one node, after another has sent the object to a further reader",
-     "publish a2 o0 green b plain; settle; resend a2 o0 c newest; settle; correct a1 o0; settle", OPEN},
+     "publish a2 o0 green b plain; settle; resend a2 o0 c newest; settle; correct a1 o0; settle", CURED},
+    {"a lost node's copy for a further reader, while two other nodes remain",
+     "add a3 empty; settle; publish a2 o01 green b plain; settle; resend a2 o1 c newest; settle; revoke a2; settle; "
+     "recall a1 o1 id; settle", CURED},
+    {"a lost node's copy that is older than its payload",
+     "add a3 empty; settle; publish a2 o0 green b plain; settle; resend a2 o0 c newest; days 31; days 31; days 31; revoke a2; "
+     "settle; recall a1 o0 id; settle", CURED},
     {"a roster that was missed while unpinned",
      "group a1 plain; admit a1 b; admit a1 c; settle; unpin a1 c; settle; remove a1 b; settle; pin a1 c; settle; "
      "publish c1 o0 green group plain", CURED},
@@ -109,5 +115,5 @@ const size_t known_count = sizeof known_histories / sizeof *known_histories;
 _Static_assert(sizeof known_histories / sizeof *known_histories <= KNOWN_MAX, "raise KNOWN_MAX");
 
 /* A change of generator.c gives these seeds other histories. */
-const unsigned known_seeds[] = {200, 202, 203, 204, 205, 207, 210, 211, 212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 224, 225};
+const unsigned known_seeds[] = {200, 201, 202, 203, 205, 207, 210, 211, 212, 213, 215, 216, 217, 218, 219, 220, 221, 222, 224, 225};
 const size_t known_seed_count = sizeof known_seeds / sizeof *known_seeds;

@@ -1,0 +1,30 @@
+/* copied: where this agency's nodes have sealed its objects again for a partner (ownlog/owed.h). Only the node that makes a copy
+   stores it. The others learn from these facts who has the object, and what to recall if that node is lost. gossip/AGENCY.md 6.3 */
+#ifndef NODE_COPIED_H
+#define NODE_COPIED_H
+
+#include "crypto/agency.h"
+#include "node/engine/memory/memory.h"
+
+#define FACT_COPIED 21 /* an original's block, a copy's block: which items it has, and where */
+#define FACT_COPY   22 /* node, block: it holds copies */
+
+struct draft;
+struct page_head;
+
+/* An item of a block of this agency. */
+struct item_place {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq;
+    uint32_t index;
+};
+struct item_place item_place_of(const struct page_head *head, uint64_t cursor);
+
+/* Records the originals of an own block's items, in the batch that stores it. */
+void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
+/* Appends a struct item_place for each copy of the item that another node has made. */
+enum err copied_to(const struct engine *engine, const struct item_place *original, struct buf *places) MUST_USE;
+/* Does the block hold copies? False also if that cannot be read. */
+bool copied_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+
+#endif
