@@ -317,3 +317,15 @@ void reader_truncate(struct engine *engine, const uint8_t *node_id, uint64_t seq
     }
     reader->held_count = kept;
 }
+
+void reader_work(struct engine *engine) {
+    struct reader *reader = reader_of(engine);
+    struct gossip_log_view log;
+    if (reader->changes == engine->recipients_changes) return;
+    reader->changes = engine->recipients_changes;
+    for (size_t i = reader->held_count; i-- > 0;) {
+        uint8_t node_id[NODE_ID_BYTES];
+        if (i >= reader->held_count || gossip_log_find(engine->gossip, reader->held[i].node_id, &log)) continue;
+        reader_truncate(engine, memcpy(node_id, reader->held[i].node_id, NODE_ID_BYTES), 0);
+    }
+}

@@ -26,6 +26,7 @@ struct held {
 };
 struct reader {
     struct held *held;
+    uint64_t changes; /* engine->recipients_changes when `held` was last compared with the pins */
     size_t held_count, held_capacity;
     struct block *block;
     struct unread unread;
@@ -45,6 +46,8 @@ bool reader_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 /* Another branch of this log is arriving. Payloads from `seq` on that wait for their epochs are requested again if they are still
    wanted. */
 void reader_truncate(struct engine *engine, const uint8_t *node_id, uint64_t seq);
+/* Drops the waiting payloads of agencies that were unpinned. After a new pin they arrive again, and would be stored twice. */
+void reader_work(struct engine *engine);
 void reader_count_load(struct engine *engine); /* once the store is open */
 /* Adds the pages and terms of an opened or closed block to a batch. `head` gives author, seq, expiry; cursors are assigned here. */
 enum err reader_pages(struct engine *engine, struct store_batch *batch, const struct page_head *head,

@@ -138,6 +138,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         const struct addressed *block = address_of(engine, version->node_id, version->seq);
         out->unknown |= !block->has_readers;
         out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
+        out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
         readers_add(engine, out, block);
         waiting_add(engine, out, &block->address, version->cursor);
         if (version->shown) shown_note(engine, out, version, block);

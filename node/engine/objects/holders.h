@@ -10,7 +10,7 @@
 struct holders {
     struct buf agencies; /* the first 8 bytes of each id; without this agency */
     struct buf nodes;    /* the ids of the nodes that can read it */
-    bool stranger;       /* also an agency that was unpinned before the upgrade from 0.3.0, and whose id is not known */
+    bool stranger;       /* perhaps also an agency that was unpinned under 0.3.0, or that only a lost node knew of */
     bool everybody;      /* also any agency that is pinned later, if a user asks */
     bool unknown;        /* the readers of one of its blocks are not known here */
     bool awaited;        /* and their facts are on their way */

@@ -267,7 +267,8 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             draft->exception = publication->exception;
             draft->list = publication->list;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
-            if (draft->withheld.failed || draft->effects.failed || draft->originals.failed || draft->moved.failed || draft->away.failed)
+            if (draft->withheld.failed || draft->effects.failed || draft->originals.failed || draft->moved.failed ||
+                draft->away.failed)
                 engine_fail(engine, "out of memory for a block");
             publication->last_seq = draft->seq;
             buf_clear(&builder->recent);

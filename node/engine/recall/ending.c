@@ -11,6 +11,7 @@
 #include "node/formats/table/generate.h"
 #include "node/engine/memory/memory.h"
 #include "node/store/keys.h"
+#include "node/engine/memory/list_facts.h"
 
 #include <string.h>
 
@@ -136,6 +137,17 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
 }
 
+/* A restored node hears of the lost one's recalls from its log. The ends were lost with it, unless a sibling has them. */
+static void lost_end_renew(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *head = object->head;
+    if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return;
+    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !engine->replaying) return;
+    if (list_set(list_of_block(engine, head->node_id, head->seq))) return; /* it may only have left its list */
+    const struct object_name name = {engine->agency_id, object->item->id};
+    const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
+    if (ends_of(engine, name).count == 0) ends_add(engine, batch, name, &end);
+}
+
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {
     struct ending *ending = ending_of(engine);
     const struct item *item = object->item;
@@ -146,6 +158,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
+    if (cause == TOMBSTONE_RECALL && !passed_on) lost_end_renew(engine, batch, object);
     const struct held_versions held = held_rivals(engine, item->id);
     const struct held_version *found = held_at(held, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;

@@ -117,7 +117,8 @@ uint64_t recalled_needed_until(const struct item *item) {
     return end_ms ? end_ms : INT64_MAX;
 }
 
-void recalled_item_ended(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *item) {
+void recalled_item_ended(struct engine *engine, struct store_batch *batch, const struct item_place *place,
+                         const struct item *item) {
     struct own_block block = {.seq = place->seq};
     struct ended_item ended = {.expires_ms = recalled_needed_until(item)};
     uint8_t key[KEY_BYTES];

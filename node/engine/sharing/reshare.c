@@ -16,6 +16,8 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/recall/lost_recall.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,6 +26,7 @@
    sent twice, and is recalled when the author recalls the object. */
 
 #define READERS_MAX 64
+#define REASON_GONE "its author recalled it"
 
 /* An object that this node passed on. */
 struct share_row {
@@ -141,9 +144,9 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
 }
 
 /* Finds the item in which this node passed an object on. The index lists that item under the id of the object inside it.
-   ERR_NOT_FOUND: it is gone, or another node of this agency sent it. */
+   ERR_NOT_FOUND: it is gone, or another node of this agency sent it; *elsewhere then gets the cursor of that node's item. */
 static enum err carrier_find(struct engine *engine, const struct share_row *row, uint64_t *cursor, struct page_head *head,
-                             struct item *item) {
+                             struct item *item, uint64_t *elsewhere) {
     uint64_t *cursors;
     size_t count;
     enum err err = store_find_id_all(engine->store, row->object_id, &cursors, &count);
@@ -151,17 +154,33 @@ static enum err carrier_find(struct engine *engine, const struct share_row *row,
     for (size_t i = 0; err == OK && i < count && *cursor == 0; i++) {
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], head, item, &encoded) != OK || !bytes_equal(item->id, row->share_id)) continue;
-        if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) *cursor = cursors[i];
+        if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+            *cursor = cursors[i];
+        else if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+            *elsewhere = cursors[i];
     }
     free(cursors);
     return err == OK && *cursor == 0 ? ERR_NOT_FOUND : err;
 }
 
+/* Recalls another own node's share in its place, if that node is lost. ERR_BUSY: it may still do so itself. */
+static enum err lost_carrier_end(struct engine *engine, const struct share_row *row, uint64_t cursor) {
+    struct page_head head;
+    if (store_page_head(engine->store, cursor, &head) != OK || !lost_recall_of(engine, head.node_id)) return ERR_BUSY;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    ending_one(engine, batch, (struct object_name){row->author, row->object_id}, cursor, RECALL_BY_AUTHOR,
+               (struct ending_reason){.text = bytes_of_text(REASON_GONE)});
+    store_commit(engine->store, batch, 0);
+    return OK;
+}
+
 static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
     struct page_head head;
     struct item item;
-    uint64_t cursor;
-    enum err err = carrier_find(engine, row, &cursor, &head, &item);
+    uint64_t cursor, elsewhere = 0;
+    enum err err = carrier_find(engine, row, &cursor, &head, &item, &elsewhere);
+    if (err == ERR_NOT_FOUND && elsewhere != 0) return lost_carrier_end(engine, row, elsewhere);
     return err == OK ? recall_task_add(engine, task, cursor) : err;
 }
 
@@ -195,17 +214,17 @@ static bool tombstone_begin(struct engine *engine) {
     exchanges->withdraw_ms = 0;
     for (size_t i = 0; i < records->count; i++) {
         if (!share_row_read(&row, records_at(records, i)) || !row.gone) continue;
-        if (!held_readable(engine, row.object_id)) {
+        const enum err err = held_readable(engine, row.object_id) ? carrier_add(engine, &exchanges->withdrawn, &row) : ERR_BUSY;
+        if (err == ERR_BUSY) {
             exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
             continue;
         }
-        enum err err = carrier_add(engine, &exchanges->withdrawn, &row);
         buf_put_u64(&exchanges->withdrawn_rows, records->rows[i].number);
         if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, "out of memory for a recall");
     }
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;
-    buf_put_text(&exchanges->withdrawn.reason, "its author recalled it");
+    buf_put_text(&exchanges->withdrawn.reason, REASON_GONE);
     exchanges->withdrawn.active = true;
     return true;
 }
@@ -250,7 +269,8 @@ static bool row_outdated(struct engine *engine, size_t index, const uint8_t *aut
     uint64_t cursor;
     if (!share_row_read(row, records_at(share_rows_of(engine), index)) || row->gone || !bytes_equal(row->object_id, id))
         return false;
-    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0 || carrier_find(engine, row, &cursor, &head, &item) != OK) return false;
+    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0 || carrier_find(engine, row, &cursor, &head, &item, &(uint64_t){0}) != OK)
+        return false;
     buf_clear(nodes);
     return share_read(&facts, &original, item.text) == OK && original.modified_ms < modified_ms &&
            recall_block_readers(engine, head.seq, nodes) == OK;

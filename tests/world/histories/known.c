@@ -15,6 +15,27 @@ const struct known known_histories[] = {
     {"a lost node's copy that is older than its payload",
      "add a3 empty; settle; publish a2 o0 green b plain; settle; resend a2 o0 c newest; days 31; days 31; days 31; revoke a2; "
      "settle; recall a1 o0 id; settle", CURED},
+    {"a payload that waits for its epoch while its author is unpinned",
+     "publish c1 o0 green all plain; unpin a2 c; settle; pin a1 c; settle; recall c1 o0 value", CURED},
+    {"a correction of what one reader has lost with its publication",
+     "publish a2 o0 amber cd plain; resend a2 o0 bc newest; withdraw a2 o0; correct a2 o0", CURED},
+    {"the recalled file after a restore from before the recall",
+     "publish b1 o0 green ac plain; backup b1; recall b1 o0 id; lose b1; restore b1; resend b1 o0 all first", CURED},
+    {"narrowing what the lost node published after the backup",
+     "backup b1; publish b1 o0 red acd plain; lose b1; restore b1; publish b1 o0 amber ad value", CURED},
+    {"a recall of what a lost admin has passed on",
+     "group b1 hidden; admit b1 a; admit b1 d; wait 1500; publish a1 o0 red group list; backup b1; lose b1; "
+     "recall a1 o0 id", CURED},
+    {"a correction after the publication for a group was recalled",
+     "group a1 plain; admit a1 b; publish a1 o0 green group plain; settle; resend a2 o0 c newest; withdraw a2 o0; settle; "
+     "correct a1 o0", CURED},
+    {"a restored node waits minutes for a sibling that was restored before it",
+     "backup a1; lose a1; restore a1; stop a1; settle; backup a2; lose a2", OPEN},
+    {"a reader's added node gets an object hours after the author's restore",
+     "publish a2 o0 amber all plain; backup a2; lose a2; add b2 copy", OPEN},
+    {"a restored only node recalls a publication whose part has a later version",
+     "publish b1 o01 amber+strict ac plain; publish b1 o1 amber ac tied; backup b1; publish b1 o1 green acd plain; lose b1; "
+     "restore b1; withdraw b1 o0", OPEN},
     {"a roster that was missed while unpinned",
      "group a1 plain; admit a1 b; admit a1 c; settle; unpin a1 c; settle; remove a1 b; settle; pin a1 c; settle; "
      "publish c1 o0 green group plain", CURED},

@@ -171,8 +171,10 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
         if (old->ways & WAY_SHARE) exemption = EXEMPT_PASSED_ON;
         if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
+        if (grouped && object->shared) exemption = EXEMPT_SHARED_PART;
         if (model_may_bar(model, version, agency, old->ways)) exemption = EXEMPT_BARRED;
-        if (old->ways || member->ways) send(model, version->fact, &version->claims[agency], old->ways | member->ways, exemption);
+        const unsigned ways = (old->ended == END_RECALLED ? 0 : old->ways) | member->ways;
+        if (ways) send(model, version->fact, &version->claims[agency], ways, exemption);
         if (old->ways) version->claims[agency].slots &= old->slots;
         end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     }
