@@ -1,9 +1,13 @@
 #!/usr/bin/python3
-"""One intake: the command, a stream and the console get the same values, labels and counts from the same text."""
+"""One intake: the command, a stream, the console and a fetched list get the same values, labels and counts from the same text."""
+import contextlib
 import csv
+import functools
+import http.server
 import json
 import os
 import sys
+import threading
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import one_time_codes  # noqa: E402
@@ -34,6 +38,21 @@ def stored(node, door):
     return {row["value"].split(".")[0]: row["label"][len("TLP:"):] for row in rows if "." + door + "." in row["value"]}
 
 
+@contextlib.contextmanager
+def served(folder):
+    """Yields the address under which the folder's files are served on the loopback."""
+    class Quiet(http.server.SimpleHTTPRequestHandler):
+        def log_message(self, *_):
+            pass
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(Quiet, directory=folder)) as server:
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        try:
+            yield "http://127.0.0.1:%d/" % server.server_port
+        finally:
+            server.shutdown()
+
+
 @story
 def same_input(place):
     """Lists and tables give the same at each door. The console takes no values out of a mail's source or a document's bytes."""
@@ -44,7 +63,16 @@ def same_input(place):
         reports = [json.loads(line) for line in last.out.splitlines()]
         return {key: sum(report[key] for report in reports) for key in ("accepted", "refused")}
 
-    doors = {"command": command, "stream": lambda text: command(text, "--follow"),
+    def fetched(text):
+        name = "list%d" % len(os.listdir(place.path("www")))
+        place.path("www/" + name, text)
+        with served(place.path("www")) as address:
+            row = node("fetch", "add", name, address + name, "--tlp", "green", "--to", partner.name, "--json").value["lists"][0]
+        return {"accepted": row["objects"], "refused": row["refused"] + bool(row["error"])}  # a whole file counts once
+
+    os.makedirs(place.path("www"))
+    doors = {"command": command, "fetch": fetched,
+             "stream": lambda text: command(text, "--follow"),
              "console": lambda text: anna("share", step="send", text=text, tlp="green", to=partner.name)[1]}
     for door, give in doors.items():
         wanted = {}
