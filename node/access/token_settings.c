@@ -26,14 +26,15 @@ static const struct token_tool {
     {"graylog", "# A data adapter of the type HTTP JSONPath:\n"
                 "Lookup URL:            $U/attributes/restSearch?to_ids=1&limit=1&exactValue=${key}\n"
                 "Single value JSONPath: $.response.Attribute[0].category\n"
-                "HTTP headers:          Authorization: $T\n"},
+                "HTTP headers:          Authorization: $T\n"
+                "# Graylog's URL allowlist has to permit that URL with any key.\n"},
     {"splunk", "# A MISP instance in the app misp42:\n"
                "MISP URL:     $U\n"
                "MISP API key: $T\n$!"},
     {"elastic", "# The integration MISP (ti_misp):\n"
                 "MISP URL:       $U\n"
                 "MISP API token: $T\n"
-                "# Its rules alert on every attribute, also on never-block values. So under the advanced options:\n"
+                "# Its rules alert on every attribute, also on never-block values. So in the advanced options of each stream:\n"
                 "MISP API Filters: to_ids: 1\n" COPIES},
     {"cortex", "# The analyzer MISP:\n"
                "url: $U\n"
@@ -44,6 +45,7 @@ static const struct token_tool {
     {"misp2sentinel", "# In config.py. The filter as shipped asks for a workflow tag, which no event here has.\n"
                       "misp_domain = '$U'\n"
                       "misp_key = '$T'\n"
+                      "misp_verifycert = 'web.crt'\n"
                       "misp_event_filters = {'published': 1, 'publish_timestamp': '14d', 'includeEventTags': True}\n" COPIES},
     {"zeek", "# In local.zeek, with the package zeekjs-misp:\n"
              "redef MISP::url = \"$U\";\n"

@@ -34,6 +34,8 @@ enum misp_api_bits {
     MISP_API_DELETED = 2,     /* include the event's deleted attributes */
     MISP_API_METADATA = 4,    /* write the MISP event without any attributes */
     MISP_API_WARNINGLIST = 8, /* write the MISP event without the values that are on a never-block list */
+    MISP_API_WITH_IDS = 16,   /* write only the attributes with to_ids */
+    MISP_API_NO_IDS = 32,     /* write only the attributes without it */
 };
 
 struct ask_misp_feed {

@@ -189,6 +189,10 @@ static enum MHD_Result listing_send(struct web_request *request, struct listing 
     if (no_versions) buf_clear(&answer.body);
     buf_put_text(&answer.body, no_versions ? "{" : "],");
     if (listing->list == TAXII_OBJECTS) taxii_page_verdicts(page, &answer.body);
+    /* OpenCTI's connector taxii2 takes the server for one of TAXII 2.0 if neither the envelope nor its first object names a
+       version. It then pages by the manifest's dates, and never comes to an end. */
+    if (listing->list == TAXII_OBJECTS && !empty && !page->entries[0].names_spec)
+        buf_put_text(&answer.body, "\"spec_version\":\"2.1\",");
     taxii_page_free(page);
     /* Both dates belong to every such answer (3.2). Where nothing is shown they tell where the client stands, so that one that goes on
        by the last date neither forgets its place nor leaves anything out. */

@@ -37,6 +37,7 @@ void taxii_page_add(struct taxii_page *page, const struct web_record *record, si
                                                         .cursor = record->cursor,
                                                         .added_us = record->added_us,
                                                         .doubtful = doubtful,
+                                                        .names_spec = record->facts.spec_version[0] != 0,
                                                         .verdict = record->verdict.value};
     if (doubtful) {
         buf_put(&page->ids, record->item->id);

@@ -11,6 +11,7 @@ struct taxii_entry {
     size_t id;    /* offset of the object's id in `ids`; set only if its other versions have to be looked up */
     uint64_t cursor, added_us;
     bool doubtful;
+    bool names_spec;      /* the object has a spec_version */
     unsigned definitions; /* bit set of the well-known marking-definitions (markdefs.h) that the object refers to */
     enum verdict_reason verdict;
 };

@@ -193,6 +193,8 @@ static void object_open(struct event_writing *writing, const struct misp_back *b
         misp_write_object(&json, back);
     else
         json_out_keys(&json, KEY("name", "deleted"), KEY("comment", ""));
+    /* MISP always sends one, and OpenCTI's connector misp-feed never gets past an object without it. */
+    if (!back || back->meta_category.size == 0) json_out_keys(&json, KEY("meta-category", "misc"));
     json_out_key(&json, "timestamp");
     json_out_digits(&json, time_s);
     json_out_key(&json, "Attribute");
@@ -227,6 +229,7 @@ static void row_write(struct event_writing *writing, struct offer *offer, struct
     const struct misp_row *row = &writing->reading.rows.list[writing->reading.at];
     struct misp_written attribute = {0};
     char uuid[UUID_CHARS + 1];
+    if (!row->deleted && (writing->api & (row->to_ids ? MISP_API_NO_IDS : MISP_API_WITH_IDS))) return;
     if (!row->deleted && !event_read_attribute(offer, row, uuid, &attribute)) return;
     if (row->deleted ? writing->api && !(writing->api & MISP_API_DELETED)
                      : (writing->api & MISP_API_WARNINGLIST) && offer_never_blocked(offer, row->index))

@@ -287,6 +287,7 @@ def settings(place):
     for tool in tools:
         made = node("token", "add", tool, "--for", tool, "--json").value
         check(made["token"] in made["settings"] and made["url"] in made["settings"], "%s: its settings have both" % tool, made)
+        check(tool != "misp2sentinel" or "misp_verifycert = 'web.crt'" in made["settings"], "and check the certificate", made)
     rates = {each["name"]: each["rate"] for each in node("token", "list", "--json").value}
     check_equal((rates["crowdsec"], rates["misp"]), (5000, 50), "a proxy may ask for each of its visitors")
     asked = urllib.request.Request(made["url"] + "/servers/getVersion", headers={"Authorization": made["token"]})

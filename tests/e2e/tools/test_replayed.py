@@ -1,163 +1,92 @@
 #!/usr/bin/python3
-"""Tools that cannot run here: their requests, and what they do with the answers, as their sources have it."""
-import ipaddress
+"""The tools of replays.py, against real nodes."""
 import json
 import os
-import re
 import sys
-import time
-import urllib.parse
+import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import replays  # noqa: E402
 from lib import OK, check, check_equal, main, must, story  # noqa: E402
-from life import ADDRESSES, HASHES, NAMES, live, report  # noqa: E402
-from web import Web, web_mesh  # noqa: E402
-
-
-class Client:
-    """Has the token and the settings of `token add --for`."""
-    values = ADDRESSES
-
-    def __init__(self, node, kind):
-        name = type(self).__name__.lower()
-        self.made = node("token", "add", name, "--for", kind, "--json").value
-        self.web = Web(node, name, self.made["token"])
-
-    def setting(self, pattern):
-        """The path and query of an address in the settings."""
-        return re.search(re.escape(self.made["url"]) + "(%s)" % pattern, self.made["settings"])[1]
-
-    def attributes(self, asked, query=None):
-        answer = self.web("/attributes/restSearch", query, "POST", json.dumps(asked).encode(), Accept="application/json",
-                          Content_Type="application/json", Authorization=self.made["token"])
-        return answer.value["response"]["Attribute"]
-
-    def restart(self):
-        self.web.connection.close()
-
-
-class Graylog(Client):
-    """HTTPJSONPathDataAdapter.java: the key is escaped and put into the URL. A path that the answer lacks is no hit."""
-    values = ["http://files.example/get?%s=a%%20b||c/limit:0" % name for name in "abcd"]
-
-    def knows(self, value):
-        path = self.setting(r"\S+").replace("${key}", urllib.parse.quote(value, safe="*"))
-        answer = self.web(path, Accept="application/json", Authorization=self.made["token"])
-        return answer.status == 200 and [each["category"] for each in answer.value["response"]["Attribute"][:1]]
-
-
-class OPNsense(Client):
-    """filter/lib/alias/uri.py: the first word of each line. Any answer but 200 leaves the table as it is."""
-    table: list[str] = []
-
-    def knows(self, value):
-        answer = self.web(self.setting(r"/lists/ipv4\.txt"), Accept="*/*")
-        if answer.status == 200:
-            self.table = [re.split(r"[\s,;|#]+", line)[0] for line in answer.body.decode().splitlines()]
-        return any(ipaddress.ip_address(value) in ipaddress.ip_network(each) for each in self.table if each)
-
-
-class PfSense(Client):
-    """process_alias_urltable in pfsense-utils.inc: as OPNsense, but an answer without a byte leaves the table as it is, too."""
-    table: list[str] = []
-
-    def knows(self, value):
-        answer = self.web(self.setting(r"/lists/all\.pfsense"), Accept="*/*")
-        if answer.status == 200 and answer.body:
-            self.table = [line.split("#")[0].split(" ")[0] for line in answer.body.decode().splitlines()]
-        return any(ipaddress.ip_address(value) in ipaddress.ip_network(each) for each in self.table if each)
-
-
-class Zeek:
-    """Ascii.cc and intel/input.zeek: columns by the line #fields. Zeek only adds what it reads, so `knows` is a Zeek that has
-    just been restarted."""
-    values = NAMES
-
-    def __init__(self, place, node):
-        self.path = os.path.join(place.path("zeek"), "comity.intel")
-        os.mkdir(os.path.dirname(self.path))
-        with open(os.path.join(node.dir, "hooks.yaml"), "w") as file:
-            file.write("version: 1\nhooks:\n  zeek:\n    file: %s\n    format: zeek\n    max-label: TLP:AMBER\n" % self.path)
-        check_equal(node("hook", "reload").code, OK, "a hook writes Zeek's file")
-        must(lambda: os.path.exists(self.path), 20, "which is there before the first value")
-
-    def knows(self, value):
-        with open(self.path) as file:
-            lines = [line.removeprefix("#fields\t") for line in file.read().splitlines()]
-        head, *rows = [line.split("\t") for line in lines if line and line[0] != "#"]
-        items = [dict(zip(head, row)) for row in rows if len(row) >= len(head)]
-        return (value, "Intel::DOMAIN") in [(item["indicator"], item["indicator_type"]) for item in items if item["meta.source"]]
-
-    def restart(self):
-        pass
-
-
-class IntelMQ(Client):
-    """bots/experts/misp/expert.py, with what PyMISP sends for its search."""
-
-    def knows(self, value):
-        asked = {"returnFormat": "json", "page": 1, "limit": 1, "value": value, "withAttachments": 0, "metadata": 0,
-                 "enforceWarninglist": 0, "includeEventUuid": 0, "includeEventTags": 0, "sgReferenceOnly": 0, "includeContext": 0,
-                 "headerless": 0, "includeSightings": 0, "includeDecayScore": 0, "includeCorrelations": 0, "excludeDecayed": 0}
-        return [(each["uuid"], each["Event"]["uuid"]) for each in self.attributes(asked)]
-
-
-class Wazuh(Client):
-    """custom-misp_file_hashes.py: the three hashes of a file in one search."""
-    values = HASHES
-
-    def knows(self, value):
-        asked = {"value": [value, "1" * 40, "2" * 64], "type": ["md5", "sha1", "sha256"], "to_ids": 1, "includeEventTags": 0,
-                 "includeProposals": 0, "includeContext": 0, "withAttachments": 0, "returnFormat": "json", "page": 1, "limit": 1}
-        return [(each["type"], each["timestamp"], each["uuid"], each["Event"]["uuid"]) for each in self.attributes(asked)]
-
-
-class Elastic(Client):
-    """ti_misp's httpjson.yml.hbs: pages until one is empty. The last attribute's timestamp is the cursor, which is stored."""
-    keeps_copies = True
-    copies: frozenset[str] = frozenset()
-    cursor = str(int(time.time()) - 5 * 86400)
-
-    def knows(self, value):
-        asked = {"to_ids": 1, "page": 1, "limit": 2, "returnFormat": "json", "timestamp": self.cursor, "includeDecayScore": True,
-                 "order": "timestamp"}
-        while page := self.attributes(asked, {"timestamp": asked["timestamp"]}):
-            self.copies |= {each["value"] for each in page}
-            self.cursor = page[-1]["timestamp"]
-            asked["page"] += 1
-        return value in self.copies
-
-
-class OpenCTI(Client):
-    """Its TAXII ingester: one page a poll, by `next`, and then by the last date in milliseconds. Both are stored."""
-    keeps_copies = True
-    copies: frozenset[str] = frozenset()
-    position: dict[str, str] = {}
-
-    def knows(self, value):
-        answer = self.web(self.setting("/taxii2/api/") + "collections/all/objects/", self.position,
-                          Authorization="Bearer " + self.made["token"])
-        self.copies |= {each["pattern"] for each in answer.value["objects"] if "pattern" in each}
-        if answer.value["more"]:
-            self.position = dict(self.position, next=answer.value["next"])
-        elif answer.value["objects"]:
-            self.position = {"added_after": answer.headers["x-taxii-date-added-last"][:23] + "Z"}
-        return report(value)["pattern"] in self.copies
+from life import ADDRESSES, NAMES, a_day_later, live, report  # noqa: E402
+from web import Web, start, token, web_mesh  # noqa: E402
 
 
 @story
 def a_day(place):
     """Each follows the node through restarts, a recall and a day."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
-    live(place, node, partner, [Graylog(node, "graylog"), IntelMQ(node, "intelmq"), Wazuh(node, "wazuh"), Elastic(node, "elastic"),
-                                OpenCTI(node, "opencti"), OPNsense(node, "firewall"), PfSense(node, "firewall"), Zeek(place, node)])
+    live(place, node, partner, [client(node) for client in replays.CLIENTS] + [replays.Zeek(place, node)])
+
+
+@story
+def submitter(place):
+    """Splunk's CTIS app, submit_grouping in common.py: each time it logs in anew, and posts a whole grouping as a bundle."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    secret = token(node, "ctis", "--read", "--write", "--publish-to", "agency.b", "--rate", "10000")
+
+    def submits(count, wanted, when):
+        web = Web(node, "ctis", secret)
+        bundle = {"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "objects": [report(name) for name in NAMES[:count]]}
+        status = web(web.collection("green") + "objects/", method="POST", body=json.dumps(bundle).encode()).value
+        must(lambda: web("/taxii2/api/status/%s/" % status["id"]).value["status"] == "complete", 20, "it submits " + when)
+        must(lambda: [partner.finds(name) for name in NAMES] == wanted, 30, "and the partner has what stands")
+
+    submits(2, [True, True, False, False], "after the start")
+    node.stop()
+    start(place, node, link=False)
+    check_equal(node("recall", report(NAMES[1])["id"], "--reason", "wrong").code, OK, "a value is recalled")
+    submits(3, [True, False, True, False], "after the node's restart and the recall")
+    a_day_later(place, node, partner)
+    submits(4, [True, False, True, True], "a day later")
+
+
+@story
+def never_blocked(place):
+    """A tool that alerts on all that it gets does not get a public resolver that was published with a bad address."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    resolver = dict(report("8.8.8.8"), pattern="[ipv4-addr:value = '8.8.8.8']")
+    partner.publish_good([report(ADDRESSES[0]), resolver], "green", [node])
+    for client in (replays.ElasticAttributes, replays.ElasticEvents, replays.Misp2Sentinel, replays.ZeekPackage):
+        tool = client(node)
+        must(lambda tool=tool: tool.knows(ADDRESSES[0]), 20, "%s has the address" % client.__name__)
+        check(not tool.knows("8.8.8.8"), "and not the resolver")
+    check_equal([[each["value"] for each in event["Attribute"]] for event in tool.events({"to_ids": 0})], [["8.8.8.8"]],
+                "which comes alone where it is asked for")
+
+
+@story
+def older_stix(place):
+    """OpenCTI's connector taxii2 comes to an end of pages that begin with objects of STIX 2.0."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    names = ["old%d.example" % number for number in range(25)]
+    objects = [{key: value for key, value in report(name, labels=["malicious-activity"]).items()
+                if key not in ("spec_version", "pattern_type", "indicator_types")} for name in names]
+    node.publish_good(json.dumps({"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "spec_version": "2.0", "objects": objects}),
+                      "green", [partner])
+    connector = replays.OpenCTITaxii(node)
+    check_equal([name for name in names if not connector.knows(name)], [], "it has them all")
+    page = connector.web(connector.path + "objects/")
+    check_equal(partner.publish(page.body, "green", [node]).code, OK, "and a node can publish such a page")
+
+
+@story
+def bare_object(place):
+    """OpenCTI's connector misp-feed gets past an object whose author named no meta-category."""
+    node, partner = web_mesh(place, "agency.a", "agency.b")
+    attribute = {"uuid": str(uuid.uuid4()), "type": "domain", "object_relation": "domain", "to_ids": True, "value": NAMES[0]}
+    event = {"uuid": str(uuid.uuid4()), "info": "Bare", "date": "2026-01-01", "timestamp": "1767225600",
+             "Object": [{"uuid": str(uuid.uuid4()), "name": "domain-ip", "Attribute": [attribute]}]}
+    node.publish_good(json.dumps({"Event": event}), "green", [partner])
+    connector = replays.OpenCTIFeed(node)
+    must(lambda: connector.knows(NAMES[0]), 10, "it has the object's value")
 
 
 @story
 def keys_are_texts(place):
     """Graylog looks up what stands in a log, and there no character is an operator."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
-    graylog = Graylog(node, "graylog")
+    graylog = replays.Graylog(node)
     partner.publish_good([report("listed.example"), report("http://shop.example/100%")], "green", [node])
     must(lambda: graylog.knows("listed.example"), 20, "a reported name is a hit")
     check(graylog.knows("http://shop.example/100%"), "so is a URL with a percent sign")
@@ -169,7 +98,7 @@ def keys_are_texts(place):
 def last_address(place):
     """A firewall also unblocks the last address of its list."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
-    firewalls, only = [OPNsense(node, "firewall"), PfSense(node, "firewall")], ADDRESSES[0]
+    firewalls, only = [replays.OPNsense(node), replays.PfSense(node)], ADDRESSES[0]
     partner.publish_good([report(only), report(NAMES[0])], "green", [node])
     must(lambda: all(each.knows(only) for each in firewalls), 20, "both block it")
     check_equal(partner("recall", report(only)["id"], "--reason", "wrong").code, OK, "it is recalled")

@@ -13,7 +13,7 @@ import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from lib import BUILD, OK, PATIENCE, ROOT, _die_with_parent, check_equal, free_port, main, must, skip, story  # noqa: E402
-from life import NAMES, live  # noqa: E402
+from life import NAMES, Tool, live  # noqa: E402
 from web import web_mesh  # noqa: E402
 
 NXDOMAIN = 3
@@ -24,7 +24,7 @@ def blocks(page):
         return re.findall(r"^```\w*\n(.*?)^```", file.read(), re.M | re.S)
 
 
-class Running:
+class Running(Tool):
     """A shell's lines, and all that they start."""
 
     def __init__(self, place, lines, node=None):
