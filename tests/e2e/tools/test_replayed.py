@@ -20,25 +20,27 @@ def a_day(place):
 
 
 @story
-def submitter(place):
-    """Splunk's CTIS app, submit_grouping in common.py: each time it logs in anew, and posts a whole grouping as a bundle."""
+def submitters(place):
+    """Splunk's CTIS app (common.py) posts a bundle, MISP (taxii_push.py) an envelope. They log in anew, and send all again."""
     node, partner = web_mesh(place, "agency.a", "agency.b")
-    secret = token(node, "ctis", "--read", "--write", "--publish-to", "agency.b", "--rate", "10000")
+    secret = token(node, "soc", "--read", "--write", "--publish-to", "agency.b", "--rate", "10000")
+    tools = [("CTIS", NAMES, {"type": "bundle", "id": "bundle--%s" % uuid.uuid4()}), ("MISP", ADDRESSES, {})]
 
-    def submits(count, wanted, when):
-        web = Web(node, "ctis", secret)
-        bundle = {"type": "bundle", "id": "bundle--%s" % uuid.uuid4(), "objects": [report(name) for name in NAMES[:count]]}
-        status = web(web.collection("green") + "objects/", method="POST", body=json.dumps(bundle).encode()).value
-        must(lambda: web("/taxii2/api/status/%s/" % status["id"]).value["status"] == "complete", 20, "it submits " + when)
-        must(lambda: [partner.finds(name) for name in NAMES] == wanted, 30, "and the partner has what stands")
+    def submit(count, wanted, when):
+        for name, values, wrapper in tools:
+            web, body = Web(node, "soc", secret), dict(wrapper, objects=[report(value) for value in values[:count]])
+            status = web(web.collection("green") + "objects/", method="POST", body=json.dumps(body).encode()).value
+            must(lambda: web("/taxii2/api/status/%s/" % status["id"]).value["status"] == "complete", 20, name + " submits " + when)
+            must(lambda: [partner.finds(value) for value in values] == wanted, 30, "and the partner has what stands")
 
-    submits(2, [True, True, False, False], "after the start")
+    submit(2, [True, True, False, False], "after the start")
     node.stop()
     start(place, node, link=False)
-    check_equal(node("recall", report(NAMES[1])["id"], "--reason", "wrong").code, OK, "a value is recalled")
-    submits(3, [True, False, True, False], "after the node's restart and the recall")
+    for _, values, _ in tools:
+        check_equal(node("recall", report(values[1])["id"], "--reason", "wrong").code, OK, "a value is recalled")
+    submit(3, [True, False, True, False], "after the node's restart and the recall")
     a_day_later(place, node, partner)
-    submits(4, [True, False, True, True], "a day later")
+    submit(4, [True, False, True, True], "a day later")
 
 
 @story
