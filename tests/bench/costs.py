@@ -5,6 +5,7 @@ BENCH_COST_OBJECTS gives the sizes, with commas between them. BENCH_OLD names th
 built. The figure `sizing` fills one store of BENCH_SIZING_OBJECTS with this program alone, for the manual's table of sizes."""
 import functools
 import http.client
+import operator
 import os
 import random
 import shutil
@@ -269,7 +270,7 @@ def rows_add(bench: Any, count: int, new: dict[str, float], old: dict[str, float
     add("memory of the web process for a list", "MB", lambda got: got["web"])
     add("a search at the idle node", "ms", lambda got: got["idle search"])
     for key, name in (("search, first list", "the first list"), ("search, catalogue", "the making of the MISP feed")):
-        add("a search during " + name, "ms", lambda got, key=key: got[key], at_most=3 * new["idle search"])  # type: ignore[misc]
+        add("a search during " + name, "ms", operator.itemgetter(key), at_most=3 * new["idle search"])
     for name, got in (("this program", new), (BESIDE, old)):
         bench.table.note("costs, %d objects, %s, us an object: %s; %.0f objects/s by the clock" % (
             count, name, ", ".join("%s %.1f" % (part, got[part] / count * 1e6) for part in ("command", "author", "reader")),
@@ -296,6 +297,8 @@ def figure(bench: Any, sizes: list[int], say: Say) -> None:
                 say("costs: " + step.__name__.replace("_", " "))
                 step(old)
                 step(new)
+                say("costs, so far, with %s in brackets: %s" % (
+                    BESIDE, ", ".join("%s %.4g (%.4g)" % (key, value, old.got[key]) for key, value in new.got.items())))
         rows_add(bench, count, new.got, old.got)
         web.append((new.got["web"], old.got["web"]))
         if count == sizes[0]:
