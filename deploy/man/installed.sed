@@ -18,6 +18,7 @@ s,\([a-z./]*/\)\{0\,1\}publish/[a-z-]*\.md,comity-publishing(7),g
 s,\([a-z./]*/\)\{0\,1\}SEARCH\.md,comity-searching(7),g
 s,\([a-z./]*/\)\{0\,1\}search/[a-z-]*\.md,comity-searching(7),g
 s,\([a-z./]*/\)\{0\,1\}POLICE\.md,comity-police(7),g
+s,\([a-z./]*/\)\{0\,1\}police/[a-z-]*\.md,comity-police(7),g
 s,\([a-z./]*/\)\{0\,1\}GROUPS\.md,comity-groups(7),g
 s,\([a-z./]*/\)\{0\,1\}groups/[a-z-]*\.md,comity-groups(7),g
 s,\([a-z./]*/\)\{0\,1\}tools/hooks\.md,comity-hooks(5),g
@@ -28,6 +29,7 @@ s,\([a-z./]*/\)\{0\,1\}keys/[a-z-]*\.md,comity-keys(7),g
 s,\([a-z./]*/\)\{0\,1\}INCIDENTS\.md,comity-incidents(7),g
 s,\([a-z./]*/\)\{0\,1\}incidents/[a-z-]*\.md,comity-incidents(7),g
 s,\([a-z./]*/\)\{0\,1\}LAW\.md,comity-law(7),g
+s,\([a-z./]*/\)\{0\,1\}law/[a-z-]*\.md,comity-law(7),g
 s,\([a-z./]*/\)\{0\,1\}UPGRADES\.md,the page UPGRADES in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}SECURITY\.md,the threat model in /usr/share/doc/comity,g
 s,deploy/manual/\([A-Z]*\.md\),/usr/share/doc/comity/\1,g
