@@ -36,6 +36,23 @@ const struct known known_histories[] = {
     {"a restored only node recalls a publication whose part has a later version",
      "publish b1 o01 amber+strict ac plain; publish b1 o1 amber ac tied; backup b1; publish b1 o1 green acd plain; lose b1; "
      "restore b1; withdraw b1 o0", OPEN},
+    {"a restored only node does not know the publications since its backup",
+     "backup b1; publish b1 o0 amber a plain; lose b1; restore b1; withdraw b1 o0", CURED},
+    {"a recall is complete while a member of a hidden group is off",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; stop c1; recall b1 o0 id; "
+     "settle", OPEN},
+    {"a new pin does not reach a sibling that was away for months",
+     "unpin a1 b; wait 1500; stop a2; days 76; pin a1 b; start a2; settle; publish a2 o6 red bd value", OPEN},
+    {"a twice restored reader requests a payload that a lost node's recall has dropped",
+     "backup c1; lose c1; publish a1 o1 green all plain; restore c1; revoke a1; recall a2 o1 filter; lose c1", OPEN},
+    {"the payload of a kept list stays in transit when both nodes are lost",
+     "edition a1 o0 c self; backup a2; revoke a1; lose a2", OPEN},
+    {"an unpinned reader lacks the rest of a block that another node narrows",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o01 green all plain; unpin a2 d; resend a2 o1 group newest; "
+     "publish a2 o0 amber+strict group value", OPEN},
+    {"a restored reader lacks what was published again while it was lost",
+     "group a1 hidden-history; admit a1 c; backup b1; publish a1 o4 green group plain; recall a1 o4 id; lose b1; "
+     "resend a1 o4 bcd again; restore b1; unpin a1 b", OPEN},
     {"a roster that was missed while unpinned",
      "group a1 plain; admit a1 b; admit a1 c; settle; unpin a1 c; settle; remove a1 b; settle; pin a1 c; settle; "
      "publish c1 o0 green group plain", CURED},

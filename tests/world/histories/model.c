@@ -348,8 +348,10 @@ static bool survives(const struct model *model, const struct version *version) {
 void model_restore(struct model *model, unsigned slot) {
     unsigned agency = agency_of(slot);
     bool only = !(model->living & slots_of(agency));
-    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++)
+    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         fact->seen &= ~BIT(slot) | fact->backed_up;
+        if (only && fact->topic == TOPIC_WHOLES && fact->agency == agency) fact->audience &= ~BIT(slot) | fact->backed_up;
+    }
     EACH_OBJECT (object, model)
         EACH_VERSION (version, object) {
             struct claim *claim = &version->claims[agency];
